@@ -86,6 +86,10 @@ public record MemberEvidence(
     }
   }
 
+  public boolean isSilentSurvivor() {
+    return standing == Standing.SURVIVOR && client == ClientAnswer.SILENT;
+  }
+
   boolean answers() {
     return client != ClientAnswer.SILENT
         || peerPort == PeerPort.OPEN

@@ -62,11 +62,15 @@ final class RestoreGate implements RestoreMethod.Gate {
 
   /**
    * Takes what the plan has seen as a proof. It counts while it is fresh and no leader was elected.
+   * An etcd that was silent cannot tell of a leader, and each question would take the limit of a
+   * call: then the gate looks again.
    *
    * @param begunAt when that look was begun, by the run's clock, as it elapses
    */
   void seen(List<MemberEvidence> evidence, Duration begunAt) {
-    seen = new Proof(begunAt, CompletableFuture.completedFuture(evidence));
+    if (evidence.stream().noneMatch(MemberEvidence::isSilentSurvivor)) {
+      seen = new Proof(begunAt, CompletableFuture.completedFuture(evidence));
+    }
   }
 
   /** {@return why that evidence does not prove quorum lost; empty if it does} */
@@ -91,6 +95,7 @@ final class RestoreGate implements RestoreMethod.Gate {
   @Override
   public void approach(RunContext run) {
     if (!stillHolds(seen, RECENT, run) && !isBegun(run)) {
+      seen = null;
       begun = new Proof(run.clock().elapsed(), Concurrently.start(look));
     }
   }

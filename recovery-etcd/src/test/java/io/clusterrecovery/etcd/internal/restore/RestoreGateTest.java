@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import io.clusterrecovery.etcd.internal.members.QuorumDecisionTest;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.internal.machine.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ class RestoreGateTest {
   private final List<String> fenced = new ArrayList<>();
   private volatile ClientAnswer others = ClientAnswer.SILENT;
   private boolean leaderless = true;
+  private int questions;
 
   @Test
   void pass_quorumIsThere_isRefusedAndNobodyIsFenced() {
@@ -166,15 +168,46 @@ class RestoreGateTest {
     assertThat(looks).hasValue(2);
   }
 
+  /** An etcd that has started without quorum accepts connections, and answers nothing. */
+  @Test
+  void pass_survivorWasSilent_looksAgainAndDoesNotWaitForItsWord() {
+    RestoreGate gate = gate();
+    gate.seen(List.of(member("a", Standing.SURVIVOR, ClientAnswer.SILENT)), clock.elapsed());
+
+    gate.approach(run);
+    gate.approach(run);
+    gate.pass(run);
+
+    assertThat(questions).isZero();
+    assertThat(looks).hasValue(1);
+    assertThat(fenced).containsExactly("b");
+  }
+
+  @Test
+  void approach_survivorFellSilentAfterThePlan_asksItOnce() {
+    RestoreGate gate = gate();
+    gate.seen(evidence(), clock.elapsed());
+    leaderless = false;
+
+    gate.approach(run);
+    gate.approach(run);
+    gate.pass(run);
+
+    assertThat(questions).isOne();
+    assertThat(looks).hasValue(2);
+  }
+
+  private boolean hasNoLeader() {
+    questions++;
+    return leaderless;
+  }
+
   private void awaitLooks(int wanted) {
-    long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (looks.get() < wanted && System.nanoTime() < end) {
-      Thread.onSpinWait();
-    }
+    Await.until(wanted + " looks", Duration.ofSeconds(30), () -> looks.get() >= wanted);
   }
 
   private RestoreGate gate() {
-    RestoreGate gate = new RestoreGate(this::evidence, () -> leaderless, true, false);
+    RestoreGate gate = new RestoreGate(this::evidence, this::hasNoLeader, true, false);
     Plan nothing = Plan.of("fence", "b").build();
     gate.fence(unused -> fenced.add("b"), nothing, Plan.of("restore", "a"));
     return gate;
