@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(OneHost.class)
 class DetachedIT {
@@ -86,6 +88,17 @@ class DetachedIT {
       assertThat(rest).containsExactly(new OutputLine("two", 8));
       found.remove();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "1048576, 0", "1048577, 0", "100, 4"})
+  void follow_anyOutputFromAnyByte_givesTheResultThatTheHostHas(int bytes, int from) {
+    DetachedCommand job = host.start("sized", shell("seq 1 200000 | head -c " + bytes));
+
+    CommandResult followed = job.follow(from, LIMIT, line -> {});
+
+    assertThat(followed.out()).hasSize(Math.min(bytes, 1 << 20));
+    assertThat(job.result()).hasValue(followed);
   }
 
   @Test

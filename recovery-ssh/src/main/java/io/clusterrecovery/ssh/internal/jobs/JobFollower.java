@@ -1,11 +1,14 @@
 package io.clusterrecovery.ssh.internal.jobs;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.LineSplitter;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Follows a detached command through lost connections, within one limit. */
 final class JobFollower {
@@ -18,6 +21,7 @@ final class JobFollower {
   private final RemoteJob job;
   private final Clock clock;
   private final Failures failures;
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private Duration pause = FIRST_PAUSE;
   private String seen = "nothing yet";
 
@@ -27,7 +31,8 @@ final class JobFollower {
     this.failures = failures;
   }
 
-  void follow(LineSplitter splitter, Duration limit) {
+  /** {@return how the command ended, if all of its output was seen and fits into a result} */
+  Optional<CommandResult> follow(LineSplitter splitter, Duration limit) {
     Duration end = clock.elapsed().plus(limit);
     while (true) {
       Duration left = end.minus(clock.elapsed());
@@ -40,14 +45,17 @@ final class JobFollower {
                 + splitter.next()
                 + ".");
       }
-      if (ended(splitter, left)) {
+      Optional<JobStatus> ended = ended(splitter, left);
+      if (ended.isPresent()) {
         splitter.finish();
-        return;
+        return ended
+            .filter(status -> status.size() == output.size())
+            .map(status -> status.withOutput(output.toByteArray()).toResult());
       }
     }
   }
 
-  private boolean ended(LineSplitter splitter, Duration left) {
+  private Optional<JobStatus> ended(LineSplitter splitter, Duration left) {
     JobStatus status;
     try {
       int looks = (int) Math.min(LOOKS, left.dividedBy(LOOK));
@@ -58,12 +66,17 @@ final class JobFollower {
       }
       seen = e.found();
       rest(left);
-      return false;
+      return Optional.empty();
     }
     pause = FIRST_PAUSE;
     splitter.add(status.output().array());
+    if (status.size() <= RemoteJob.RESULT_BYTES) {
+      output.writeBytes(status.output().array());
+    }
     seen = "still running, " + status.size() + " bytes of output";
-    return status.state() != JobStatus.State.RUNNING && splitter.next() >= status.size();
+    return status.state() != JobStatus.State.RUNNING && splitter.next() >= status.size()
+        ? Optional.of(status)
+        : Optional.empty();
   }
 
   private void rest(Duration left) {

@@ -33,6 +33,10 @@ record JobStatus(State state, int code, Duration took, long size, Bytes output) 
     };
   }
 
+  JobStatus withOutput(byte[] whole) {
+    return new JobStatus(state, code, took, size, new Bytes(whole));
+  }
+
   CommandResult toResult() {
     String out = output.text();
     if (state == State.LOST) {

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 final class RemoteJob implements DetachedCommand {
   private static final Duration CALL_LIMIT = Duration.ofSeconds(30);
   private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
-  private static final int RESULT_BYTES = 1 << 20;
+  static final int RESULT_BYTES = 1 << 20;
 
   private final String name;
   private final Clock clock;
@@ -52,8 +52,10 @@ final class RemoteJob implements DetachedCommand {
   @Override
   public CommandResult follow(long fromByte, Duration limit, Consumer<OutputLine> lines) {
     LineSplitter splitter = new LineSplitter(fromByte, lines);
-    new JobFollower(this, clock, failures).follow(splitter, limit);
-    return result().orElseThrow(this::gone);
+    return new JobFollower(this, clock, failures)
+        .follow(splitter, limit)
+        .or(this::result)
+        .orElseThrow(this::gone);
   }
 
   @Override
