@@ -33,7 +33,7 @@ public final class RestoredRevision {
     HostFile.write(host, path(run), Secret.of(revision + "\n"));
   }
 
-  /** Empty if nothing was restored aside by that run, or if its restore was verified. */
+  /** Empty if that run has not begun to restore, or if its restore was verified. */
   public static Optional<Long> read(RemoteHost host, RunId run) {
     return host.read(path(run)).map(bytes -> Long.valueOf(new String(bytes, UTF_8).strip()));
   }

@@ -216,6 +216,7 @@ public final class SnapshotStaging {
       HostFile.must(host, Command.of("rm", "-rf", "--", paths.restored()).asRoot());
     }
     DetachedCommand job = host.start(name, RestoreCommand.of(order, tool, paths).limit(LIMIT));
+    RestoredRevision.write(host, run.runId(), RestoredRevision.of(order, tool));
     CommandResult result = job.follow(0, run.within(LIMIT), line -> run.line(line.text()));
     if (!result.succeeded()) {
       throw run.failure(
@@ -224,7 +225,6 @@ public final class SnapshotStaging {
           "etcd and its data are unchanged. Correct the cause, then run the step again.",
           null);
     }
-    RestoredRevision.write(host, run.runId(), RestoredRevision.of(order, tool));
     job.remove();
     swap.own();
   }
