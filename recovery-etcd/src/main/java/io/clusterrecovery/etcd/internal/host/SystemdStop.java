@@ -6,6 +6,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /** Stops a unit, and waits until systemd calls it stopped. */
 public final class SystemdStop {
@@ -14,13 +15,14 @@ public final class SystemdStop {
 
   /**
    * Argument: the unit. One that has ended by now cannot be killed, which is as good. Usually the
-   * unit is stopped at once, and the last line sees that.
+   * unit is stopped at once, and the last line prints that.
    */
   private static final String KILL =
       """
       systemctl stop --no-block "$1" || exit 1
       systemctl kill --signal=SIGKILL "$1" 2>/dev/null || true
       timeout 5 systemctl stop "$1" 2>/dev/null || true
+      systemctl is-active "$1" || true
       """;
 
   private SystemdStop() {}
@@ -36,18 +38,23 @@ public final class SystemdStop {
    * to write: without quorum nothing is committed.
    */
   public static void withoutQuorum(String unit, RemoteHost host, RunContext run) {
-    HostFile.must(host, Command.of("sh", "-c", KILL, "sh", unit).asRoot());
-    await(unit, host, run);
+    Command kill = Command.of("sh", "-c", KILL, "sh", unit).asRoot();
+    await(unit, host, run, () -> HostFile.must(host, kill).text());
   }
 
   public static void await(String unit, RemoteHost host, RunContext run) {
+    await(unit, host, run, () -> SystemdUnit.of(host, unit).activeState());
+  }
+
+  private static void await(
+      String unit, RemoteHost host, RunContext run, Supplier<String> activeState) {
     run.await(
         Wait.named("unit " + unit + " stopped on " + host.name(), LIMIT).every(PACE),
         () -> {
-          SystemdUnit seen = SystemdUnit.of(host, unit);
-          return seen.running()
-              ? Poll.notYet("the state of the unit is " + seen.activeState())
-              : Poll.done(seen.activeState());
+          String state = activeState.get();
+          return SystemdUnit.isStopped(state)
+              ? Poll.done(state)
+              : Poll.notYet("the state of the unit is " + state);
         });
   }
 }

@@ -71,7 +71,11 @@ public record SystemdUnit(
 
   /** Whether it runs or may run: only a unit that systemd calls stopped counts as stopped. */
   public boolean running() {
-    return !activeState.equals("inactive") && !activeState.equals("failed");
+    return !isStopped(activeState);
+  }
+
+  static boolean isStopped(String activeState) {
+    return activeState.equals("inactive") || activeState.equals("failed");
   }
 
   private static String value(String shown, String property) {

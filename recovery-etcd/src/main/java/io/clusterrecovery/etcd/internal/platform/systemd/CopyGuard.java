@@ -2,7 +2,11 @@ package io.clusterrecovery.etcd.internal.platform.systemd;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.etcd.internal.host.SystemdStop;
+import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 
 /**
  * Keeps a unit from starting while its data is copied or moved: an API server that fails without
@@ -51,8 +55,11 @@ record CopyGuard(RemoteHost host, String unit) {
       fi
       """;
 
-  void guard() {
+  /** Stops an etcd without quorum until it is started or the guard is lifted. */
+  void stop(RestorePaths paths, RunContext run) {
+    HostFile.must(host, DataDirectoryScripts.noteUnit(unit, paths.unitState()));
     script(GUARD);
+    SystemdStop.withoutQuorum(unit, host, run);
   }
 
   void lift() {

@@ -9,15 +9,12 @@ import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.PeerNameRules;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
-import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
-import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
 import io.clusterrecovery.etcd.internal.platform.RestoreRoom;
@@ -121,9 +118,10 @@ public final class SystemdOwnData implements Restoration {
 
   @Override
   public void carryOut(RunContext run) {
+    CopyGuard guard = new CopyGuard(host, seen.name());
     if (!inPlace()) {
       order.gate().pass(run);
-      run.change(stopping(), () -> stop(run));
+      run.change(stopping(), () -> guard.stop(paths, run));
       if (isToBeCopied()) {
         OwnDataCopy copy = new OwnDataCopy(host, paths, swap);
         run.change(copying(), () -> copy.make(run));
@@ -131,13 +129,7 @@ public final class SystemdOwnData implements Restoration {
       }
       swap.carryOut(run);
     }
-    run.change(starting(), () -> new CopyGuard(host, seen.name()).start());
-  }
-
-  private void stop(RunContext run) {
-    HostFile.must(host, DataDirectoryScripts.noteUnit(seen.name(), paths.unitState()));
-    new CopyGuard(host, seen.name()).guard();
-    SystemdStop.withoutQuorum(seen.name(), host, run);
+    run.change(starting(), guard::start);
   }
 
   private String forcedUnit() {

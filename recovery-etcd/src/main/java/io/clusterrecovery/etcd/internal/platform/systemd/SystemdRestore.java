@@ -13,7 +13,6 @@ import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.PeerNameRules;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
-import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
@@ -90,23 +89,14 @@ public final class SystemdRestore implements Restoration {
 
   @Override
   public void carryOut(RunContext run) {
+    CopyGuard guard = new CopyGuard(host, unit);
     if (!inPlace()) {
       aside.restore(run);
       order.gate().pass(run);
-      run.change(stopping(), () -> stop(run));
+      run.change(stopping(), () -> guard.stop(paths, run));
       aside.moveIn(run);
     }
-    run.change(starting(), this::start);
-  }
-
-  private void stop(RunContext run) {
-    HostFile.must(host, DataDirectoryScripts.noteUnit(unit, paths.unitState()));
-    new CopyGuard(host, unit).guard();
-    SystemdStop.withoutQuorum(unit, host, run);
-  }
-
-  private void start() {
-    new CopyGuard(host, unit).start();
+    run.change(starting(), guard::start);
   }
 
   @Override
