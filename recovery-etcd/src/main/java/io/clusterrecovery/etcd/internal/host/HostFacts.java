@@ -14,6 +14,7 @@ public final class HostFacts {
   /** Arguments: data directory, a host name to resolve, the run's folder. */
   private static final String SCRIPT =
       ToolFolders.IN_PATH
+          + CopyLock.LOOK
           + """
           data=$1; name=$2; run=$3
           near() { while [ ! -e "$1" ]; do set -- "$(dirname "$1")"; done; echo "$1"; }
@@ -78,6 +79,11 @@ public final class HostFacts {
 
   public boolean hasMember() {
     return answers.is("member");
+  }
+
+  /** Whether a script has the {@link CopyLock}: then the data may move at any moment. */
+  public boolean isCopying() {
+    return answers.is("copying");
   }
 
   public boolean hasRestoredAside() {

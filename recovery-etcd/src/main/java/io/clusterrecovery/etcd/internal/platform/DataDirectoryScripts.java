@@ -28,7 +28,7 @@ public final class DataDirectoryScripts {
    * Moves data to a new numbered folder with a manifest, unless that was done. Arguments: data
    * directory, where it goes, what it is, and what must be there to take its place, if anything.
    */
-  private static final String MOVE =
+  static final String MOVE =
       """
       set -eu
       [ -z "${4:-}" ] || [ -e "$4" ] || { echo "there is nothing to move in" >&2; exit 1; }
@@ -138,11 +138,6 @@ public final class DataDirectoryScripts {
   static Command moveAside(RestorePaths paths) {
     String what = "etcd data directory, moved aside by a restore";
     return move(paths, paths.oldData(), what, paths.restored() + "/member");
-  }
-
-  /** Moves restored data out of the way again. */
-  public static Command moveRestoredOut(RestorePaths paths) {
-    return move(paths, paths.restored() + "-undone", "restored, moved aside by a rollback", "");
   }
 
   /** Moves what a learner has written aside. */

@@ -8,6 +8,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Undo.Stage;
+import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
@@ -25,9 +26,13 @@ import java.util.List;
  */
 public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
 
-  public static DataUndo of(RemoteHost host, String dataDir, RunId undone) {
+  /** Looks where the data is. The plan is refused while the data is still being copied. */
+  public static DataUndo of(RemoteHost host, String dataDir, RunId undone, Plan.Builder plan) {
     String runFolder = RunFolder.of(undone);
     HostFacts facts = HostFacts.of(host, dataDir, "localhost", runFolder);
+    if (facts.isCopying()) {
+      plan.refuse(CopyLock.refusal(host.name()));
+    }
     return new DataUndo(
         host, RestorePaths.of(dataDir, runFolder, facts.runFolderOnSameDevice()), facts);
   }
@@ -78,11 +83,18 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
 
   public void carryOut(RunContext run) {
     if (isRestored()) {
-      run.change(moveOut(), () -> HostFile.must(host, DataDirectoryScripts.moveRestoredOut(paths)));
+      run.change(moveOut(), this::moveRestoredOut);
     }
     if (isMoved()) {
       run.change(moveBack(), () -> script(DataDirectoryScripts.MOVE_BACK));
     }
+  }
+
+  /** Moves restored data out of the way again. To another file system, that is a copy. */
+  public void moveRestoredOut() {
+    String what = "restored, moved aside by a rollback";
+    CopyLock.run(
+        host, DataDirectoryScripts.MOVE, paths.dataDir(), paths.restored() + "-undone", what);
   }
 
   /** Removes what was never moved in, and the tool that a restore may have left. */

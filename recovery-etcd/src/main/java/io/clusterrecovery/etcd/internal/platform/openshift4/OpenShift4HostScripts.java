@@ -5,7 +5,6 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
-import java.time.Duration;
 import java.util.stream.Stream;
 
 /** What is done to a master of OpenShift 4 around its recovery scripts, each safe to repeat. */
@@ -185,11 +184,6 @@ final class OpenShift4HostScripts {
   /** Runs one of those on a host, where it must succeed. */
   static CommandResult run(RemoteHost host, String script, String... arguments) {
     return HostFile.must(host, command(script, arguments));
-  }
-
-  /** Runs one that moves or copies much. */
-  static void runLong(RemoteHost host, Duration limit, String script, String... arguments) {
-    HostFile.must(host, command(script, arguments).limit(limit));
   }
 
   static Command command(String script, String... arguments) {

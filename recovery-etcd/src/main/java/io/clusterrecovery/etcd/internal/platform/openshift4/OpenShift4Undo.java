@@ -6,18 +6,15 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Undo;
-import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
-import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Puts back what a restore has moved or copied on a master: data, then manifests, then kubelet. */
 public final class OpenShift4Undo {
-  private static final Duration COPY_LIMIT = Duration.ofMinutes(15);
 
   private final RemoteHost host;
   private final RunId undone;
@@ -26,11 +23,11 @@ public final class OpenShift4Undo {
   private final OpenShift4Host pods;
   private final boolean halfWay;
 
-  private OpenShift4Undo(RemoteHost host, RunId undone) {
+  private OpenShift4Undo(RemoteHost host, RunId undone, Plan.Builder plan) {
     this.host = host;
     this.undone = undone;
     this.folder = RunFolder.of(undone);
-    this.data = DataUndo.of(host, OpenShift4Files.DATA, undone);
+    this.data = DataUndo.of(host, OpenShift4Files.DATA, undone, plan);
     this.pods = new OpenShift4Host(host, folder);
     OpenShift4Facts facts = OpenShift4Facts.of(host, folder);
     boolean aside = host.read(folder + "/manifests/" + OpenShift4Files.ETCD).isPresent();
@@ -38,7 +35,7 @@ public final class OpenShift4Undo {
   }
 
   public static Undo prepare(RemoteHost host, RunId undone, Plan.Builder plan) {
-    OpenShift4Undo undo = new OpenShift4Undo(host, undone);
+    OpenShift4Undo undo = new OpenShift4Undo(host, undone, plan);
     if (undo.data.isRestored()) {
       undo.data.refuseIfMounted(plan);
     }
@@ -77,15 +74,11 @@ public final class OpenShift4Undo {
   /** The old data may be on another file system, from which a rename does not lead back. */
   private void move(Change change) {
     if (change.id().startsWith("rollback/move-out")) {
-      HostFile.must(host, DataDirectoryScripts.moveRestoredOut(data.paths()).limit(COPY_LIMIT));
+      data.moveRestoredOut();
       return;
     }
-    OpenShift4HostScripts.runLong(
-        host,
-        COPY_LIMIT,
-        OpenShift4HostScripts.MOVE_BACK,
-        OpenShift4Files.DATA,
-        folder + "/etcd-data-1");
+    CopyLock.run(
+        host, OpenShift4HostScripts.MOVE_BACK, OpenShift4Files.DATA, folder + "/etcd-data-1");
   }
 
   /** Nothing is awaited: without quorum neither etcd nor an API server gets ready. */

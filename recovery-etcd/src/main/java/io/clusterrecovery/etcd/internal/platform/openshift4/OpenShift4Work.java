@@ -7,6 +7,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Upload;
+import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
@@ -16,12 +17,10 @@ import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Move.Seen;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Order.Backup;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodScripts;
-import java.time.Duration;
 import java.util.List;
 
 /** Does on a master what a restore consists of, each part safe to repeat. */
 final class OpenShift4Work {
-  private static final Duration COPY_LIMIT = Duration.ofMinutes(15);
 
   /**
    * Where a run keeps manifests that are not those of before, but what the script has put there.
@@ -119,28 +118,19 @@ final class OpenShift4Work {
   }
 
   private void copyData() {
-    Command copy =
-        Command.of(
-            "sh",
-            "-c",
-            DataDirectoryScripts.COPY_ASIDE,
-            "sh",
-            OpenShift4Files.DATA,
-            folder + "/etcd-data");
-    HostFile.must(host, copy.asRoot().limit(COPY_LIMIT));
+    CopyLock.run(
+        host, DataDirectoryScripts.COPY_ASIDE, OpenShift4Files.DATA, folder + "/etcd-data");
   }
 
   private void moveData() {
-    OpenShift4HostScripts.runLong(
-        host, COPY_LIMIT, OpenShift4HostScripts.MOVE_DATA, OpenShift4Files.DATA, oldData());
+    CopyLock.run(host, OpenShift4HostScripts.MOVE_DATA, OpenShift4Files.DATA, oldData());
   }
 
   /** From 4.18 on, the script reads how far to raise revisions from a file beside the data. */
   private void tidy() {
     boolean reads = facts.release().filter(OpenShift4Release::hasQuorumRestore).isPresent();
-    OpenShift4HostScripts.runLong(
+    CopyLock.run(
         host,
-        COPY_LIMIT,
         OpenShift4HostScripts.TIDY,
         OpenShift4Files.DATA,
         OpenShift4Files.BACKUP,

@@ -10,6 +10,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
@@ -143,8 +144,10 @@ public final class OpenShift41Restore implements Restoration {
   private void act(OpenShift41Move move) {
     switch (move) {
       case PUT_MANIFESTS_BACK -> putBack(OpenShift41Move.toPutBack(facts));
-      case TAKE_COPY_IN -> script(OpenShift41HostScripts.TAKE_COPY_IN, runFolder + "/etcd-data-1");
-      case ARCHIVE_ASSETS -> script(OpenShift41HostScripts.ARCHIVE, runFolder + "/assets-before");
+      case TAKE_COPY_IN ->
+          CopyLock.run(host, OpenShift41HostScripts.TAKE_COPY_IN, runFolder + "/etcd-data-1");
+      case ARCHIVE_ASSETS ->
+          CopyLock.run(host, OpenShift41HostScripts.ARCHIVE, runFolder + "/assets-before");
       case END_ETCD -> script(OpenShift41HostScripts.END_ETCD);
       case PUT_RIGHT -> putRight();
       default -> throw new IllegalStateException(move + " is no single act");
@@ -207,9 +210,9 @@ public final class OpenShift41Restore implements Restoration {
   }
 
   private void keep() {
-    script(OpenShift41HostScripts.TAKE_COPY_IN, runFolder + "/etcd-data-1");
+    CopyLock.run(host, OpenShift41HostScripts.TAKE_COPY_IN, runFolder + "/etcd-data-1");
     script(OpenShift41HostScripts.NOTE_NONE, runFolder + "/etcd-data-1");
-    script(OpenShift41HostScripts.ARCHIVE, runFolder + "/assets");
+    CopyLock.run(host, OpenShift41HostScripts.ARCHIVE, runFolder + "/assets");
     script(OpenShift41HostScripts.MARK, runFolder + "/script-complete");
     job.forget();
   }

@@ -7,9 +7,8 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Undo;
-import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
-import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Move.Script;
@@ -24,16 +23,16 @@ public final class OpenShift41Undo {
   private final DataUndo data;
   private final boolean ranBefore;
 
-  private OpenShift41Undo(RemoteHost host, RunId undone) {
+  private OpenShift41Undo(RemoteHost host, RunId undone, Plan.Builder plan) {
     this.host = host;
     this.undone = undone;
     this.runFolder = RunFolder.of(undone);
-    this.data = DataUndo.of(host, OpenShift41Facts.DATA_DIR, undone);
+    this.data = DataUndo.of(host, OpenShift41Facts.DATA_DIR, undone, plan);
     this.ranBefore = data.ranBefore();
   }
 
   public static Undo prepare(RemoteHost host, RunId undone, Plan.Builder plan) {
-    OpenShift41Undo undo = new OpenShift41Undo(host, undone);
+    OpenShift41Undo undo = new OpenShift41Undo(host, undone, plan);
     OpenShift41Facts facts = undo.facts();
     RestoreScriptJob.Seen script = undo.script();
     for (OpenShift41UndoMove move : OpenShift41UndoMove.left(facts, script, undo.ranBefore)) {
@@ -69,7 +68,7 @@ public final class OpenShift41Undo {
     }
     requireAsBefore(run);
     RestoreCommand.end(host, undone);
-    script(OpenShift41HostScripts.ARCHIVE, runFolder + "/assets");
+    CopyLock.run(host, OpenShift41HostScripts.ARCHIVE, runFolder + "/assets");
     script(OpenShift41HostScripts.FORGET, runFolder);
     data.dropAside();
   }
@@ -81,10 +80,10 @@ public final class OpenShift41Undo {
         script(OpenShift41HostScripts.MANIFESTS_ASIDE, runFolder + "/manifests");
         script(OpenShift41HostScripts.STOP_ALL);
       }
-      case MOVE_OUT -> HostFile.must(host, DataDirectoryScripts.moveRestoredOut(data.paths()));
+      case MOVE_OUT -> data.moveRestoredOut();
       case MOVE_BACK -> {
-        script(OpenShift41HostScripts.TAKE_COPY_IN, runFolder + "/etcd-data-1");
-        script(OpenShift41HostScripts.MOVE_OLD_BACK, runFolder + "/etcd-data-1");
+        CopyLock.run(host, OpenShift41HostScripts.TAKE_COPY_IN, runFolder + "/etcd-data-1");
+        CopyLock.run(host, OpenShift41HostScripts.MOVE_OLD_BACK, runFolder + "/etcd-data-1");
       }
       case START -> start(now);
     }

@@ -1,7 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
@@ -14,8 +13,8 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.PeerNameRules;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
@@ -33,7 +32,7 @@ import java.util.List;
 /** Makes a survivor whose etcd the kubelet runs a cluster of one, by its own data. */
 public final class StaticPodOwnData implements Restoration {
   private static final Duration FORCE_LIMIT = Duration.ofMinutes(10);
-  private static final Duration COPY_LIMIT = Duration.ofMinutes(15);
+
   private static final Duration PACE = Duration.ofMillis(300);
   private static final String FLAG = "--force-new-cluster";
 
@@ -129,12 +128,7 @@ public final class StaticPodOwnData implements Restoration {
   }
 
   private void copyAside() {
-    HostFile.must(
-        host,
-        Command.of(
-                "sh", "-c", DataDirectoryScripts.COPY_ASIDE, "sh", paths.dataDir(), paths.oldData())
-            .asRoot()
-            .limit(COPY_LIMIT));
+    CopyLock.run(host, DataDirectoryScripts.COPY_ASIDE, paths.dataDir(), paths.oldData());
   }
 
   /** As long as the original manifest is aside, etcd was not started without the flag. */

@@ -37,7 +37,7 @@ public final class StaticPodUndo {
   public static Undo prepare(
       RemoteHost host, RunId undone, StaticPodFiles files, Plan.Builder plan) {
     String dataDir = files.etcd().flatMap(StaticPodRules::dataDir).orElse("/nonexistent");
-    DataUndo data = DataUndo.of(host, dataDir, undone);
+    DataUndo data = DataUndo.of(host, dataDir, undone, plan);
     if (!data.facts().hasDataDir()) {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,

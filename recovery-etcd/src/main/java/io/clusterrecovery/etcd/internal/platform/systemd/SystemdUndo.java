@@ -38,7 +38,7 @@ public final class SystemdUndo {
       String unit, SystemdCaches caches, RemoteHost host, RunId undone, Plan.Builder plan) {
     EtcdUnit seen = EtcdUnit.of(host, unit);
     String dataDir = seen.dataDirectory().orElse("/nonexistent");
-    DataUndo data = DataUndo.of(host, dataDir, undone);
+    DataUndo data = DataUndo.of(host, dataDir, undone, plan);
     data.refuseIfMixedUp(plan);
     Plan.Builder refusing = data.isRestored() ? plan : Plan.of("what cannot have read it", unit);
     CacheUndo users = new CacheUndo(data, caches.holders(false, refusing));

@@ -143,8 +143,8 @@ class OpenShift41UndoTest {
 
   private List<String> acts() {
     return host.commands().stream()
-        .filter(command -> command.arguments().size() > 2)
-        .map(command -> SCRIPTS.getOrDefault(command.arguments().get(2), ""))
+        .flatMap(command -> command.arguments().stream())
+        .map(argument -> SCRIPTS.getOrDefault(argument, ""))
         .filter(name -> !name.isEmpty())
         .toList();
   }
