@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /** The files that an {@code Include} of an OpenSSH configuration names. */
@@ -34,13 +35,16 @@ final class IncludedFiles {
       return Stream.empty();
     }
     List<Path> found = new ArrayList<>();
-    String glob = name.replaceAll("[{}]", "\\\\$0").replaceAll("\\*+", "*");
+    // For glob(3), braces are plain characters, and so is a bracket that nothing closes.
+    String glob = name.replaceAll("[{}]|\\[(?!.*])", "\\\\$0").replaceAll("\\*+", "*");
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, glob)) {
       for (Path file : files) {
         if (name.startsWith(".") || !String.valueOf(file.getFileName()).startsWith(".")) {
           found.add(file);
         }
       }
+    } catch (PatternSyntaxException e) {
+      return Stream.empty(); // a range such as [z-a], which no name fits
     } catch (IOException e) {
       throw SshConfig.unreadable(folder + " cannot be read: " + FailureText.of(e, folder) + ".", e);
     }

@@ -215,6 +215,17 @@ class SshConfigTest {
     }
   }
 
+  /** The users are those that {@code ssh -G} of OpenSSH 9.2 prints. */
+  @ParameterizedTest
+  @CsvSource({"a[b, included", "a[*, included", "[a-c][b, included", "[z-a]*, other"})
+  void settings_includeWithBracketsThatAreNoSet_readsWhatSshReads(String pattern, String user)
+      throws IOException {
+    Files.createDirectories(home.resolve(".ssh"));
+    Files.writeString(home.resolve(".ssh/a[b"), "User included\n");
+
+    assertThat(read("Include " + pattern + "\nUser other\n").first("user")).contains(user);
+  }
+
   @Test
   void settings_includeAndMatch_applyWhereTheyStand() throws IOException {
     Files.createDirectories(home.resolve(".ssh/config.d"));
