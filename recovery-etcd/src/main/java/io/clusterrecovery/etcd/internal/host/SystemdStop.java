@@ -22,7 +22,7 @@ public final class SystemdStop {
       systemctl stop --no-block "$1" || exit 1
       systemctl kill --signal=SIGKILL "$1" 2>/dev/null || true
       timeout 5 systemctl stop "$1" 2>/dev/null || true
-      systemctl is-active "$1" || true
+      systemctl show "$1" --property=ActiveState | cut -d= -f2
       """;
 
   private SystemdStop() {}
