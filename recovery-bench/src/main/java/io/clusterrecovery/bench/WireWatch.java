@@ -37,7 +37,8 @@ final class WireWatch implements AutoCloseable {
 
   /** {@return what has passed; it is not watched any longer} */
   List<WirePacket> packets() {
-    python.destroy();
+    // Process.destroy() would close the pipe before the last packets are read.
+    python.toHandle().destroy();
     return packets.join();
   }
 
