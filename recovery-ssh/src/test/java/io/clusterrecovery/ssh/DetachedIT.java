@@ -180,6 +180,40 @@ class DetachedIT {
     }
   }
 
+  /** Imitates systemd 262, which makes one dollar sign of two unless it is told not to. */
+  @Test
+  void start_systemdThatExpandsVariables_passesArgumentsAsTheyAre() {
+    String expanding =
+        """
+        [ "$1" != --help ] || exec echo '  --expand-environment=BOOL'
+        case " $* " in
+          *' --expand-environment=no '*) [[ $(/usr/bin/systemd-run -h) = *expand-env* ]] || shift ;;
+          *) set -- "${@//'$$'/$}" ;;
+        esac
+        exec /usr/bin/systemd-run "$@"
+        """;
+
+    CommandResult result = withSystemdRun(expanding, "echo '$$ ${HOME}'; cat /proc/self/cgroup");
+
+    assertThat(result.out()).startsWith("$$ ${HOME}\n").contains("/cluster-recovery-scoped-");
+  }
+
+  @Test
+  void start_systemdMakesNoScope_runsOnceWithoutOne() {
+    assertThat(withSystemdRun("exit 1", "echo ran").out()).isEqualTo("ran\n");
+  }
+
+  private CommandResult withSystemdRun(String imitation, String script) {
+    String file = "/usr/local/bin/systemd-run";
+    target.inside(
+        "cat >%1$s <<'E'\n#!/bin/bash\n%2$s\nE\nchmod 755 %1$s".formatted(file, imitation));
+    try {
+      return host.start("scoped", shell(script)).follow(0, LIMIT, line -> {});
+    } finally {
+      target.inside("rm " + file);
+    }
+  }
+
   @Test
   void start_afterAPowerCutDuringAStart_leavesNothingOfThat() {
     target.inside("mkdir -p " + JOBS + "/.once.0badb007.abcdef");

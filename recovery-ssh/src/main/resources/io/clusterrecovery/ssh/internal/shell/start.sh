@@ -38,15 +38,21 @@ cd /
 set -- /bin/sh -c "$runner" cluster-recovery-job "$name" "$work" "$job" "$@"
 # Without a session of its own it still has no terminal whose end could be its end.
 if command -v setsid >/dev/null; then set -- setsid "$@"; fi
-# A scope of its own is not ended with the login's session, or the SSH server, that this runs in.
-scope="systemd-run --quiet --scope --collect --slice=system.slice"
-if [ -d /run/systemd/system ] && $scope true >/dev/null 2>&1 </dev/null; then
-  set -- $scope --unit="cluster-recovery-$name-$$.scope" \
-    --description="detached command $name" -- "$@"
-fi
 trap '' HUP
-state=$({
-  CLUSTER_RECOVERY_JOB=$name "$@" 3>&1 >/dev/null 2>&1 </dev/null &
-})
+detach() { CLUSTER_RECOVERY_JOB=$name "$@" 3>&1 >/dev/null 2>&1 </dev/null & }
+state=
+# A scope of its own is not ended with the login's session, or the SSH server, that this runs in.
+if [ -d /run/systemd/system ]; then
+  # Newer versions replace variables in a scope's arguments, and older ones lack the option against
+  # that (systemd-run(1)).
+  literal=
+  case $(systemd-run --help 2>/dev/null) in
+    *--expand-environment*) literal=--expand-environment=no ;;
+  esac
+  state=$(detach systemd-run $literal --quiet --scope --collect --slice=system.slice \
+    --unit="cluster-recovery-$name-$$.scope" --description="detached command $name" -- "$@")
+fi
+# Where systemd makes no scope, nobody has claimed the prepared folder.
+if [ -z "$state" ] && [ -d "$work" ]; then state=$(detach "$@"); fi
 reply
 printf 'state=%s\n\n' "${state:-failed}"
