@@ -6,12 +6,15 @@ if ! [ -f "$job/process" ]; then
   printf 'state=absent\n\n'
   exit 0
 fi
+# The end of a command is often close behind its latest output, so the first look is taken in parts.
+pauses='0.02 0.02 0.02 0.02 0.02'
 while :; do
   look
   size=$(wc -c <"$job/output")
   if [ "$state" != running ] || [ "$size" -gt "$from" ] || [ "$looks" -le 0 ]; then break; fi
   looks=$((looks - 1))
-  sleep 0.1
+  for pause in $pauses; do [ -f "$job/status" ] || sleep "$pause"; done
+  pauses=0.1
 done
 if [ "$from" -lt 0 ]; then
   from=$((size > max ? size - max : 0))
