@@ -221,7 +221,9 @@ class OpenShift41FailuresIT {
   void restore_connectionsThatBreakAndALimitThatPasses_doNotEndTheScript() throws Exception {
     RestoreBook book = book();
     EventListener breaking =
-        new AtLine("Stopping etcd..", () -> host.script("pkill -f 'sshd: core'; true").orThrow());
+        new AtLine(
+            "Stopping etcd..",
+            () -> host.script("pkill -f 'sshd(-session)?: core'; true").orThrow());
     OpenShift41Scripts impatient = OpenShift41.scripts().scriptLimit(Duration.ofSeconds(5));
 
     RecoveryException failed = book.fails(survivor.restorer(survivor.ssh(), impatient), breaking);

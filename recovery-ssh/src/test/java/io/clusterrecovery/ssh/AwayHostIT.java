@@ -50,7 +50,7 @@ class AwayHostIT {
   void run_serverProcessesStand_isNoticedWithinSeconds() {
     try (SshHost host = target.ssh()) {
       CompletableFuture<?> running = started(host);
-      target.inside("pkill -STOP -f '^sshd: core'");
+      target.inside("pkill -STOP -f '^sshd(-session)?: core'");
       assertThat(failureWithin(NOTICED, running)).isEqualTo(Code.CONNECTION_LOST);
     }
   }

@@ -32,7 +32,7 @@ public final class Fault {
   /** The open SSH connections of the user {@code core} break; passes by itself. */
   // Until none is left: a server that has just let somebody in forks once more.
   public static final Fault CONNECTIONS_CUT =
-      scripted("connections cut", "while pkill -KILL -f '^sshd: core'; do :; done", "");
+      scripted("connections cut", "while pkill -KILL -f '^sshd(-session)?: core'; do :; done", "");
 
   /** etcd is killed; passes by itself, since systemd or the kubelet starts it again. */
   public static final Fault ETCD_KILLED = scripted("etcd killed", "pkill -KILL -x etcd", "");
