@@ -31,7 +31,7 @@ public record CommandLine(String login, boolean password) {
       "exec env -i \"PATH=$PATH\" \"HOME=$HOME\" LC_ALL=C sudo %s -- sh -c %s sh ";
 
   private static final String UNSET =
-      "unset LC_ALL SUDO_COMMAND SUDO_USER SUDO_UID SUDO_GID MAIL TERM\n";
+      "unset LC_ALL SUDO_COMMAND SUDO_USER SUDO_UID SUDO_GID SUDO_HOME MAIL TERM\n";
 
   /**
    * {@return the text for a command}
