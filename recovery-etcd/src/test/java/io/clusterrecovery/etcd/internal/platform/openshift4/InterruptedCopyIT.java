@@ -102,7 +102,7 @@ class InterruptedCopyIT {
         () -> resumed.isDone() || host.script("[ $(pgrep -cx flock) = 2 ]").ok());
     host.run("touch", "/root/go").orThrow();
     awaitFile("/root/ended");
-    Await.until("the second script has ended", LIMIT, resumed::isDone);
+    assertThat(resumed).succeedsWithin(LIMIT);
     return host.run("cat", "/root/kept-1/member/db").orThrow().strip();
   }
 
