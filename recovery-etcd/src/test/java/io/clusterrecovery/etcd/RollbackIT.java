@@ -64,6 +64,17 @@ class RollbackIT {
   }
 
   @Test
+  void rollback_crashWhileTheToolRan_removesTheGuardThatWasOff() {
+    CrashingHost crashing = new CrashingHost(ssh, "ConditionPathExists", CrashingHost.When.AFTER);
+    assertThatThrownBy(() -> restorer(crashing).restore()).isInstanceOf(CrashingHost.Crash.class);
+
+    restorer(ssh).rollback();
+
+    assertOldDataServes();
+    left.assertNoDropIn();
+  }
+
+  @Test
   void rollback_ofAVerifiedRestore_putsTheOldDataBackAndIsDoneOnce() throws Exception {
     RestoreResult restored = restorer(ssh).restore();
     Plan plan = restorer(ssh).undoing().plan();

@@ -63,6 +63,7 @@ class SystemdFaultsIT {
                 .isInstanceOf(StepFailedException.class)
                 .hasMessageContaining("The old data is in place, unchanged")
                 .hasMessageContaining("rollback()"));
+    left.assertNoDropIn();
 
     restorer(ssh).rollback();
     assertAsBefore();
@@ -158,6 +159,7 @@ class SystemdFaultsIT {
 
   private void assertAsBefore() {
     left.assertOldDataServes();
+    left.assertNoDropIn();
     assertThat(
             survivor
                 .script(

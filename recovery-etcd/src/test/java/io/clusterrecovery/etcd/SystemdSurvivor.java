@@ -66,6 +66,11 @@ final class SystemdSurvivor implements AutoCloseable {
         .isIn("active", "activating");
   }
 
+  void assertNoDropIn() {
+    assertThat(host.script("systemctl show etcd -p DropInPaths,NeedDaemonReload").orThrow().lines())
+        .containsExactlyInAnyOrder("DropInPaths=", "NeedDaemonReload=no");
+  }
+
   void assertOldData() {
     assertThat(host.script("cat /var/lib/etcd/member/old-data").orThrow()).isEqualTo("old");
   }

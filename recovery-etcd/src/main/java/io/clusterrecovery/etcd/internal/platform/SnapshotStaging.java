@@ -129,8 +129,12 @@ public final class SnapshotStaging {
     return all;
   }
 
-  /** A tool that does not work on that host is found out before the snapshot is copied. */
-  public void restore(RunContext run) {
+  /**
+   * A tool that does not work on that host is found out before the snapshot is copied.
+   *
+   * @param meanwhile runs while the tool works, before the last proof that quorum is lost
+   */
+  public void restore(RunContext run, Runnable meanwhile) {
     RestoreTool tool = brought.map(its -> install(its, run)).orElseGet(facts::tool);
     order.gate().approach(run);
     Duration begun = run.clock().elapsed();
@@ -148,7 +152,7 @@ public final class SnapshotStaging {
                   }
                 }));
     order.gate().approach(run);
-    run.change(restoreAside(), () -> restore(tool, run));
+    run.change(restoreAside(), () -> restore(tool, run, meanwhile));
     brought.ifPresent(its -> its.remove(host));
   }
 
@@ -208,7 +212,7 @@ public final class SnapshotStaging {
     }
   }
 
-  private void restore(RestoreTool tool, RunContext run) {
+  private void restore(RestoreTool tool, RunContext run, Runnable meanwhile) {
     String name = RestoreCommand.jobName(run.runId());
     Optional<DetachedCommand> earlier = host.find(name);
     if (earlier.isEmpty() || failed(earlier.get())) {
@@ -217,6 +221,7 @@ public final class SnapshotStaging {
     }
     DetachedCommand job = host.start(name, RestoreCommand.of(order, tool, paths).limit(LIMIT));
     RestoredRevision.write(host, run.runId(), RestoredRevision.of(order, tool));
+    meanwhile.run();
     CommandResult result = job.follow(0, run.within(LIMIT), line -> run.line(line.text()));
     if (!result.succeeded()) {
       throw run.failure(

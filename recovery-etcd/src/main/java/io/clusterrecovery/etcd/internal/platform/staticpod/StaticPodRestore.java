@@ -99,7 +99,7 @@ public final class StaticPodRestore implements Restoration {
   public void carryOut(RunContext run) {
     String before = run.once("container-of-etcd", () -> pods.container(etcd));
     if (!inPlace()) {
-      aside.restore(run);
+      aside.restore(run, () -> {});
       order.gate().pass(run);
       run.change(changes.manifestsAside(), pods::moveAside);
       run.change(changes.stop(), () -> pods.stop(paths.unitState(), run));

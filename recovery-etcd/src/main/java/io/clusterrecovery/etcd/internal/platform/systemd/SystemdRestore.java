@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.platform.systemd;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
@@ -91,8 +92,13 @@ public final class SystemdRestore implements Restoration {
   public void carryOut(RunContext run) {
     CopyGuard guard = new CopyGuard(host, unit);
     if (!inPlace()) {
-      aside.restore(run);
-      order.gate().pass(run);
+      try {
+        aside.restore(run, guard::install);
+        order.gate().pass(run);
+      } catch (RecoveryException e) {
+        guard.withdraw(e);
+        throw e;
+      }
       run.change(stopping(), () -> guard.stop(paths, run));
       aside.moveIn(run);
     }

@@ -1,0 +1,145 @@
+package io.clusterrecovery.etcd.internal.platform.systemd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.EtcdLab;
+import io.clusterrecovery.etcd.internal.host.CopyLock;
+import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.ssh.SshHost;
+import io.clusterrecovery.testkit.LabHost;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** When a real systemd lets a guarded unit start. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CopyGuardIT {
+  private static final String FOLDER = "/run/systemd/system/guarded.service.d";
+  private static final String DROP_IN = FOLDER + "/90-cluster-recovery-copying.conf";
+
+  private EtcdLab lab;
+  private LabHost host;
+  private SshHost ssh;
+  private CopyGuard guard;
+
+  @BeforeAll
+  void boot() {
+    lab = EtcdLab.of("a");
+    host = lab.lab.host("a");
+    ssh = lab.ssh(host);
+    guard = new CopyGuard(ssh, "guarded");
+    host.script(
+            """
+            cat > /run/systemd/system/guarded.service <<END
+            [Unit]
+            StartLimitIntervalSec=0
+            [Service]
+            ExecStart=/bin/sleep 1000
+            END
+            systemctl daemon-reload && systemctl start guarded
+            """)
+        .orThrow();
+  }
+
+  @AfterEach
+  void startLeavesNothing() {
+    guard.start();
+
+    assertThat(starts()).isTrue();
+    assertNoGuard();
+  }
+
+  @AfterAll
+  void close() {
+    ssh.close();
+    lab.close();
+  }
+
+  @Test
+  void install_letsTheUnitStartUntilTheStop() {
+    guard.install();
+    assertThat(starts()).isTrue();
+
+    stop();
+    assertThat(starts()).isFalse();
+  }
+
+  @Test
+  void stop_rebootHasRemovedTheDropIn_guardsTheUnit() {
+    guard.install();
+    host.script("rm -r " + FOLDER + " && systemctl daemon-reload").orThrow();
+
+    stop();
+
+    assertThat(starts()).isFalse();
+  }
+
+  @Test
+  void stop_earlierAttemptEndedBeforeTheReload_guardsTheUnit() {
+    writeDropIn(DROP_IN + ".on");
+
+    stop();
+
+    assertThat(starts()).isFalse();
+  }
+
+  @Test
+  void withdraw_guardIsOff_removesIt() {
+    guard.install();
+
+    withdraw();
+
+    assertNoGuard();
+  }
+
+  @Test
+  void withdraw_earlierAttemptStoppedTheUnit_keepsTheGuard() {
+    stop();
+    guard.install();
+
+    withdraw();
+
+    assertThat(starts()).isFalse();
+  }
+
+  @Test
+  void withdraw_guardOfAnEarlierRelease_keepsIt() {
+    writeDropIn(DROP_IN);
+    guard.install();
+
+    withdraw();
+
+    assertThat(starts()).isFalse();
+  }
+
+  private void stop() {
+    guard.stop(RestorePaths.of("/root/data", "/root/run", true), RunContext.builder().build());
+  }
+
+  private void withdraw() {
+    RefusedException failure = new RefusedException(List.of(CopyLock.refusal("a")));
+    guard.withdraw(failure);
+    assertThat(failure).hasNoSuppressedExceptions();
+  }
+
+  private void writeDropIn(String absent) {
+    host.script(
+            "mkdir %s && printf '[Unit]\\nConditionPathExists=!%s\\n' > %s"
+                .formatted(FOLDER, absent, DROP_IN))
+        .orThrow();
+  }
+
+  private boolean starts() {
+    return host.script("systemctl restart guarded && systemctl is-active guarded").ok();
+  }
+
+  private void assertNoGuard() {
+    assertThat(host.run("test", "-e", FOLDER).ok()).isFalse();
+    assertThat(host.script("systemctl show guarded -P DropInPaths").orThrow()).isEmpty();
+  }
+}
