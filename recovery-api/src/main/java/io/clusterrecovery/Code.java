@@ -89,6 +89,8 @@ public enum Code {
   FILE_UNREADABLE,
   /** A file already exists or cannot be written. */
   FILE_UNWRITABLE,
+  /** A file, or the output of a command, is larger than the SDK's limit for it. */
+  FILE_TOO_LARGE,
   /** A detached command is still running. */
   STILL_RUNNING,
   /** A required name does not resolve, or resolves to a wrong address. */
@@ -121,6 +123,8 @@ public enum Code {
   API_ACCESS_DENIED,
   /** The kubeconfig has no context with that name, or the context is not complete. */
   CONTEXT_UNKNOWN,
+  /** The API does not answer at the address that nodes and users have for the cluster. */
+  ENDPOINT_UNREACHABLE,
   /** An operator of the cluster does not do what the recovery waits for. */
   OPERATOR_STALLED,
   /**
@@ -176,6 +180,8 @@ public enum Code {
   JOURNAL_LOCKED,
   /** The journal cannot be read, or belongs to another runbook. */
   JOURNAL_UNUSABLE,
+  /** The run has finished or was rolled back, so its approval no longer counts. */
+  RUN_ENDED,
   /** A wait reached its limit. */
   WAIT_TIMED_OUT,
   /** The thread was interrupted, and stopped at the next safe point. */
