@@ -16,6 +16,7 @@ final class ChangeRecorder {
   private final RunSettings settings;
   private final String step;
   private final @Nullable ChangeRecorder outer;
+  private final StepTasks tasks;
   private final List<Change> completed = new ArrayList<>();
   private final List<Change> unknown = new ArrayList<>();
 
@@ -23,6 +24,11 @@ final class ChangeRecorder {
     this.settings = settings;
     this.step = step;
     this.outer = outer;
+    this.tasks = new StepTasks(settings.tasks(), step, outer == null ? null : outer.tasks);
+  }
+
+  StepTasks tasks() {
+    return tasks;
   }
 
   synchronized List<Change> completed() {
@@ -31,6 +37,7 @@ final class ChangeRecorder {
 
   void perform(Change change, Runnable act) {
     requireConfirmed(change);
+    tasks.beforeChange();
     settings.memory().record(JournalEntry.Kind.INTENT, key(change), change.what());
     begun(change);
     settings.tell(new Event.ChangeStarted(settings.clock().now(), step, change));

@@ -6,6 +6,7 @@ import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalCopier;
 import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.journal.RunMemory;
+import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.report.ReportCollector;
 import io.clusterrecovery.internal.report.TimeLedger;
 import java.nio.file.Files;
@@ -136,6 +137,7 @@ final class Execution {
             new RunMemory(journal),
             settings.locks(id, steps),
             new DecisionLog(journal, settings.person()),
+            new TaskLog(journal),
             new TimeLedger());
     Duration start = run.clock().elapsed();
     run.decisions().decisions().forEach(d -> collector.on(new Event.Decided(d.at(), name, d)));
@@ -150,6 +152,7 @@ final class Execution {
         run.locks().release(line -> tell(run, line));
       }
       collector.took(name, run.clock().now(), run.times().between(start, run.clock().elapsed()));
+      collector.remains(name, run.clock().now(), run.tasks().open());
       return collector.report(name, id, outcome(failure), settings.journal, failure);
     } finally {
       run.locks().leave();

@@ -38,6 +38,9 @@ public record Plan(
   /** The name of facts that are printed before all others. */
   static final String WARNING = "warning";
 
+  /** The name of facts that are printed after all else. */
+  static final String REMAINS = "remains to do";
+
   private static final String VOUCHED = "you vouch that";
   private static final String TAKES = "The changes take ";
 
@@ -74,6 +77,11 @@ public record Plan(
     return values(WARNING);
   }
 
+  /** {@return the tasks that people must do after this plan was carried out; printed last} */
+  public List<String> remaining() {
+    return values(REMAINS).stream().distinct().toList();
+  }
+
   /** {@return what is true only because the caller said so, such as {@code master-1 is off}} */
   public List<String> vouched() {
     return values(VOUCHED);
@@ -101,7 +109,16 @@ public record Plan(
   /** {@return this plan as JSON} */
   public String toJson() {
     return Json.write(
-        new Stored(operation, target, facts, changes, refusals, forced, notes, PlanVersion.OWN));
+        new Stored(
+            operation,
+            target,
+            facts,
+            changes,
+            refusals,
+            forced,
+            notes,
+            PlanVersion.OWN,
+            remaining()));
   }
 
   /**
@@ -124,7 +141,8 @@ public record Plan(
       List<Refusal> refusals,
       List<String> forced,
       List<String> notes,
-      String version) {}
+      String version,
+      List<String> remaining) {}
 
   @Override
   public String toString() {
@@ -155,6 +173,17 @@ public record Plan(
     /** Adds a fact that a person must know before accepting the plan. */
     public Builder warn(String warning) {
       return fact(WARNING, warning);
+    }
+
+    /**
+     * Adds a task that people must do after the plan was carried out. It becomes a task of the run
+     * with the step's first change, or when the step succeeds without a change. Like a fact, it is
+     * part of the fingerprint.
+     *
+     * @param task one imperative sentence or two
+     */
+    public Builder remains(String task) {
+      return fact(REMAINS, task);
     }
 
     /**

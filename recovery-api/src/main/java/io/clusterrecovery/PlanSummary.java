@@ -31,7 +31,7 @@ final class PlanSummary {
     lines.addAll(decisive(List.of(plan)));
     plan.time().ifPresent(time -> lines.add(Wrapped.of("  takes    ", time)));
     lines.addAll(changes(plan, "  "));
-    return String.join("\n", lines);
+    return RemainingTasks.after(String.join("\n", lines), plan.remaining());
   }
 
   static String of(RunbookPlan plan) {
@@ -53,7 +53,7 @@ final class PlanSummary {
         lines.addAll(changes(own, "   "));
       }
     }
-    return String.join("\n", lines);
+    return RemainingTasks.after(String.join("\n", lines), plan.remaining());
   }
 
   /** What a step may change at all is in {@link RunbookPlan#details()} if it is not limited. */

@@ -10,7 +10,8 @@ final class PlanTable {
   private PlanTable() {}
 
   static String of(Plan plan) {
-    return warnings(plan.warnings()) + table(plan, plan.notes());
+    return RemainingTasks.after(
+        warnings(plan.warnings()) + table(plan, plan.notes()), plan.remaining());
   }
 
   static String warnings(List<String> warnings) {
@@ -28,7 +29,7 @@ final class PlanTable {
         "Plan: %s, %s (fingerprint %s)\n"
             .formatted(plan.operation(), plan.target(), plan.fingerprint()));
     plan.facts().stream()
-        .filter(f -> !f.name().equals(Plan.WARNING))
+        .filter(f -> !f.name().equals(Plan.WARNING) && !f.name().equals(Plan.REMAINS))
         .forEach(f -> text.append("  found   %s: %s\n".formatted(f.name(), f.value())));
     plan.forced().forEach(f -> text.append("  forced  %s\n".formatted(f)));
     notes.forEach(n -> text.append("  note    %s\n".formatted(n)));

@@ -9,8 +9,8 @@ import java.util.Set;
  * The first step of a recovery, which refuses for whatever would stop a later one too: all looks
  * are taken at the same time, so that one knows everything before the first change.
  *
- * <p>The plan is the first step's own; of the others it has the refusals, the forcings, and as a
- * note what was seen, since their facts may move before their turn comes.
+ * <p>The plan is the first step's own; of the others it has the refusals, forcings, warnings and
+ * tasks, and as a note what was seen, since their other facts may move before their turn comes.
  */
 record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks)
     implements RecoveryStep<R> {
@@ -36,10 +36,15 @@ record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks)
   }
 
   private static Plan merged(Plan own, List<Plan> others) {
+    List<Fact> facts = new ArrayList<>(own.facts());
     Set<Refusal> refusals = new LinkedHashSet<>(own.refusals());
     Set<String> forced = new LinkedHashSet<>(own.forced());
     List<String> notes = new ArrayList<>(own.notes());
     for (Plan other : others) {
+      other.facts().stream()
+          .filter(fact -> fact.name().equals(Plan.WARNING) || fact.name().equals(Plan.REMAINS))
+          .filter(fact -> !facts.contains(fact))
+          .forEachOrdered(facts::add);
       refusals.addAll(other.refusals());
       forced.addAll(other.forced());
       notes.add(
@@ -50,7 +55,7 @@ record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks)
     return new Plan(
         own.operation(),
         own.target(),
-        own.facts(),
+        facts,
         refusals.isEmpty() ? own.changes() : List.of(),
         List.copyOf(refusals),
         List.copyOf(forced),

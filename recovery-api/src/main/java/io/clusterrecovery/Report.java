@@ -6,6 +6,7 @@ import io.clusterrecovery.internal.json.Json;
 import io.clusterrecovery.internal.report.ReportBundle;
 import io.clusterrecovery.internal.report.ReportDecisions;
 import io.clusterrecovery.internal.report.ReportPage;
+import io.clusterrecovery.internal.report.ReportTasks;
 import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.TextTable;
@@ -102,6 +103,14 @@ public record Report(
         .orElse(List.of());
   }
 
+  /**
+   * {@return the tasks that people must still do} A resumed run also has the open tasks of its
+   * earlier attempts.
+   */
+  public List<String> remaining() {
+    return ReportTasks.in(runbook, timeline);
+  }
+
   /** {@return this report if the run succeeded} Otherwise throws the error that ended the run. */
   public Report orThrow() {
     if (failure != null) {
@@ -113,7 +122,17 @@ public record Report(
   /** {@return this report as JSON} */
   public String toJson() {
     return Json.writePretty(
-        new Told(runbook, run, outcome, decisions(), steps, waits, forced, timeShares(), timeline));
+        new Told(
+            runbook,
+            run,
+            outcome,
+            decisions(),
+            steps,
+            waits,
+            forced,
+            timeShares(),
+            timeline,
+            remaining()));
   }
 
   /** What of a report is part of its JSON. */
@@ -126,7 +145,8 @@ public record Report(
       List<Waited> waits,
       List<String> forced,
       List<TimeShare> timeShares,
-      List<Moment> timeline) {}
+      List<Moment> timeline,
+      List<String> remaining) {}
 
   /**
    * {@return this report as one HTML page} The page loads nothing and runs no script, so you can
@@ -179,7 +199,9 @@ public record Report(
     String ended = failure == null ? "" : "\n" + ending(failure);
     String decisions = ReportDecisions.text(decisions());
     String time = timeShares().isEmpty() ? "" : "\ntime: " + TimeText.words(timeShares());
-    return "Run %s of '%s': %s\n%s%s%s%s"
-        .formatted(run, runbook, outcome, decisions, TextTable.of(rows), time, ended);
+    String text =
+        "Run %s of '%s': %s\n%s%s%s%s"
+            .formatted(run, runbook, outcome, decisions, TextTable.of(rows), time, ended);
+    return RemainingTasks.after(text, remaining());
   }
 }

@@ -32,6 +32,8 @@ record ReviewedRelease(RecoveryStep<Boolean> release, List<RecoveryStep<?>> look
   }
 
   private static void add(Plan seen, Plan.Builder reviewed) {
+    seen.warnings().forEach(reviewed::warn);
+    seen.remaining().forEach(reviewed::remains);
     seen.notes().forEach(reviewed::warn);
     seen.refusals().forEach(refusal -> reviewed.warn(refusal.toString()));
   }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.internal.Deadline;
 import io.clusterrecovery.internal.journal.DecisionLog;
 import io.clusterrecovery.internal.journal.RunMemory;
+import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.report.TimeLedger;
@@ -121,9 +122,16 @@ public final class RunContext {
 
   private <R> R locked(RecoveryStep<R> step, Function<RunContext, R> act) {
     RunContext own = named(step);
-    return this.step.isEmpty()
-        ? own.settings.locks().during(() -> act.apply(own), own::line)
-        : act.apply(own);
+    if (!this.step.isEmpty()) {
+      return act.apply(own);
+    }
+    try {
+      return own.settings.locks().during(() -> act.apply(own), own::line);
+    } catch (RecoveryException e) {
+      // There is neither a result nor a report that could list them.
+      own.remaining().forEach(task -> own.line(Plan.REMAINS + ": " + task));
+      throw e;
+    }
   }
 
   /**
@@ -217,6 +225,35 @@ public final class RunContext {
     settings.decided(step, kind, what);
   }
 
+  /**
+   * Records a task that people must do after this step. The report lists it until a step calls
+   * {@link #resolved}, also after a failure or a resume. Call this while the step acts; for a task
+   * that is known beforehand, use {@link Plan.Builder#remains}.
+   *
+   * @param task one imperative sentence or two; the same text is listed once
+   */
+  public void remains(String task) {
+    changes.tasks().add(requireNonNull(task, "task"));
+  }
+
+  /**
+   * Takes a task off the list, because this step has done it or has seen that it is done. The task
+   * can be one of another step, or of an earlier attempt. Does nothing if no such task is open.
+   *
+   * @param task the same text as in {@link #remains} or {@link Plan.Builder#remains}
+   */
+  public void resolved(String task) {
+    changes.tasks().resolve(requireNonNull(task, "task"));
+  }
+
+  /**
+   * {@return the open tasks of this step so far} These are the tasks of its plan, of its earlier
+   * attempts in a resumed run, and of the steps that it has carried out.
+   */
+  public List<String> remaining() {
+    return changes.tasks().remaining();
+  }
+
   /** Reports the progress of a transfer. */
   public void transferred(TransferProgress progress) {
     tell(new Event.Transfer(now(), step, progress));
@@ -270,8 +307,11 @@ public final class RunContext {
       settings.locks().take(this::line);
     }
     RunContext own = forStep(step);
+    own.changes.tasks().plan(plan.remaining());
     try {
-      return prepared.act().apply(own);
+      R result = prepared.act().apply(own);
+      own.changes.tasks().commitPlanned();
+      return result;
     } catch (RuntimeException e) {
       throw own.changes.translated(e);
     }
@@ -379,7 +419,16 @@ public final class RunContext {
       DecisionLog decisions = new DecisionLog(null, Person.here(decidedBy, owner));
       return new RunContext(
           new RunSettings(
-              id, clock, listener, confirmation, end, memory, locks, decisions, new TimeLedger()),
+              id,
+              clock,
+              listener,
+              confirmation,
+              end,
+              memory,
+              locks,
+              decisions,
+              new TaskLog(null),
+              new TimeLedger()),
           "",
           null);
     }

@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import io.clusterrecovery.internal.Deadline;
 import io.clusterrecovery.internal.journal.DecisionLog;
 import io.clusterrecovery.internal.journal.RunMemory;
+import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.report.TimeLedger;
 import java.lang.System.Logger;
@@ -19,13 +20,23 @@ record RunSettings(
     RunMemory memory,
     HostLocks locks,
     DecisionLog decisions,
+    TaskLog tasks,
     TimeLedger times) {
   private static final Logger LOG = System.getLogger(RunContext.class.getName());
 
   /** {@return the same with locks of its own, for an operation by itself} */
   RunSettings lockingByItself() {
     return new RunSettings(
-        runId, clock, listener, confirmation, deadline, memory, locks.another(), decisions, times);
+        runId,
+        clock,
+        listener,
+        confirmation,
+        deadline,
+        memory,
+        locks.another(),
+        decisions,
+        tasks,
+        times);
   }
 
   /** Records a decision, unless the run has recorded it before. */

@@ -76,6 +76,11 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return plans().stream().flatMap(p -> p.warnings().stream()).distinct().toList();
   }
 
+  /** {@return the tasks that people must do after the run, of all steps that are planned} */
+  public List<String> remaining() {
+    return plans().stream().flatMap(p -> p.remaining().stream()).distinct().toList();
+  }
+
   /** {@return what is true only because the caller said so, of all steps, without duplicates} */
   public List<String> vouched() {
     return plans().stream().flatMap(p -> p.vouched().stream()).distinct().toList();
@@ -136,7 +141,7 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
 
   /** {@return this plan as JSON} */
   public String toJson() {
-    return Json.write(new Stored(runbook, steps, PlanVersion.OWN));
+    return Json.write(new Stored(runbook, steps, PlanVersion.OWN, remaining()));
   }
 
   /**
@@ -152,7 +157,8 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
   }
 
   /** A plan as it is written, with the version that made it. */
-  private record Stored(String runbook, List<Ahead> steps, String version) {}
+  private record Stored(
+      String runbook, List<Ahead> steps, String version, List<String> remaining) {}
 
   /** {@return whether another version of the SDK made it} */
   boolean isOfOtherVersion() {
@@ -183,9 +189,11 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
   public String details() {
     String maker = maker().map(person -> ", planned by " + person).orElse("");
     String head = PlanTable.warnings(warnings()) + "Runbook '" + runbook + "'" + maker + "\n";
-    return IntStream.range(0, steps.size())
-        .mapToObj(i -> numbered(i + 1, steps.get(i)))
-        .collect(Collectors.joining("\n", head, ""));
+    String text =
+        IntStream.range(0, steps.size())
+            .mapToObj(i -> numbered(i + 1, steps.get(i)))
+            .collect(Collectors.joining("\n", head, ""));
+    return RemainingTasks.after(text, remaining());
   }
 
   private static String numbered(int number, Ahead ahead) {

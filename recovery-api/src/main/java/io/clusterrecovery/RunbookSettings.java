@@ -4,6 +4,7 @@ import io.clusterrecovery.internal.Deadline;
 import io.clusterrecovery.internal.journal.DecisionLog;
 import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.RunMemory;
+import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.report.TimeLedger;
@@ -59,6 +60,7 @@ final class RunbookSettings {
         new RunMemory(null),
         locks(id, steps),
         new DecisionLog(null, person()),
+        new TaskLog(null),
         new TimeLedger());
   }
 

@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.journal.JournalFiles;
 import io.clusterrecovery.internal.journal.JournalLines;
 import io.clusterrecovery.internal.journal.RunMemory;
+import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.report.TimeLedger;
 import java.io.IOException;
@@ -229,6 +230,7 @@ class JournalTest {
             new RunMemory(journal),
             new HostLocks(new RunId("run"), HostLocks.Terms.NONE, clock),
             new DecisionLog(journal, "alice on laptop"),
+            new TaskLog(null),
             new TimeLedger());
     return new ChangeRecorder(settings, "step", null);
   }

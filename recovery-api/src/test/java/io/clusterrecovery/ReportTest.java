@@ -24,7 +24,8 @@ class ReportTest {
             "waits",
             "forced",
             "timeShares",
-            "timeline");
+            "timeline",
+            "remaining");
     assertThat(json.at("/runbook").asText()).isEqualTo("test book");
     assertThat(json.at("/outcome").asText()).isEqualTo("FAILED");
     assertThat(json.at("/forced/0").asText()).isEqualTo("acceptSnapshotWithoutChecksum");

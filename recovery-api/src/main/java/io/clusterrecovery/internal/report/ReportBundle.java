@@ -8,6 +8,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.internal.journal.DecisionLog;
 import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.journal.JournalLines;
+import io.clusterrecovery.internal.journal.TaskLog;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -82,7 +83,10 @@ public final class ReportBundle {
 
   /** What a run settled once may be a token, so it stays here. */
   private static String detail(JournalEntry entry) {
-    boolean settled = entry.kind() == JournalEntry.Kind.VALUE && !DecisionLog.isDecision(entry);
+    boolean settled =
+        entry.kind() == JournalEntry.Kind.VALUE
+            && !DecisionLog.isDecision(entry)
+            && !TaskLog.isTask(entry);
     return settled ? MASKED.formatted(entry.detail().length()) : entry.detail();
   }
 }

@@ -71,6 +71,11 @@ public final class ReportCollector implements EventListener {
     timeline.took(runbook, at, shares);
   }
 
+  /** Takes the tasks that are open at the run's end. */
+  public void remains(String runbook, Instant at, List<String> tasks) {
+    tasks.forEach(task -> timeline.add(ReportTasks.moment(runbook, at, task)));
+  }
+
   public Report report(
       String runbook,
       RunId run,

@@ -59,7 +59,8 @@ public final class ReportPage {
         + forced()
         + ReportBars.of(report)
         + shares()
-        + steps;
+        + steps
+        + ReportTasks.section(report.remaining());
   }
 
   private String head() {

@@ -55,6 +55,10 @@ final class TimelineCollector implements EventListener {
     }
   }
 
+  synchronized void add(Moment moment) {
+    moments.add(moment);
+  }
+
   synchronized List<Moment> moments() {
     return List.copyOf(moments);
   }

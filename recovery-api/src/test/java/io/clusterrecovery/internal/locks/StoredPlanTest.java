@@ -133,7 +133,8 @@ class StoredPlanTest {
         .isEqualTo(
             stored
                 .replaceFirst("\n  \"steps\"", "\n  \"decisions\" : [],$0")
-                .replaceFirst("\n  \"timeline\"", "\n  \"timeShares\" : [],$0"));
+                .replaceFirst("\n  \"timeline\"", "\n  \"timeShares\" : [],$0")
+                .replaceFirst("\n}", ",\n  \"remaining\" : []$0"));
   }
 
   @Test

@@ -1,0 +1,180 @@
+package io.clusterrecovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RemainingTasksTest {
+  private static final String WIPE = "Wipe the old data of <master-1>.";
+  private static final String RESTART = "Restart the API servers.";
+  private static final String SECTION = "\nWhat remains to do:\n  - " + WIPE;
+  private static final Plan PLAN =
+      Plan.of("test", "host-1").change(TestStep.FIRST).remains(WIPE).build();
+
+  @TempDir Path folder = Path.of("");
+
+  @Test
+  void after_wrapsEachTask_andLeavesOutAnEmptySection() {
+    assertThat(RemainingTasks.after("Done.", List.of())).isEqualTo("Done.");
+    assertThat(RemainingTasks.after("", List.of("word ".repeat(16))))
+        .isEqualTo("What remains to do:\n  -" + " word".repeat(15) + "\n    word");
+  }
+
+  @Test
+  void plan_endsWithItsTasks_andKeepsThemInJsonAndFingerprint() {
+    RunbookPlan whole = book(TestStep.with(PLAN, run -> "")).plan();
+
+    assertThat(List.of(PLAN.toString(), PLAN.details(), whole.toString(), whole.details()))
+        .allSatisfy(text -> assertThat(text).endsWith(SECTION).containsOnlyOnce(WIPE));
+    assertThat(RunbookPlan.fromJson(whole.toJson()).remaining()).containsExactly(WIPE);
+    assertThat(PLAN.fingerprint())
+        .isNotEqualTo(Plan.of("test", "host-1").change(TestStep.FIRST).build().fingerprint());
+  }
+
+  @Test
+  void remaining_ofAStep_hasTheTasksOfItsPlanAndOfItsInnerSteps() {
+    RecoveryStep<String> inner = TestStep.with(remaining(RESTART), run -> "");
+    RecoveryStep<List<String>> outer =
+        TestStep.with(
+            PLAN,
+            run -> {
+              run.carryOut(inner);
+              run.remains(RESTART);
+              return run.remaining();
+            });
+
+    assertThat(RunContext.standalone().carryOut(outer)).containsExactly(WIPE, RESTART);
+  }
+
+  @Test
+  void report_endsWithTheTasks_inEachForm() {
+    Report report = book(TestStep.with(PLAN, RemainingTasksTest::changed)).run();
+
+    assertThat(report.remaining()).containsExactly(WIPE);
+    assertThat(report.toString()).endsWith(SECTION);
+    assertThat(report.toJson().replaceAll("\\n\\s*", "")).endsWith("[\"" + WIPE + "\"]}");
+    assertThat(report.toHtml())
+        .contains("<li>Wipe the old data of &lt;master-1&gt;.</li></ul></section>\n</main>");
+  }
+
+  @Test
+  void report_stepRefusesBeforeItsFirstChange_hasNoTaskOfItsPlan() {
+    RecoveryStep<String> refusing =
+        TestStep.with(
+            PLAN,
+            run -> {
+              throw run.failure(Code.QUORUM_IS_THERE, "Quorum is back.", "Do nothing.", null);
+            });
+
+    assertThat(book(refusing).run().remaining()).isEmpty();
+  }
+
+  @Test
+  void report_lineOfAHostThatLooksLikeATask_isNoTask() {
+    RecoveryStep<String> printing =
+        TestStep.acting(
+            run -> {
+              run.line("remains to do: " + RESTART);
+              return "";
+            });
+
+    assertThat(book(printing).run().remaining()).isEmpty();
+  }
+
+  @Test
+  void resume_afterACrashInTheFirstChange_keepsTheTask_thoughTheStepPlansNothing() {
+    crash();
+    List<String> seen = new ArrayList<>();
+    RecoveryStep<Boolean> satisfied =
+        TestStep.with(Plan.of("test", "host-1").build(), run -> seen.addAll(run.remaining()));
+
+    assertThat(book(satisfied).resume().remaining()).containsExactly(WIPE);
+    assertThat(seen).containsExactly(WIPE);
+  }
+
+  @Test
+  void resolved_byALaterStep_endsTheTask_alsoForLaterAttempts() {
+    crash();
+    RecoveryStep<String> wiping =
+        TestStep.acting(
+            run -> {
+              run.resolved(WIPE);
+              throw new World.Crash();
+            });
+    assertThatThrownBy(book(TestStep.unchanged(""), wiping)::resume)
+        .isInstanceOf(World.Crash.class);
+
+    assertThat(book(TestStep.unchanged(""), TestStep.unchanged("")).resume().remaining()).isEmpty();
+  }
+
+  @Test
+  void operationByItself_thatFails_reportsItsTasksAsLines() {
+    List<Event> events = new ArrayList<>();
+    RunContext run = RunContext.builder().listener(events::add).build();
+    RecoveryStep<String> failing =
+        TestStep.with(
+            PLAN,
+            own -> {
+              throw new IllegalStateException(changed(own));
+            });
+
+    assertThatThrownBy(() -> run.carryOut(failing)).isInstanceOf(StepFailedException.class);
+    assertThat(run.remaining()).containsExactly(WIPE);
+    assertThat(events)
+        .last()
+        .isInstanceOfSatisfying(
+            Event.Line.class, line -> assertThat(line.text()).isEqualTo("remains to do: " + WIPE));
+  }
+
+  @Test
+  void recovery_showsTheWarningsAndTasksOfItsChecks() {
+    Plan seen = Plan.of("check", "host-1").warn("The disk is slow.").remains(RESTART).build();
+    RunbookPlan plan =
+        LostMastersRecovery.restoring(TestStep.with(PLAN, run -> ""))
+            .check(TestStep.with(seen, run -> ""))
+            .build()
+            .runbook("book")
+            .build()
+            .plan();
+
+    assertThat(plan.warnings()).containsExactly("The disk is slow.");
+    assertThat(plan.remaining()).containsExactly(WIPE, RESTART);
+  }
+
+  private void crash() {
+    RecoveryStep<String> crashing =
+        TestStep.with(
+            PLAN,
+            run -> {
+              run.change(
+                  TestStep.FIRST,
+                  () -> {
+                    throw new World.Crash();
+                  });
+              return "";
+            });
+    assertThatThrownBy(book(crashing)::run).isInstanceOf(World.Crash.class);
+  }
+
+  private static Plan remaining(String task) {
+    return Plan.of("inner", "host-1").remains(task).build();
+  }
+
+  private static String changed(RunContext run) {
+    run.change(TestStep.FIRST, () -> {});
+    return "changed";
+  }
+
+  private Runbook book(RecoveryStep<?>... steps) {
+    Runbook.Builder book = Runbook.named("book").journal(folder.resolve("journal"));
+    for (int i = 0; i < steps.length; i++) {
+      book.step("step " + i, steps[i]);
+    }
+    return book.build();
+  }
+}
