@@ -58,6 +58,33 @@
       <artifactId>recovery-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- These two are compared, so they are built before. Nothing of them is in the class path. -->
+    <dependency>
+      <groupId>io.clusterrecovery</groupId>
+      <artifactId>recovery-temporal</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterrecovery</groupId>
+      <artifactId>recovery-cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Optional in recovery-aws, but its classes are compared too. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>

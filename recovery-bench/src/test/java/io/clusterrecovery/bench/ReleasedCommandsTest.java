@@ -49,12 +49,20 @@ class ReleasedCommandsTest {
         + " own-data",
     "drill, usage, --report --keep --stop --objects --quiet --list-points",
     "drill, usage, --kill-at --shard --per-drill --continue",
+    "drill, usage, openshift4 openshift412 --begun-by --processes",
+    "drill, usage, --clusters --labs --kills --seed --simulated",
     "drill, exit status, 0 1 2 3 4 5 130",
     "bench, usage, csr expand inspect many recover restore startup upload",
     "bench, usage, --json --rounds --size --only",
     "bench, exit status, 0 1 2 3 5 130",
     "lab-install, usage, --etcd --print-versions",
-    "lab-install, exit status, 0 2 3"
+    "lab-install, usage, --kubernetes --download --processes --temporal",
+    "lab-install, exit status, 0 2 3",
+    "dist, exit status, 0 2 3",
+    "fuzz, usage, snapshot log log-head raft-snapshot unit manifest certificate request reply",
+    "fuzz, usage, ssh-config site journal plan runbook-plan all",
+    "fuzz, exit status, 0 1 2",
+    "released-jars, exit status, 0 2 3"
   })
   void help_releasedWord_isStillThere(String command, String section, String words) {
     Ended help = run(command, "--help");

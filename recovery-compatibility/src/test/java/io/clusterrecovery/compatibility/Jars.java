@@ -9,14 +9,11 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** Classes as a jar, whether Maven has packed them already or not. */
+/** Classes as a jar. */
 final class Jars {
   private Jars() {}
 
   static Path of(Path classes, Path into) throws IOException {
-    if (Files.isRegularFile(classes)) {
-      return classes;
-    }
     Path jar = into.resolve("classes.jar");
     try (Stream<Path> walk = Files.walk(classes);
         OutputStream out = Files.newOutputStream(jar);

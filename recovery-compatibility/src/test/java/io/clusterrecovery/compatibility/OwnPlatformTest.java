@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.testkit.FakeHost;
+import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.ByteArrayOutputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -13,10 +14,11 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** A platform that a caller wrote for the released version works with today's. */
+/** A platform that a caller wrote for a release works with today's. */
 @Tag("released")
 class OwnPlatformTest {
   private static final String SOURCE =
@@ -107,11 +109,12 @@ class OwnPlatformTest {
       }
       """;
 
-  @Test
-  void platform_compiledAgainstTheReleasedVersion_runsWithTodays(@TempDir Path folder)
+  @ParameterizedTest
+  @EnumSource
+  void platform_compiledAgainstARelease_runsWithTodays(Release release, @TempDir Path folder)
       throws Exception {
     Path source = Files.writeString(folder.resolve("OwnPlatform.java"), SOURCE);
-    compile(source, folder);
+    compile(release, source, folder);
 
     try (URLClassLoader own =
         new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
@@ -127,9 +130,10 @@ class OwnPlatformTest {
     }
   }
 
-  private static void compile(Path source, Path folder) {
+  private static void compile(Release release, Path source, Path folder) {
     String classPath =
-        Versions.released("etcd").everythingNamed().stream().collect(Collectors.joining(":"));
+        Versions.released(release, "etcd").everythingNamed().stream()
+            .collect(Collectors.joining(":"));
     ByteArrayOutputStream told = new ByteArrayOutputStream();
     int status =
         ToolProvider.getSystemJavaCompiler()

@@ -2,15 +2,18 @@ package io.clusterrecovery.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What callers could use when it was released keeps working, whether their code is compiled again
@@ -27,20 +30,29 @@ class ReleasedApiTest {
 
   @TempDir Path folder;
 
+  static Stream<Arguments> releasedModules() {
+    return Stream.concat(
+        modules(Release.FIRST, "api ssh etcd k8s aws otel testkit"),
+        modules(Release.SECOND, "api ssh etcd k8s aws otel testkit site temporal cli"));
+  }
+
+  private static Stream<Arguments> modules(Release release, String names) {
+    return Stream.of(names.split(" ")).map(module -> Arguments.of(release, module));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"api", "ssh", "etcd", "k8s", "aws", "otel", "testkit"})
-  void module_whatWasReleased_stillWorks(String module) throws IOException {
+  @MethodSource("releasedModules")
+  void module_whatWasReleased_stillWorks(Release release, String module) throws IOException {
     List<Broken> broken =
-        Comparison.of(Versions.released(module), Versions.today(module, folder)).stream()
+        Comparison.of(Versions.released(release, module), Versions.today(module, folder)).stream()
             .filter(each -> !CORRECTED.containsKey(each.member()))
             .toList();
 
-    assertThat(broken).withFailMessage(() -> told(module, broken)).isEmpty();
+    assertThat(broken).withFailMessage(() -> told(release, module, broken)).isEmpty();
   }
 
-  private static String told(String module, List<Broken> broken) {
-    return broken.stream()
-        .map(Broken::toString)
-        .collect(Collectors.joining("", "callers of recovery-%s lose%n".formatted(module), ""));
+  private static String told(Release release, String module, List<Broken> broken) {
+    String head = "callers of recovery-%s of %s lose%n".formatted(module, release);
+    return broken.stream().map(Broken::toString).collect(Collectors.joining("", head, ""));
   }
 }

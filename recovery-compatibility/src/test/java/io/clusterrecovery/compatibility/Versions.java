@@ -1,9 +1,8 @@
 package io.clusterrecovery.compatibility;
 
+import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -12,24 +11,24 @@ import java.util.stream.Stream;
 
 /** The modules as they were released, and as they are in this build. */
 final class Versions {
-  private static final Path SCRIPT = Path.of("..", "bin", "released-jars");
-
   /** A module's folder or jar, in this build's class path or among the released jars. */
   private static final String MODULE = ".*/recovery-%s(/target/.*|-[0-9][^/]*\\.jar)";
 
   private Versions() {}
 
   /** Takes the place of the released modules in the class path; other libraries are today's. */
-  static Version released(String module) {
-    List<Path> jars = jars(folder());
+  static Version released(Release release, String module) {
+    List<Path> jars = release.jars();
     List<Path> libraries =
         classPath().stream().filter(entry -> !isModule(entry, "[a-z0-9]+")).toList();
     return new Version(
         only(jars, module), Stream.of(jars, libraries).flatMap(List::stream).toList());
   }
 
+  /** The module need not be in the class path, but has to be built before this one. */
   static Version today(String module, Path folder) throws IOException {
-    return new Version(Jars.of(only(classPath(), module), folder), classPath());
+    Path classes = Path.of("..", "recovery-" + module, "target", "classes");
+    return new Version(Jars.of(classes, folder), classPath());
   }
 
   private static Path only(List<Path> entries, String module) {
@@ -44,36 +43,13 @@ final class Versions {
     return entry.toString().replace(File.separatorChar, '/').matches(MODULE.formatted(module));
   }
 
+  /** Folders and jars alone: a module that is only built before this one may be there as a POM. */
   private static List<Path> classPath() {
     String[] entries = System.getProperty("java.class.path").split(File.pathSeparator);
-    return Arrays.stream(entries).map(Path::of).filter(Files::exists).toList();
-  }
-
-  private static List<Path> jars(Path folder) {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Builds them where that was not done yet. */
-  private static Path folder() {
-    try {
-      Path told = Files.createTempFile("released-jars", ".log");
-      Process process = new ProcessBuilder(SCRIPT.toString()).redirectError(told.toFile()).start();
-      process.getOutputStream().close();
-      byte[] printed = process.getInputStream().readAllBytes();
-      if (process.waitFor() != 0) {
-        throw new IllegalStateException(Files.readString(told));
-      }
-      Files.delete(told);
-      return Path.of(new String(printed, StandardCharsets.UTF_8).strip());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the released version was built", e);
-    }
+    return Arrays.stream(entries)
+        .map(Path::of)
+        .filter(entry -> Files.isDirectory(entry) || entry.toString().endsWith(".jar"))
+        .filter(Files::exists)
+        .toList();
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -37,7 +38,7 @@ class DrillIT {
     ByteArrayOutputStream screen = new ByteArrayOutputStream();
     List<String> options = new ArrayList<>(List.of("--objects", "300"));
     options.addAll(List.of("--report", folder.toString()));
-    options.addAll(List.of("--begun-by", ReleasedJars.folder()));
+    options.addAll(List.of("--begun-by", Release.FIRST.folder().toString()));
     POINTS.forEach(point -> options.addAll(List.of("--kill-at", point)));
 
     int status = Drill.status(options, new PrintStream(screen, true, UTF_8));
@@ -127,20 +128,25 @@ class DrillIT {
   @ParameterizedTest
   @Tag("full")
   @CsvSource({
-    "systemd, inside:restore-quorum/restore/restore-aside",
-    "systemd, after:correct-DNS/dns/ID/etcd-2.lab.test/A",
-    "systemd, before:grow-etcd/grow/promote/master-3",
-    "kubeadm, after:restore-quorum/restore/manifests-aside",
-    "kubeadm, after:grow-etcd:-master-3/grow/start/master-3",
-    "openshift41, inside:restore-quorum/restore/script",
-    "openshift41, after:grow-etcd-with-a-signer/signer/start"
+    "FIRST, systemd, inside:restore-quorum/restore/restore-aside",
+    "FIRST, systemd, after:correct-DNS/dns/ID/etcd-2.lab.test/A",
+    "FIRST, systemd, before:grow-etcd/grow/promote/master-3",
+    "FIRST, kubeadm, after:restore-quorum/restore/manifests-aside",
+    "FIRST, kubeadm, after:grow-etcd:-master-3/grow/start/master-3",
+    "FIRST, openshift41, inside:restore-quorum/restore/script",
+    "FIRST, openshift41, after:grow-etcd-with-a-signer/signer/start",
+    "SECOND, systemd, inside:restore-quorum/restore/restore-aside",
+    "SECOND, systemd, before:grow-etcd/grow/promote/master-3",
+    "SECOND, kubeadm, after:restore-quorum/restore/manifests-aside",
+    "SECOND, kubeadm, after:grow-etcd:-master-3/grow/start/master-3",
+    "SECOND, openshift4, inside:restore-quorum/restore/script"
   })
-  void drill_begunByTheFirstReleaseAndKilled_isTakenUpAndAllChecksHold(
-      String platform, String point, @TempDir Path folder) throws IOException {
+  void drill_begunByAReleaseAndKilled_isTakenUpAndAllChecksHold(
+      Release release, String platform, String point, @TempDir Path folder) throws IOException {
     ByteArrayOutputStream screen = new ByteArrayOutputStream();
     List<String> options = new ArrayList<>(List.of("--platform", platform, "--objects", "300"));
     options.addAll(List.of("--report", folder.toString()));
-    options.addAll(List.of("--begun-by", ReleasedJars.folder(), "--kill-at", point));
+    options.addAll(List.of("--begun-by", release.folder().toString(), "--kill-at", point));
 
     int status = Drill.status(options, new PrintStream(screen, true, UTF_8));
 

@@ -1,30 +1,31 @@
 package io.clusterrecovery.etcd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.testkit.Lab;
+import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Restores that the first release began, or did, are gone on with by what is here. */
+/** Restores that a release began, or did, are gone on with by what is here. */
 @Tag("full")
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class FirstReleaseIT {
+class ReleasedRestoreIT {
   @TempDir Path folder = Path.of("");
   private SystemdSurvivor left;
 
@@ -43,19 +44,18 @@ class FirstReleaseIT {
     left.loseQuorumAgain();
   }
 
+  static Stream<Arguments> killedRestores() {
+    List<String> changes =
+        List.of("copy-snapshot", "restore-aside", "stop", "move-aside", "move-in", "start");
+    return Stream.of(Release.values())
+        .flatMap(release -> changes.stream().map(id -> Arguments.of(release, "restore/" + id)));
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "restore/copy-snapshot",
-        "restore/restore-aside",
-        "restore/stop",
-        "restore/move-aside",
-        "restore/move-in",
-        "restore/start"
-      })
-  void resume_restoreThatTheFirstReleaseBegan_isDone(String lastChange) throws Exception {
+  @MethodSource("killedRestores")
+  void resume_restoreThatAReleaseBegan_isDone(Release release, String lastChange) throws Exception {
     Path journal = folder.resolve("journal");
-    assertThat(restoredByTheFirstRelease(journal, lastChange)).isEqualTo(RestoreProcess.KILLED);
+    assertThat(restoredBy(release, journal, lastChange)).isEqualTo(RestoreProcess.KILLED);
 
     new RestoreBook(journal).isDoneWhenResumed(left.restorer(left.ssh()));
 
@@ -65,9 +65,11 @@ class FirstReleaseIT {
         .hasLineCount(1);
   }
 
-  @Test
-  void restoreAndRollback_theFirstReleaseHasRestored_areKnownAndTakenBack() throws Exception {
-    assertThat(restoredByTheFirstRelease(folder.resolve("journal"), "none")).isZero();
+  @ParameterizedTest
+  @EnumSource
+  void restoreAndRollback_aReleaseHasRestored_areKnownAndTakenBack(Release release)
+      throws Exception {
+    assertThat(restoredBy(release, folder.resolve("journal"), "none")).isZero();
 
     Plan again = left.restorer(left.ssh()).build().plan();
     assertThat(again.satisfied()).as(again.toString()).isTrue();
@@ -77,11 +79,11 @@ class FirstReleaseIT {
   }
 
   /** The exit status of a process with the released jars. */
-  private int restoredByTheFirstRelease(Path journal, String lastChange) throws Exception {
+  private int restoredBy(Release release, Path journal, String lastChange) throws Exception {
     Lab lab = left.lab().lab;
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-cp", releasedJars() + "/*" + File.pathSeparator + testClasses()));
+    command.addAll(List.of("-cp", release.folder() + "/*" + File.pathSeparator + testClasses()));
     command.add(RestoreProcess.class.getName());
     command.add(left.host().address());
     for (Path file :
@@ -102,16 +104,5 @@ class FirstReleaseIT {
   private static String testClasses() throws Exception {
     return Path.of(RestoreProcess.class.getProtectionDomain().getCodeSource().getLocation().toURI())
         .toString();
-  }
-
-  /** A test of the lab has no way to the network, so they have to be built before. */
-  private static String releasedJars() throws IOException {
-    Process script =
-        new ProcessBuilder("../bin/released-jars")
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    String jars = new String(script.getInputStream().readAllBytes(), UTF_8).strip();
-    assertThat(jars).as("run bin/released-jars once, outside of the tests").isNotEmpty();
-    return jars;
   }
 }

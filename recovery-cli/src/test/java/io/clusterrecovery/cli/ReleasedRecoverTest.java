@@ -1,0 +1,241 @@
+package io.clusterrecovery.cli;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Outcome;
+import io.clusterrecovery.cli.site.SiteFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Scripts and site files that were written for the released command work with today's. */
+@Tag("released")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ReleasedRecoverTest {
+  /** The shortest lines of each command, to which each of its options is added. */
+  private static final List<String> SHORTEST =
+      List.of(
+          "inspect snapshot.db",
+          "diff old.db new.db",
+          "survivors master-0 core@master-1",
+          "init master-0",
+          "plan site.yaml --lost a,b --own-data",
+          "plan site.yaml --lost a --lost b --snapshot snapshot.db",
+          "run site.yaml --lost a,b --own-data",
+          "run site.yaml --lost a --lost b --snapshot snapshot.db",
+          "resume 20261123-010203",
+          "rollback 20261123-010203",
+          "report",
+          "report 20261123-010203",
+          "generate-completion",
+          "help",
+          "help run");
+
+  /** Every key that all platforms have. */
+  private static final String SITE =
+      """
+      masters:
+        master-0: 10.0.0.10
+        ip-10-0-0-11.ec2.internal:
+          address: 10.0.0.11
+          ssh: core@m1
+          peerUrl: 'https://etcd-1.example.com:2380'
+          dns: etcd-1
+        master-2: 'fd00::12'
+      ssh: {user: core, port: 2222, identity: keys/id, knownHosts: keys/known, config: ssh-config}
+      etcd: {port: 12379, ca: /pki/ca.crt, certificate: /pki/client.crt, key: /pki/client.key}
+      kubernetes: {port: 443, kubeconfig: admin.conf, context: eu, kubeconfigOnMaster: /root/conf}
+      aws:
+        profile: eu
+        region: eu-west-1
+        endpoint: https://aws.example.com
+        zone: Z0123456789
+        targetGroups: [internal, external]
+      backups: backups
+      """;
+
+  private ReleasedRecover released;
+  private Path folder;
+
+  @BeforeAll
+  void load(@TempDir Path typedIn) throws Exception {
+    released = new ReleasedRecover();
+    folder = typedIn;
+    try (InputStream snapshot = requireNonNull(getClass().getResourceAsStream("/snapshot.db.gz"))) {
+      Files.copy(snapshot, folder.resolve("snapshot.db.gz"));
+    }
+    Files.writeString(folder.resolve("site.yaml"), "platform: systemd\n" + SITE);
+    Files.writeString(folder.resolve("wrong.yaml"), "platform: other\n" + SITE);
+  }
+
+  @AfterAll
+  void unload() throws IOException {
+    released.close();
+  }
+
+  @Test
+  void parse_eachReleasedCommandAndOption_isTaken() throws Exception {
+    List<String> lines = new ArrayList<>(List.of("--help", "-h", "--version", "-V"));
+    for (CommandLine command : released.commandLine(folder).getSubcommands().values()) {
+      lines.addAll(linesOf(command));
+    }
+
+    assertThat(lines)
+        .allSatisfy(line -> assertThat(mistake(Recover.commandLine(folder), line)).isEmpty());
+  }
+
+  /** {@return lines that the released command takes, with each name of each option} */
+  private List<String> linesOf(CommandLine command) throws ReflectiveOperationException {
+    List<String> shortest =
+        SHORTEST.stream()
+            .filter(line -> line.split(" ", 2)[0].equals(command.getCommandName()))
+            .toList();
+    List<String> lines = new ArrayList<>(shortest);
+    for (OptionSpec option : command.getCommandSpec().options()) {
+      for (String name : option.names()) {
+        for (String line : shortest) {
+          for (String value : valuesOf(option)) {
+            if (mistake(released.commandLine(folder), line + " " + name + value).isEmpty()) {
+              lines.add(line + " " + name + value);
+            }
+          }
+        }
+        assertThat(lines)
+            .as("lines of '%s' with %s", command.getCommandName(), name)
+            .anyMatch(line -> List.of(line.split("[ =]", -1)).contains(name));
+      }
+    }
+    return lines;
+  }
+
+  private static List<String> valuesOf(OptionSpec option) {
+    if (option.arity().max() == 0) {
+      return List.of("");
+    }
+    if (option.type() == Duration.class) {
+      return List.of("=72h", "=3d", " 1h30m", " 90S");
+    }
+    return option.type() == Map.class
+        ? List.of("=master-3=10.0.0.13", " ip-10-0-0-14.ec2.internal=fd00::14")
+        : List.of("=word", " word");
+  }
+
+  private static Optional<String> mistake(CommandLine command, String line) {
+    try {
+      command.parseArgs(line.split(" ", -1));
+      return Optional.empty();
+    } catch (CommandLine.ParameterException e) {
+      return Optional.of(e.toString());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, --help",
+    "0, inspect snapshot.db.gz",
+    "0, diff snapshot.db.gz snapshot.db.gz",
+    "2, inspect",
+    "2, inspect --there-is-no-such-option snapshot.db.gz",
+    "2, plan wrong.yaml --lost master-2 --own-data",
+    "2, plan missing.yaml --lost master-2 --own-data",
+    "2, run site.yaml --lost nobody --own-data",
+    "2, resume there-is-no-such-run",
+    "2, rollback there-is-no-such-run",
+    "2, report there-is-no-such-run",
+    "4, inspect site.yaml",
+    "4, inspect --json missing.db",
+    "4, diff snapshot.db.gz missing.db"
+  })
+  void execute_releasedLine_endsWithTheSameStatus(int status, String line) throws Exception {
+    assertThat(execute(released.commandLine(folder), line).status()).isEqualTo(status);
+    assertThat(execute(Recover.commandLine(folder), line).status()).isEqualTo(status);
+  }
+
+  @Test
+  void exitStatus_ofEachReleasedOutcome_isTheSame() throws Exception {
+    Class<?> outcomes = released.released(Outcome.class);
+
+    assertThat(outcomes.getEnumConstants())
+        .isNotEmpty()
+        .allSatisfy(
+            was ->
+                assertThat(Outcome.valueOf(((Enum<?>) was).name()).exitStatus())
+                    .isEqualTo(outcomes.getMethod("exitStatus").invoke(was)));
+  }
+
+  /** {@link ReleasedRunIT} compares the commands that need a cluster. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"inspect --json snapshot.db.gz", "diff --json snapshot.db.gz snapshot.db.gz"})
+  void json_releasedField_isStillThere(String line) throws Exception {
+    String was = execute(released.commandLine(folder), line).out();
+
+    assertThat(JsonFields.of(was)).hasSizeGreaterThan(1);
+    assertThat(JsonFields.of(execute(Recover.commandLine(folder), line).out()))
+        .containsAll(JsonFields.of(was));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "platform: systemd\nsystemd: {unit: etcd3, restarting: [kube-apiserver], etcdutl: etcdutl}",
+        "platform: systemd\nsystemd: {restarting: kube-apiserver}",
+        "platform: kubeadm\nkubeadm: {etcdutl: etcdutl, join: {skipPhases: [preflight]}}",
+        "platform: openshift4\nopenshift4:",
+        "platform: openshift41\nopenshift41: {hostname: ip-10-0-0-10, kubeconfig: /root/conf}"
+      })
+  void read_siteFileWithEveryReleasedKey_saysTheSame(String platform) throws Exception {
+    Path file = Files.writeString(folder.resolve("every-key.yaml"), platform + "\n" + SITE);
+
+    assertThat(contents(SiteFile.read(file)))
+        .isEqualTo(contents(released.call(SiteFile.class, "read", file)));
+  }
+
+  /** {@return all that a site file of either release says, as text} */
+  private static List<String> contents(Object site) throws ReflectiveOperationException {
+    List<String> contents = new ArrayList<>();
+    contents.add(get(get(site, "platform"), "name").toString());
+    contents.add(get(site, "masters").toString());
+    contents.add(get(site, "backups").toString());
+    for (String name : List.of("platformSettings", "ssh", "etcd", "kubernetes", "aws")) {
+      Object section = get(site, name);
+      for (Object key : (List<?>) get(section, "keys")) {
+        Object value = section.getClass().getMethod("yaml", String.class).invoke(section, key);
+        contents.add(name + "." + key + ": " + value);
+      }
+    }
+    return contents;
+  }
+
+  private static Object get(Object from, String method) throws ReflectiveOperationException {
+    return from.getClass().getMethod(method).invoke(from);
+  }
+
+  private record Ended(int status, String out) {}
+
+  private static Ended execute(CommandLine command, String line) {
+    StringWriter out = new StringWriter();
+    command.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(new StringWriter()));
+    return new Ended(command.execute(line.split(" ", -1)), out.toString());
+  }
+}
