@@ -1,8 +1,8 @@
 package io.clusterrecovery;
 
-import java.util.HashMap;
+import io.clusterrecovery.internal.journal.Attempts;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -12,69 +12,92 @@ import java.util.stream.Collectors;
  * <p>Earlier steps change what later ones find, so a later step is held to less than its plan of
  * before: it may do fewer of the accepted changes, never another one.
  */
-final class AcceptedPlan {
-  private static final String NEXT =
-      "Make a new plan and read it. Run the new plan if it is correct.";
+interface AcceptedPlan {
+  String PLAN_AGAIN = "Make a new plan and read it. Run the new plan if it is correct.";
 
-  private final Map<String, Plan> plans;
-
-  private AcceptedPlan(Map<String, Plan> plans) {
-    this.plans = plans;
-  }
+  /** {@return why the step may not carry out this plan} */
+  Optional<Refusal> refusal(String step, Plan now);
 
   /** Whatever steps come up with is accepted. */
   static AcceptedPlan anything() {
-    return new AcceptedPlan(Map.of());
+    return (step, now) -> Optional.empty();
   }
 
-  /** Holds to the plan all steps but those that have begun already. */
-  static AcceptedPlan of(RunbookPlan accepted, Set<String> begun) {
-    Map<String, Plan> plans = new HashMap<>();
-    for (RunbookPlan.Ahead ahead : accepted.steps()) {
-      Plan plan = ahead.plan();
-      if (plan != null && !begun.contains(ahead.step())) {
-        plans.put(ahead.step(), plan);
-      }
-    }
-    return new AcceptedPlan(plans);
+  /** Steps may look, but change nothing. */
+  static AcceptedPlan nothing() {
+    return (step, now) -> {
+      String found =
+          "Step '%s' would now make changes: %s."
+              .formatted(step, RecoveryException.listed(now.changes()));
+      return now.changes().isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Refusal(Code.RUN_ENDED, found, ResumeRules.NEXT));
+    };
+  }
+
+  /** Holds all steps to a plan that was just accepted. */
+  static AcceptedPlan of(RunbookPlan accepted) {
+    return (step, now) ->
+        accepted.of(step).flatMap(was -> otherChanges(step, was, now, PLAN_AGAIN));
+  }
+
+  /**
+   * Holds a resumed run to the plan in its journal. A step that has begun its changes goes on from
+   * what is there, which is not what was planned.
+   */
+  static AcceptedPlan in(Attempts past) {
+    Optional<RunbookPlan> accepted = past.accepted();
+    Set<String> begun = past.changedSinceAcceptance();
+    return (step, now) ->
+        ResumeRules.refusal(step, now, past)
+            .or(
+                () ->
+                    accepted
+                        .filter(whole -> !begun.contains(step))
+                        .flatMap(whole -> whole.of(step))
+                        .flatMap(was -> otherChanges(step, was, now, ResumeRules.NEXT)));
   }
 
   /** Refuses if anything differs from what was accepted, before the first step. */
   static void requireUnchanged(RunbookPlan accepted, RunbookPlan now) {
     List<String> differences = accepted.differences(now);
     if (!differences.isEmpty()) {
-      throw new RefusedException(refusal(accepted, String.join("; ", differences)), null);
+      throw new RefusedException(drift(accepted, String.join("; ", differences)), null);
     }
     if (!accepted.refusals().isEmpty()) {
       throw new RefusedException(accepted.refusals());
     }
   }
 
-  private static Refusal refusal(RunbookPlan accepted, String differences) {
+  default void require(String step, Plan now) {
+    Optional<Refusal> refusal = refusal(step, now);
+    if (refusal.isPresent()) {
+      throw new RefusedException(refusal.get(), null);
+    }
+  }
+
+  private static Refusal drift(RunbookPlan accepted, String differences) {
     if (accepted.isOfOtherVersion()) {
       return PlanVersion.refusal(differences);
     }
     String found = "Something has changed since the plan was made: " + differences + ".";
-    return new Refusal(Code.PLAN_DRIFTED, found, NEXT);
+    return new Refusal(Code.PLAN_DRIFTED, found, PLAN_AGAIN);
   }
 
-  void require(String step, Plan now) {
-    Plan accepted = plans.get(step);
-    if (accepted == null) {
-      return;
-    }
+  private static Optional<Refusal> otherChanges(String step, Plan accepted, Plan now, String next) {
     Set<String> ids = accepted.changes().stream().map(Change::id).collect(Collectors.toSet());
     List<Change> others = now.changes().stream().filter(c -> !ids.contains(c.id())).toList();
-    if (!others.isEmpty()) {
-      boolean other = PlanVersion.isOther(accepted);
-      String found =
-          "Step '%s' would now make changes that are not in the accepted plan%s: %s."
-              .formatted(
-                  step,
-                  other ? " (made by another version of the SDK)" : "",
-                  RecoveryException.listed(others));
-      Code code = other ? Code.PLAN_OF_OTHER_VERSION : Code.PLAN_DRIFTED;
-      throw new RefusedException(new Refusal(code, found, NEXT), null);
+    if (others.isEmpty()) {
+      return Optional.empty();
     }
+    boolean other = PlanVersion.isOther(accepted);
+    String found =
+        "Step '%s' would now make changes that are not in the accepted plan%s: %s."
+            .formatted(
+                step,
+                other ? " (made by another version of the SDK)" : "",
+                RecoveryException.listed(others));
+    Code code = other ? Code.PLAN_OF_OTHER_VERSION : Code.PLAN_DRIFTED;
+    return Optional.of(new Refusal(code, found, next));
   }
 }

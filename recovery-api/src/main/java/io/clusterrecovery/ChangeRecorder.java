@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.journal.ChangeText;
 import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.UnknownEffect;
@@ -51,7 +52,7 @@ final class ChangeRecorder {
     }
     done(change);
     finished(change, Outcome.DONE, start);
-    settings.memory().record(JournalEntry.Kind.DONE, key(change), change.what());
+    settings.memory().record(JournalEntry.Kind.DONE, key(change), ChangeText.of(change));
   }
 
   private void requireConfirmed(Change change) {

@@ -1,132 +1,54 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.Deadline;
+import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.DecisionLog;
 import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalCopier;
 import io.clusterrecovery.internal.journal.JournalEntry;
+import io.clusterrecovery.internal.journal.RollbackMark;
 import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.report.ReportCollector;
 import io.clusterrecovery.internal.report.TimeLedger;
-import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a runbook. */
+/** One attempt at a run of a runbook. */
 final class Execution {
   private static final Duration NO_LIMIT = Duration.ofDays(365);
-  private static final String ACCEPTED = "accepted-plan";
 
   private final String name;
   private final List<RunbookStep<?>> steps;
   private final RunbookSettings settings;
+  private final AcceptedPlan accepted;
   private final ReportCollector collector;
   private final Results results = new Results();
-  private AcceptedPlan accepted = AcceptedPlan.anything();
 
-  Execution(String name, List<RunbookStep<?>> steps, RunbookSettings settings) {
+  Execution(
+      String name, List<RunbookStep<?>> steps, RunbookSettings settings, AcceptedPlan accepted) {
     this.name = name;
     this.steps = steps;
     this.settings = settings;
+    this.accepted = accepted;
     this.collector = new ReportCollector(steps.stream().map(s -> s.ref().name()).toList());
   }
 
   /**
-   * Runs from the beginning.
+   * Runs the steps.
    *
-   * @param plan the accepted plan, or null to accept whatever steps come up with
+   * @param follows the run before this one in the same journal, or null
+   * @param decision records who has decided on this attempt
    */
-  Report run(@Nullable RunbookPlan plan) {
-    RunId id = RunId.startingAt(settings.clock.now());
-    if (plan != null) {
-      accepted = AcceptedPlan.of(plan, Set.of());
-    }
-    Consumer<RunSettings> decision = run -> decideToRun(run, plan);
-    try (Journal journal = settings.openJournal()) {
-      if (journal == null) {
-        return run(id, null, decision);
-      }
-      if (!journal.entries().isEmpty()) {
-        throw refused("already contains a run", "Resume that run, or use another journal file.");
-      }
-      journal.append(JournalEntry.Kind.RUN, name, id.value());
-      if (plan != null) {
-        journal.append(JournalEntry.Kind.VALUE, ACCEPTED, plan.toJson());
-      }
-      return run(id, journal, decision);
-    }
-  }
-
-  private void decideToRun(RunSettings run, @Nullable RunbookPlan plan) {
-    if (plan == null) {
-      run.decided(name, Decision.Kind.STARTED, "the run without an accepted plan");
-      return;
-    }
-    String what =
-        PlanMaker.accepted("the plan of '" + name + "'", plan.maker(), run.decisions().by());
-    run.decided(name, Decision.Kind.ACCEPTED, what);
-    run.decided(name, plan.vouched(), plan.forced());
-  }
-
-  boolean isBegun() {
-    if (settings.journal != null && !Files.exists(settings.journal)) {
-      return false;
-    }
-    try (Journal journal = settings.openJournal()) {
-      return journal != null && begun(journal).isPresent();
-    }
-  }
-
-  private Optional<JournalEntry> begun(Journal journal) {
-    return journal.entries().stream()
-        .filter(e -> e.kind() == JournalEntry.Kind.RUN && e.key().equals(name))
-        .findFirst();
-  }
-
-  Report resume() {
-    if (settings.journal != null) {
-      Journal.requireThere(settings.journal);
-    }
-    try (Journal journal = settings.openJournal()) {
-      if (journal == null) {
-        throw refused(
-            "is not set, so there is no run to resume", "Set the journal file with journal(file).");
-      }
-      RunId id =
-          begun(journal)
-              .map(e -> new RunId(e.detail()))
-              .orElseThrow(
-                  () ->
-                      refused(
-                          "contains no run of '" + name + "'",
-                          "Check the journal file and the name of the runbook."));
-      accepted = acceptedIn(journal.entries());
-      journal.append(JournalEntry.Kind.RESUMED, name, id.value());
-      return run(id, journal, run -> run.decided(name, Decision.Kind.RESUMED, "the run"));
-    }
-  }
-
-  /** A step that has begun goes on from what is there, which is not what was planned. */
-  private static AcceptedPlan acceptedIn(List<JournalEntry> entries) {
-    Set<String> begun =
-        entries.stream()
-            .filter(e -> e.kind() == JournalEntry.Kind.STEP)
-            .map(JournalEntry::key)
-            .collect(Collectors.toSet());
-    return entries.stream()
-        .filter(e -> e.kind() == JournalEntry.Kind.VALUE && e.key().equals(ACCEPTED))
-        .findFirst()
-        .map(e -> AcceptedPlan.of(RunbookPlan.fromJson(e.detail()), begun))
-        .orElseGet(AcceptedPlan::anything);
-  }
-
-  private Report run(RunId id, @Nullable Journal journal, Consumer<RunSettings> decision) {
+  Report run(
+      RunId id,
+      @Nullable RunId follows,
+      @Nullable Journal journal,
+      Consumer<RunSettings> decision) {
+    RollbackMark rollback = new RollbackMark(settings.undone, id, settings.clock);
     RunSettings run =
         new RunSettings(
             id,
@@ -134,29 +56,55 @@ final class Execution {
             collector.andThen(settings.listener),
             settings.confirmation,
             Deadline.in(settings.deadline, settings.clock),
-            new RunMemory(journal),
-            settings.locks(id, steps),
+            new RunMemory(journal, rollback::write),
+            settings.locks(id, follows, steps),
             new DecisionLog(journal, settings.person()),
             new TaskLog(journal),
             new TimeLedger());
     Duration start = run.clock().elapsed();
-    run.decisions().decisions().forEach(d -> collector.on(new Event.Decided(d.at(), name, d)));
+    Attempts past = Attempts.of(journal == null ? List.of() : journal.entries());
+    collector.earlier(name, past, run.decisions().decisions());
     decision.accept(run);
     try (JournalCopier copier = copier(run)) {
       if (journal != null && copier != null) {
         journal.copyWith(copier);
       }
       RecoveryException failure = runSteps(run);
+      if (failure == null) {
+        failure = written(rollback::write, null);
+      } else if (failure.code() == Code.QUORUM_IS_THERE && past.accepted().isPresent()) {
+        failure = written(() -> endAcceptance(run), failure);
+      }
       failure = recordEnd(run, JournalEntry.Kind.RUN_END, name, outcome(failure), failure);
-      if (failure == null || !canBeResumed(journal)) {
+      if (failure == null || past.state() == RunHistory.State.FINISHED || !canBeResumed(journal)) {
         run.locks().release(line -> tell(run, line));
       }
       collector.took(name, run.clock().now(), run.times().between(start, run.clock().elapsed()));
-      collector.remains(name, run.clock().now(), run.tasks().open());
+      collector.remains(name, run.clock().now(), remaining(run, journal));
       return collector.report(name, id, outcome(failure), settings.journal, failure);
     } finally {
       run.locks().leave();
     }
+  }
+
+  /** The outage is over. The next loss of quorum is another one, and needs its own plan. */
+  private static void endAcceptance(RunSettings run) {
+    String why = "etcd has had quorum again since the plan was accepted.";
+    run.memory().record(JournalEntry.Kind.VALUE, Attempts.LAPSED, why);
+  }
+
+  /** A run that has stopped halfway leaves its own rest to do. */
+  private List<String> remaining(RunSettings run, @Nullable Journal journal) {
+    List<String> tasks = new ArrayList<>(run.tasks().open());
+    List<String> left = collector.unfinished();
+    if (!left.isEmpty() && collector.hasChanges()) {
+      tasks.add(
+          "Correct the cause, then %s. These steps are not done: %s."
+              .formatted(
+                  journal == null ? "run the steps again" : "resume the run",
+                  String.join("; ", left)));
+    }
+    return tasks;
   }
 
   /** Whether it has changed anything, this time or before, so that it is worth a resume. */
@@ -216,15 +164,20 @@ final class Execution {
     }
   }
 
-  /** An end that cannot be written is a failure of its own, but never hides an earlier one. */
   private static @Nullable RecoveryException recordEnd(
       RunSettings run,
       JournalEntry.Kind kind,
       String key,
       Outcome outcome,
       @Nullable RecoveryException failure) {
+    return written(() -> run.memory().record(kind, key, outcome.name()), failure);
+  }
+
+  /** A line that cannot be written is a failure of its own, but never hides an earlier one. */
+  private static @Nullable RecoveryException written(
+      Runnable writing, @Nullable RecoveryException failure) {
     try {
-      run.memory().record(kind, key, outcome.name());
+      writing.run();
       return failure;
     } catch (RecoveryException e) {
       if (failure != null) {
@@ -233,11 +186,5 @@ final class Execution {
       }
       return new StepFailedException(e.code(), e.found(), List.of(), "nothing", e.next(), e);
     }
-  }
-
-  private RefusedException refused(String found, String next) {
-    String journal = settings.journalName();
-    String text = "The journal " + (journal == null ? "" : journal + " ") + found + ".";
-    return new RefusedException(new Refusal(Code.JOURNAL_UNUSABLE, text, next), null);
   }
 }

@@ -53,7 +53,7 @@ public final class LostMastersRecoveryBuilder<R> {
     return this;
   }
 
-  /** Sets the new masters, if the hosts already exist. */
+  /** Sets the new masters, if the hosts already exist. The plan shows them with their addresses. */
   public LostMastersRecoveryBuilder<R> masters(Master... masters) {
     return masters(new Given<>(List.of(masters)));
   }
@@ -183,6 +183,8 @@ public final class LostMastersRecoveryBuilder<R> {
    *
    * @throws IllegalStateException if a required setting is missing, or settings contradict each
    *     other
+   * @throws IllegalArgumentException if a new master has no valid address, or is to become a node
+   *     and cannot have its name
    */
   public LostMastersRecovery<R> build() {
     RecoverySettings<R> settings =

@@ -31,8 +31,7 @@ final class PlanDrift {
       words.add("the plan was for " + accepted.operation() + ", " + accepted.target());
       words.add("the plan is now for " + now.operation() + ", " + now.target());
     }
-    onlyIn(accepted.facts(), now.facts()).forEach(f -> words.add("before: " + f));
-    onlyIn(now.facts(), accepted.facts()).forEach(f -> words.add("now: " + f));
+    words.addAll(differences(accepted.facts(), now.facts()));
     onlyIn(accepted.changes(), now.changes())
         .forEach(c -> words.add("change no longer planned: " + c));
     onlyIn(now.changes(), accepted.changes()).forEach(c -> words.add("new change: " + c));
@@ -40,6 +39,21 @@ final class PlanDrift {
     onlyIn(accepted.refusals(), now.refusals()).forEach(r -> words.add("no longer refused: " + r));
     onlyIn(accepted.forced(), now.forced()).forEach(f -> words.add("no longer forced: " + f));
     onlyIn(now.forced(), accepted.forced()).forEach(f -> words.add("now forced: " + f));
+    return joined(words);
+  }
+
+  static String between(List<Fact> accepted, List<Fact> now) {
+    return joined(differences(accepted, now));
+  }
+
+  private static List<String> differences(List<Fact> accepted, List<Fact> now) {
+    List<String> words = new ArrayList<>();
+    onlyIn(accepted, now).forEach(f -> words.add("before: " + f));
+    onlyIn(now, accepted).forEach(f -> words.add("now: " + f));
+    return words;
+  }
+
+  private static String joined(List<String> words) {
     return words.isEmpty() ? "the order of the entries" : String.join("; ", words);
   }
 

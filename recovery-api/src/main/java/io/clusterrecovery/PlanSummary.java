@@ -74,12 +74,15 @@ final class PlanSummary {
   /** What the decision depends on. */
   private static List<String> decisive(List<Plan> plans) {
     List<String> lines = new ArrayList<>();
+    add("  journal  ", all(plans, plan -> plan.values(Resumption.FACT)), lines);
     all(plans, plan -> plan.values(PROBLEM))
         .forEach(problem -> lines.add(Wrapped.of("  problem  ", problem)));
     List<String> losses = all(plans, plan -> plan.values(LOSS));
     if (!losses.isEmpty()) {
       lines.add(Wrapped.of("  lost     ", shortened(losses)));
     }
+    all(plans, plan -> plan.values(Participants.NEW))
+        .forEach(master -> lines.add(Wrapped.of("  joins    ", master)));
     List<Change> changes = plans.stream().flatMap(plan -> plan.changes().stream()).toList();
     if (!changes.isEmpty()) {
       lines.add(undo(changes));

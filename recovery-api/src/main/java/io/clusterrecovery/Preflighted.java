@@ -11,8 +11,10 @@ import java.util.Set;
  *
  * <p>The plan is the first step's own; of the others it has the refusals, forcings, warnings and
  * tasks, and as a note what was seen, since their other facts may move before their turn comes.
+ *
+ * @param masters the {@link Participants}
  */
-record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks)
+record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks, List<Fact> masters)
     implements RecoveryStep<R> {
   @Override
   public String operation() {
@@ -27,16 +29,21 @@ record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks)
   @Override
   public Prepared<R> prepare(RunContext run) {
     if (looks.isEmpty()) {
-      return first.prepare(run);
+      return merged(first.prepare(run), List.of());
     }
     try (ConcurrentPlans others = ConcurrentPlans.at(looks, run)) {
       Prepared<R> own = PlanOrRefusal.of(first, run);
-      return new Prepared<>(merged(own.plan(), others.plans()), own.act());
+      return merged(own, others.plans());
     }
   }
 
-  private static Plan merged(Plan own, List<Plan> others) {
+  private Prepared<R> merged(Prepared<R> own, List<Plan> others) {
+    return new Prepared<>(merged(own.plan(), others), own.act());
+  }
+
+  private Plan merged(Plan own, List<Plan> others) {
     List<Fact> facts = new ArrayList<>(own.facts());
+    facts.addAll(masters);
     Set<Refusal> refusals = new LinkedHashSet<>(own.refusals());
     Set<String> forced = new LinkedHashSet<>(own.forced());
     List<String> notes = new ArrayList<>(own.notes());

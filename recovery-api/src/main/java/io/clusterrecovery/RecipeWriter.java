@@ -30,7 +30,7 @@ final class RecipeWriter<R> {
 
   void write() {
     List<RecoveryStep<?>> looks = new RecoveryLooks<>(recovery).all();
-    book.step(restored.name(), new Preflighted<>(restore(), looks));
+    book.step(restored.name(), new Preflighted<>(restore(), looks, Participants.of(recovery)));
     pause();
     extras(RecoveryPart.RESTORE);
     boolean beside = recovery.order() == RecoveryOrder.SIDE_BY_SIDE && isGiven();

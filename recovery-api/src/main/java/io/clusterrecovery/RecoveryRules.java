@@ -23,7 +23,30 @@ final class RecoveryRules {
       throw new IllegalStateException("dns(…) and balancer(…) need survivors(…)");
     }
     requireNames(recovery, told);
+    requireUsable(recovery);
     requireDistinct(recovery);
+  }
+
+  /** The steps that use new masters are built after the restore, and would refuse only then. */
+  private static void requireUsable(RecoverySettings<?> recovery) {
+    if (recovery.masters() instanceof Given<?> given) {
+      given.masters().forEach(Master::requireAddress);
+    }
+    boolean nodes =
+        recovery.parts().containsKey(RecoveryPart.APPROVAL)
+            || recovery.parts().containsKey(RecoveryPart.NODES);
+    Set<String> names = new HashSet<>(recovery.survivors().stream().map(Master::name).toList());
+    for (String name : recovery.masters().names()) {
+      if (nodes) {
+        Master.requireNodeName(name);
+      }
+      if (name.isBlank()) {
+        throw new IllegalArgumentException("a new master has no name");
+      }
+      if (!names.add(name)) {
+        throw new IllegalStateException("two masters have the same name: " + name);
+      }
+    }
   }
 
   private static void requireNames(RecoverySettings<?> recovery, boolean told) {

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The report of a run, step by step.
+ * The report of a run, step by step. After a resume, it has the steps, changes and decisions of all
+ * attempts; waits, plans and output are those of the last attempt.
  *
  * @param runbook the runbook's name
  * @param run the run's id
@@ -111,6 +112,19 @@ public record Report(
     return ReportTasks.in(runbook, timeline);
   }
 
+  /**
+   * {@return the exit status for a command that ends with this report} It is that of the {@link
+   * #outcome()}, but a refusal counts as a failure if any attempt of the run has begun a change.
+   */
+  public int exitStatus() {
+    return (outcome == Outcome.REFUSED && hasChanges() ? Outcome.FAILED : outcome).exitStatus();
+  }
+
+  private boolean hasChanges() {
+    return steps.stream().anyMatch(step -> !step.changes().isEmpty())
+        || timeline.stream().anyMatch(moment -> moment.kind() == Moment.Kind.CHANGE);
+  }
+
   /** {@return this report if the run succeeded} Otherwise throws the error that ended the run. */
   public Report orThrow() {
     if (failure != null) {
@@ -172,20 +186,26 @@ public record Report(
     }
   }
 
-  /** A step that refused has changed nothing; the steps before it may have. */
+  /** A step that refused has changed nothing; the steps and attempts before it may have. */
   private String ending(RecoveryException failure) {
-    int changes = steps.stream().mapToInt(s -> s.changes().size()).sum();
-    if (!(failure instanceof RefusedException refused) || changes == 0) {
+    if (!(failure instanceof RefusedException refused) || !hasChanges()) {
       return Objects.toString(failure.getMessage(), failure.found());
     }
     return refused.refusals().stream()
         .map(Refusal::toString)
-        .collect(
-            Collectors.joining(
-                "\n  ",
-                "The last step was refused and changed nothing. The steps before it made %d changes.\n  "
-                    .formatted(changes),
-                ""));
+        .collect(Collectors.joining("\n  ", changedBeforeRefusal() + "\n  ", ""));
+  }
+
+  private String changedBeforeRefusal() {
+    int changes = steps.stream().mapToInt(s -> s.changes().size()).sum();
+    if (decisions().stream().noneMatch(decision -> decision.kind() == Decision.Kind.RESUMED)) {
+      return "The last step was refused and changed nothing. The steps before it made %d changes."
+          .formatted(changes);
+    }
+    return changes == 0
+        ? "The last step was refused. An earlier attempt has begun a change."
+        : "The last step was refused. All attempts together have made %d changes."
+            .formatted(changes);
   }
 
   @Override

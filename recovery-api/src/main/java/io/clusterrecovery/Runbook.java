@@ -45,9 +45,7 @@ public final class Runbook {
    * earlier results, the plan shows only its scope. Changes nothing.
    */
   public RunbookPlan plan() {
-    RunContext run = RunContext.of(settings.planning(steps));
-    String person = settings.person();
-    return new RunbookPlan(name, steps.stream().map(step -> step.planAhead(run, person)).toList());
+    return settings.plan(name, steps, RunId.startingAt(settings.clock.now()), null, null);
   }
 
   /**
@@ -58,7 +56,7 @@ public final class Runbook {
    * @throws RefusedException if the journal cannot be used or already contains a run
    */
   public Report run() {
-    return execution(settings).run(null);
+    return starting(settings).run(null);
   }
 
   /**
@@ -67,8 +65,8 @@ public final class Runbook {
    * <ol>
    *   <li>Before the first step, a new plan is made. It must be the same as the accepted plan.
    *   <li>A step with a plan may leave out changes that earlier steps have made unnecessary. It may
-   *       not make any other change. A resumed run follows the same rule for steps that have not
-   *       started.
+   *       not make any other change. A resumed run follows the same rule for steps that have
+   *       changed nothing yet.
    *   <li>A step that depends on earlier results may change only its scope.
    * </ol>
    *
@@ -79,56 +77,113 @@ public final class Runbook {
    */
   public Report run(RunbookPlan accepted) {
     AcceptedPlan.requireUnchanged(accepted, plan());
-    return execution(settings).run(accepted);
+    return starting(settings).run(accepted);
   }
 
   /**
    * Continues the run in the journal, with the same id. Each step reads the current state first and
    * makes only the changes that are still missing.
    *
-   * @return the report, as {@link #run()} does
-   * @throws RefusedException if there is no journal, or it contains no run of this runbook
+   * <p>An approval covers one plan of one outage. A finished run only looks again, and changes
+   * nothing. The restore refuses if it has succeeded before and would run again, if the masters are
+   * not those of the accepted plan, or if etcd has had quorum since. Use {@link
+   * #resume(RunbookPlan)} in these cases.
+   *
+   * @return the report of the whole run, with the changes of earlier attempts
+   * @throws RefusedException if there is no journal, or it contains no run of this runbook; or with
+   *     {@link Code#RUN_ENDED} if the run was rolled back, or has finished and something has
+   *     changed since
    */
   public Report resume() {
-    return execution(settings).resume();
+    return starting(settings).resume();
   }
 
   /**
-   * {@return whether the journal contains a run of this runbook} {@link #resume()} continues that
-   * run; {@link #run()} would refuse.
+   * {@return the plan for {@link #resume(RunbookPlan)}} It is the rest of the run in the journal.
+   * If that run has finished, was rolled back, or belongs to another outage, it is the plan of a
+   * new run. The plan says which of the two it is. Changes nothing.
+   *
+   * @throws RefusedException if there is no journal, or it contains no run
+   */
+  public RunbookPlan planResume() {
+    return starting(settings).planResume();
+  }
+
+  /**
+   * Continues the run in the journal under a newly accepted plan, or begins a new run in the same
+   * journal. It is held to the plan as {@link #run(RunbookPlan)} is.
+   *
+   * @param accepted a plan from {@link #planResume()}
+   * @return the report of the whole run
+   * @throws RefusedException as {@link #run(RunbookPlan)} and {@link #planResume()} do
+   */
+  public Report resume(RunbookPlan accepted) {
+    return starting(settings).resume(requireNonNull(accepted, "accepted"));
+  }
+
+  /**
+   * {@return whether a program that works unattended must ask a person before it goes on} That is
+   * so if {@link #resume()} would ask for a newly accepted plan, and also while the restore, or any
+   * step at all, has not succeeded: the outage may no longer be the one that the person saw.
+   *
+   * @param rest a plan from {@link #planResume()}
+   * @throws RefusedException if the journal cannot be used
+   */
+  public boolean needsAcceptance(RunbookPlan rest) {
+    return starting(settings).needsAcceptance(requireNonNull(rest, "rest"));
+  }
+
+  /**
+   * {@return what the journal tells about its latest run}
+   *
+   * @throws RefusedException if the journal cannot be used
+   */
+  public RunHistory history() {
+    return starting(settings).history();
+  }
+
+  /**
+   * {@return whether the journal contains a run of this runbook} {@link #run()} would refuse then.
+   * The run may have ended long ago, so this is no approval: see {@link #history()}.
    *
    * @throws RefusedException if the journal cannot be used
    */
   public boolean isBegun() {
-    return execution(settings).isBegun();
+    return starting(settings).isBegun();
   }
 
   /** {@return this run in a thread of its own, started as by {@link #run()}} */
   public Running<Report> start() {
-    return started(execution -> execution.run(null));
+    return started(start -> start.run(null));
   }
 
   /** {@return this run in a thread of its own, started as by {@link #run(RunbookPlan)}} */
   public Running<Report> start(RunbookPlan accepted) {
     requireNonNull(accepted, "accepted");
     return started(
-        execution -> {
+        start -> {
           AcceptedPlan.requireUnchanged(accepted, plan());
-          return execution.run(accepted);
+          return start.run(accepted);
         });
   }
 
   /** {@return this run in a thread of its own, continued as by {@link #resume()}} */
   public Running<Report> startResuming() {
-    return started(Execution::resume);
+    return started(RunStart::resume);
   }
 
-  private Running<Report> started(Function<Execution, Report> run) {
+  /** {@return this run in a thread of its own, continued as by {@link #resume(RunbookPlan)}} */
+  public Running<Report> startResuming(RunbookPlan accepted) {
+    requireNonNull(accepted, "accepted");
+    return started(start -> start.resume(accepted));
+  }
+
+  private Running<Report> started(Function<RunStart, Report> run) {
     List<String> names = steps.stream().map(s -> s.ref().name()).toList();
     ProgressCollector progress = new ProgressCollector(names, settings.clock);
     RunbookSettings told = settings.copy();
     told.listener = progress.andThen(settings.listener);
-    return Running.start(name, progress, () -> run.apply(execution(told)));
+    return Running.start(name, progress, () -> run.apply(starting(told)));
   }
 
   @Override
@@ -137,8 +192,8 @@ public final class Runbook {
         .formatted(name, String.join(", ", steps.stream().map(s -> s.ref().name()).toList()));
   }
 
-  private Execution execution(RunbookSettings settings) {
-    return new Execution(name, steps, settings);
+  private RunStart starting(RunbookSettings settings) {
+    return new RunStart(name, steps, settings);
   }
 
   /** Collects the steps and settings of a runbook. Not thread-safe. */
@@ -242,7 +297,8 @@ public final class Runbook {
 
     /**
      * Takes over the locks that another run has left on hosts, to roll that run back. Not possible
-     * while that run still works, or from another machine: then use {@link #takeOver}.
+     * while that run still works, or from another machine: then use {@link #takeOver}. Before its
+     * first change, this run marks that journal, so that nobody resumes the other run.
      *
      * @param journal the journal of that run
      * @throws IllegalStateException if it was already set

@@ -86,6 +86,16 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return plans().stream().flatMap(p -> p.vouched().stream()).distinct().toList();
   }
 
+  /** {@return the plan of that step, if it has one} */
+  Optional<Plan> of(String step) {
+    return steps.stream().filter(ahead -> ahead.step().equals(step)).findFirst().map(Ahead::plan);
+  }
+
+  /** {@return whether this is a plan of {@link Runbook#planResume()}} */
+  boolean isResumption() {
+    return plans().stream().anyMatch(plan -> !plan.values(Resumption.FACT).isEmpty());
+  }
+
   /** {@return the person who made this plan, if that is known} */
   Optional<String> maker() {
     return plans().stream().flatMap(p -> PlanMaker.of(p).stream()).findFirst();
@@ -141,7 +151,7 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
 
   /** {@return this plan as JSON} */
   public String toJson() {
-    return Json.write(new Stored(runbook, steps, PlanVersion.OWN, remaining()));
+    return Json.write(new Stored(runbook, steps, PlanVersion.OWN, fingerprint(), remaining()));
   }
 
   /**
@@ -158,7 +168,11 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
 
   /** A plan as it is written, with the version that made it. */
   private record Stored(
-      String runbook, List<Ahead> steps, String version, List<String> remaining) {}
+      String runbook,
+      List<Ahead> steps,
+      String version,
+      String fingerprint,
+      List<String> remaining) {}
 
   /** {@return whether another version of the SDK made it} */
   boolean isOfOtherVersion() {

@@ -48,20 +48,33 @@ final class RunbookSettings {
     return copy;
   }
 
-  /** What surrounds a look at every step, which nobody hears of. */
-  RunSettings planning(List<RunbookStep<?>> steps) {
-    RunId id = RunId.startingAt(clock.now());
-    return new RunSettings(
-        id,
-        clock,
-        EventListener.NONE,
-        confirmation,
-        Deadline.none(),
-        new RunMemory(null),
-        locks(id, steps),
-        new DecisionLog(null, person()),
-        new TaskLog(null),
-        new TimeLedger());
+  /**
+   * Plans each step as far as that is possible now. No listener hears of it.
+   *
+   * @param inMemory a copy of the journal of a run that has begun, or null
+   * @param follows the run before this one in the same journal, or null
+   */
+  RunbookPlan plan(
+      String name,
+      List<RunbookStep<?>> steps,
+      RunId id,
+      @Nullable Journal inMemory,
+      @Nullable RunId follows) {
+    RunContext run =
+        RunContext.of(
+            new RunSettings(
+                id,
+                clock,
+                EventListener.NONE,
+                confirmation,
+                Deadline.none(),
+                new RunMemory(inMemory),
+                locks(id, follows, steps),
+                new DecisionLog(null, person()),
+                new TaskLog(inMemory),
+                new TimeLedger()));
+    String person = person();
+    return new RunbookPlan(name, steps.stream().map(step -> step.planAhead(run, person)).toList());
   }
 
   /** The person who decides, and from where. */
@@ -70,9 +83,9 @@ final class RunbookSettings {
   }
 
   /** The locks of a run of these steps. */
-  HostLocks locks(RunId run, List<RunbookStep<?>> steps) {
+  HostLocks locks(RunId run, @Nullable RunId follows, List<RunbookStep<?>> steps) {
     HostLocks.Terms terms = new HostLocks.Terms(owner, takeOver, journalName(), text(undone));
-    HostLocks locks = new HostLocks(run, terms, clock);
+    HostLocks locks = new HostLocks(run, follows, terms, clock);
     locks.lockAlso(lockOn);
     steps.forEach(step -> locks.lockAlso(step.hosts()));
     return locks;

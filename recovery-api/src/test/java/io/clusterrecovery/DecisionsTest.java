@@ -111,7 +111,10 @@ class DecisionsTest {
 
   @Test
   void decisions_runResumedBySamePerson_haveEachOnceAndEachResume() {
-    journalled("Alice Example", releasing()).run().orThrow();
+    world.crashAfter(0);
+    assertThatThrownBy(journalled("Alice Example", releasing())::run)
+        .isInstanceOf(World.Crash.class);
+    world.recover();
     journalled("Alice Example", releasing()).resume().orThrow();
 
     assertThat(words(journalled("Alice Example", releasing()).resume()))
@@ -148,7 +151,10 @@ class DecisionsTest {
 
   @Test
   void toString_anyRun_beginsWithTheDecisionsOfEachPerson() {
-    journalled("Alice Example", releasing()).run();
+    world.crashAfter(0);
+    assertThatThrownBy(journalled("Alice Example", releasing())::run)
+        .isInstanceOf(World.Crash.class);
+    world.recover();
 
     assertThat(journalled("Bob Example", world.setting("a")).resume().toString())
         .contains(

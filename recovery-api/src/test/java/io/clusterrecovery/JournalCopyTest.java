@@ -45,12 +45,13 @@ class JournalCopyTest {
 
   @Test
   void resume_laterVersionHasAddedToALine_theCopyHasThatToo() throws IOException {
-    runbook().run();
+    world.crashAfter(3);
+    assertThatThrownBy(runbook()::run).isInstanceOf(World.Crash.class);
+    world.recover();
     String later =
         JournalFiles.line(
             "{\"at\":\"2026-11-23T00:00:00Z\",\"kind\":\"VALUE\",\"key\":\"k\",\"detail\":\"v\",\"new\":1}");
     Files.writeString(journal(), later, StandardOpenOption.APPEND);
-    world.values.clear();
 
     assertThat(runbook().resume().outcome()).isEqualTo(Outcome.DONE);
 

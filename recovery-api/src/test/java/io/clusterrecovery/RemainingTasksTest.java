@@ -26,6 +26,16 @@ class RemainingTasksTest {
   }
 
   @Test
+  void inAndWithout_takeATextApart() {
+    List<String> tasks = List.of("word ".repeat(30) + "- end.", WIPE);
+    String text = RemainingTasks.after("Done.\nWhat remains to do:\n  - Nothing.\nMore.", tasks);
+
+    assertThat(RemainingTasks.in(text)).isEqualTo(tasks);
+    assertThat(RemainingTasks.without(text)).endsWith("Nothing.\nMore.");
+    assertThat(RemainingTasks.in(RemainingTasks.without(text))).isEmpty();
+  }
+
+  @Test
   void plan_endsWithItsTasks_andKeepsThemInJsonAndFingerprint() {
     RunbookPlan whole = book(TestStep.with(PLAN, run -> "")).plan();
 

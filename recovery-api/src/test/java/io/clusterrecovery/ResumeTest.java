@@ -46,7 +46,8 @@ class ResumeTest {
     List<String> writes = List.copyOf(world.writes);
     Report second = runbook().resume();
     assertThat(second.run()).isEqualTo(first.run());
-    assertThat(second.steps()).extracting(Report.Step::outcome).containsOnly(Outcome.UNCHANGED);
+    assertThat(second.steps()).extracting(Report.Step::outcome).containsOnly(Outcome.DONE);
+    assertThat(second.steps().get(1).changes()).isEqualTo(first.steps().get(1).changes());
     assertThat(world.writes).isEqualTo(writes);
   }
 

@@ -3,14 +3,19 @@ package io.clusterrecovery.cli;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.ConsoleProgress;
 import io.clusterrecovery.Outcome;
+import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.Report;
+import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import picocli.CommandLine;
 
 /** Runs a runbook in front of a person, and keeps its report. */
 final class Recording {
@@ -18,6 +23,32 @@ final class Recording {
 
   private final Output output;
   private final boolean interactive;
+  private boolean reported;
+
+  /** The two runbooks that a stored run can have. */
+  enum Part {
+    RECOVERY("report", "resume"),
+    ROLLBACK("rollback", "rollback");
+
+    /** The name of the report's files, without their ends. */
+    final String files;
+
+    private final String command;
+
+    Part(String files, String command) {
+      this.files = files;
+      this.command = command;
+    }
+
+    Path journal(StoredRun run) {
+      return this == RECOVERY ? run.journal() : run.undoing();
+    }
+
+    /** {@return the command that continues it} */
+    String again(StoredRun run) {
+      return "recover %s %s".formatted(command, run.name());
+    }
+  }
 
   Recording(Output output, boolean interactive) {
     this.output = output;
@@ -46,7 +77,7 @@ final class Recording {
       return Outcome.REFUSED.exitStatus();
     }
     if (!acceptance.of(plan)) {
-      screen().println("Nothing was changed.");
+      screen().println("The plan was not accepted, so this command has changed nothing.");
       return Outcome.REFUSED.exitStatus();
     }
     return carryingOut.call();
@@ -58,25 +89,25 @@ final class Recording {
   }
 
   /**
-   * {@return the exit status}
+   * Runs a runbook, and keeps and shows its report.
    *
-   * @param name the name of the report's files
-   * @param again the command that continues if this is interrupted
    * @param action starts or resumes the runbook
+   * @return the exit status
    */
-  int of(
-      StoredRun run,
-      String name,
-      String again,
-      Runbook.Builder book,
-      Function<Runbook, Report> action)
+  int of(StoredRun run, Part part, Runbook.Builder book, Function<Runbook, Report> action)
+      throws IOException {
+    return show(run, part, record(run, part, book, action));
+  }
+
+  /** Runs a runbook, and keeps its report. */
+  Report record(StoredRun run, Part part, Runbook.Builder book, Function<Runbook, Report> action)
       throws IOException {
     PrintStream stream = output.json ? System.err : System.out;
     asking(book)
         .listener(
             Terminal.isThere() ? ConsoleProgress.terminal(stream) : ConsoleProgress.to(stream));
     screen().println("Run %s. Its files: %s".formatted(run.name(), run.folder()));
-    Thread interrupted = new Thread(() -> tellInterrupted(again));
+    Thread interrupted = new Thread(() -> tellInterrupted(run, part));
     Runtime.getRuntime().addShutdownHook(interrupted);
     Report report;
     try {
@@ -84,20 +115,62 @@ final class Recording {
     } finally {
       Runtime.getRuntime().removeShutdownHook(interrupted);
     }
-    run.keep(name, report);
-    output.out().println(output.json ? report.toJson() : report);
-    if (report.failure() != null) {
-      screen().println("To continue: " + again);
-    }
-    return status(report);
+    run.keep(part, report);
+    return report;
   }
 
-  /** A step that refuses after others have made changes is a failure of the whole run. */
-  private static int status(Report report) {
-    boolean changed = report.steps().stream().anyMatch(step -> !step.changes().isEmpty());
-    return report.outcome() == Outcome.REFUSED && changed
-        ? Outcome.FAILED.exitStatus()
-        : report.outcome().exitStatus();
+  /** Shows a report, and returns the exit status. */
+  int show(Report report) {
+    output.out().println(output.json ? report.toJson() : report);
+    if (output.json) {
+      tell(report.remaining());
+    }
+    reported = true;
+    return report.exitStatus();
+  }
+
+  /** Shows a report and, after a failure, how to continue. Returns the exit status. */
+  int show(StoredRun run, Part part, Report report) {
+    int status = show(report);
+    if (report.failure() != null) {
+      screen().println("To continue: " + part.again(run));
+    }
+    return status;
+  }
+
+  /**
+   * Runs a command that goes on with a run. If it ends without a report, its screen and its exit
+   * status still cover the earlier attempts.
+   */
+  int continuing(Path journal, Callable<Integer> command) throws Exception {
+    int status = orTasks(List.of(), command);
+    RunHistory history = RunHistory.read(journal);
+    if (reported || !history.hasChanges() || history.state() == RunHistory.State.FINISHED) {
+      return status;
+    }
+    screen().println("Earlier attempts of this run have made changes.");
+    tell(history.remaining());
+    return status == Outcome.REFUSED.exitStatus() ? Outcome.FAILED.exitStatus() : status;
+  }
+
+  /** Runs a command. If it fails, shows the failure as any other, and then these tasks. */
+  int orTasks(List<String> tasks, Callable<Integer> command) throws Exception {
+    try {
+      return command.call();
+    } catch (RuntimeException e) {
+      CommandLine line = output.command.commandLine();
+      int status =
+          line.getExecutionExceptionHandler()
+              .handleExecutionException(e, line, line.getParseResult());
+      tell(tasks);
+      return status;
+    }
+  }
+
+  private void tell(List<String> tasks) {
+    if (!tasks.isEmpty()) {
+      screen().println(RemainingTasks.after("", tasks));
+    }
   }
 
   /** The plan was accepted as a whole. Only the controllers wait for another word. */
@@ -108,10 +181,12 @@ final class Recording {
                 + "Type yes to let the controllers act on the restored state: ");
   }
 
-  private void tellInterrupted(String again) {
+  private void tellInterrupted(StoredRun run, Part part) {
     PrintWriter screen = screen();
     screen.println();
-    screen.println("INTERRUPTED. To continue: " + again);
+    screen.println("INTERRUPTED. To continue: " + part.again(run));
+    screen.flush();
+    tell(RunHistory.read(part.journal(run)).remaining());
     screen.flush();
   }
 }

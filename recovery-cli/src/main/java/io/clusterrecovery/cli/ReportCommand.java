@@ -16,25 +16,19 @@ final class ReportCommand implements Callable<Integer> {
   @Nullable String name;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws Exception {
     if (name == null) {
       list(StoredRun.all(StoredRun.home()));
       return 0;
     }
-    StoredRun run = StoredRun.find(StoredRun.home(), name);
-    output
-        .out()
-        .println(
-            run.report(output.json ? "json" : "txt")
-                .orElseThrow(
-                    () ->
-                        new IllegalArgumentException(
-                            "run %s has not ended. To continue: recover resume %s"
-                                .formatted(run.name(), run.name()))));
-    if (!output.json) {
-      output.out().println("As a page: " + run.folder().resolve("report.html"));
-    }
-    return 0;
+    StoredRunReport report = new StoredRunReport(StoredRun.find(StoredRun.home(), name));
+    return new Recording(output, false)
+        .orTasks(
+            report.remaining(),
+            () -> {
+              output.out().println(output.json ? report.json() : report.text());
+              return 0;
+            });
   }
 
   private void list(List<StoredRun> runs) throws IOException {
@@ -44,8 +38,7 @@ final class ReportCommand implements Callable<Integer> {
     }
     Facts facts = new Facts();
     for (StoredRun run : runs) {
-      String ended = run.report("txt").map(text -> text.lines().findFirst().orElse("")).orElse("");
-      facts.add(run.name(), run.name(), ended.isEmpty() ? "not ended" : ended);
+      facts.add(run.name(), run.name(), new StoredRunReport(run).headline());
     }
     output.print(facts);
   }

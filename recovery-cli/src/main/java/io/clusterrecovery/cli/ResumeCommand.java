@@ -1,33 +1,129 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.Code;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.Report;
+import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
+import io.clusterrecovery.RunbookPlan;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 @Command(
     name = "resume",
     description = {
       "Continue a run that was interrupted or has failed.",
-      "Each step looks again and does only what is left."
+      "Each step looks again and does only what is left. If the accepted plan does not cover that,"
+          + " shows a new plan and asks."
     })
 final class ResumeCommand implements Callable<Integer> {
+  /** With these codes, a step says that the accepted plan does not cover its changes. */
+  private static final Set<Code> NOT_COVERED =
+      Set.of(Code.PLAN_DRIFTED, Code.PLAN_OF_OTHER_VERSION, Code.RUN_ENDED);
+
   @Mixin StoredRunOptions stored = new StoredRunOptions();
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin Acceptance acceptance = new Acceptance();
+  @Mixin PlanDetail detail = new PlanDetail();
   @Mixin Output output = new Output();
 
+  @Option(
+      names = "--new",
+      split = TonightOptions.COMMA,
+      splitSynopsisLabel = ",",
+      paramLabel = "NAME=ADDRESS",
+      description = "Correct the new masters of the run. Name all of them.")
+  Map<String, String> fresh = new LinkedHashMap<>();
+
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws Exception {
     StoredRun run = stored.run();
-    try (SiteRecoveryTonight recovery = StoredRunOptions.open(run, ssh)) {
-      return new Recording(output, Terminal.isThere())
-          .of(
-              run,
-              StoredRun.REPORT,
-              "recover resume " + run.name(),
-              recovery.runbook(run.journal()),
-              Runbook::resume);
+    if (run.isRolledBack()) {
+      throw ended(run, "was rolled back");
     }
+    boolean withPlan = acceptance.fingerprint != null || !fresh.isEmpty();
+    Recording recording = new Recording(output, acceptance.interactive());
+    if (RunHistory.read(run.journal()).state() == RunHistory.State.FINISHED) {
+      if (withPlan) {
+        throw ended(run, "has finished");
+      }
+      return resume(run, recording, false);
+    }
+    return recording.continuing(run.journal(), () -> resume(run, recording, withPlan));
+  }
+
+  private int resume(StoredRun run, Recording recording, boolean withPlan) throws Exception {
+    try (SiteRecoveryTonight recovery = StoredRunOptions.open(run, ssh, fresh)) {
+      if (withPlan) {
+        return decide(run, recovery, recording);
+      }
+      Report report =
+          recording.record(
+              run, Recording.Part.RECOVERY, recovery.runbook(run.journal()), Runbook::resume);
+      RecoveryException failure = report.failure();
+      if (!(failure instanceof RefusedException) || !NOT_COVERED.contains(failure.code())) {
+        return recording.show(run, Recording.Part.RECOVERY, report);
+      }
+      if (acceptance.interactive()) {
+        recording.screen().printf("%n%s%n%n", failure.found());
+        return decide(run, recovery, recording);
+      }
+      int status = recording.show(report);
+      offer(run, plan(run, recovery, recording), recording);
+      return status;
+    }
+  }
+
+  private int decide(StoredRun run, SiteRecoveryTonight recovery, Recording recording)
+      throws Exception {
+    RunbookPlan plan = plan(run, recovery, recording);
+    return recording.decide(
+        plan, detail, acceptance, () -> carryOut(run, recovery, recording, plan));
+  }
+
+  private int carryOut(
+      StoredRun run, SiteRecoveryTonight recovery, Recording recording, RunbookPlan plan)
+      throws IOException {
+    if (!fresh.isEmpty()) {
+      run.correctNewMasters(fresh);
+    }
+    return recording.of(
+        run, Recording.Part.RECOVERY, recovery.runbook(run.journal()), book -> book.resume(plan));
+  }
+
+  /** Without a terminal, the person accepts the plan with another command. */
+  private void offer(StoredRun run, RunbookPlan plan, Recording recording) {
+    recording.screen().printf("%nThe plan for the rest of the run:%n%s%n", detail.of(plan));
+    if (plan.refusals().isEmpty()) {
+      recording
+          .screen()
+          .printf(
+              "To carry it out:%n  recover resume %s --accept %s%n",
+              run.name(), plan.fingerprint());
+    } else {
+      Acceptance.tell(plan, recording.screen());
+    }
+  }
+
+  private static RunbookPlan plan(
+      StoredRun run, SiteRecoveryTonight recovery, Recording recording) {
+    return recording.asking(recovery.runbook(run.journal())).build().planResume();
+  }
+
+  private static RefusedException ended(StoredRun run, String how) {
+    return new RefusedException(
+        new Refusal(
+            Code.RUN_ENDED,
+            "Run %s %s, so its plan counts no more.".formatted(run.name(), how),
+            "For a new recovery, use 'recover run'. It shows a new plan and asks."),
+        null);
   }
 }

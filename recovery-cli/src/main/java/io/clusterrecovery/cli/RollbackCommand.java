@@ -1,9 +1,7 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
-import java.nio.file.Files;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,15 +30,21 @@ final class RollbackCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     StoredRun run = stored.run();
-    try (SiteRecoveryTonight recovery = StoredRunOptions.open(run, ssh)) {
-      Recording recording = new Recording(output, false);
+    Recording recording = new Recording(output, false);
+    return recording.continuing(run.undoing(), () -> rollBack(run, recording));
+  }
+
+  private int rollBack(StoredRun run, Recording recording) throws Exception {
+    try (SiteRecoveryTonight recovery = StoredRunOptions.openWithoutNewMasters(run, ssh)) {
       Runbook.Builder book =
           Runbook.named("roll back " + run.name()).journal(run.undoing()).undoing(run.journal());
       if (takeOver != null) {
         book.takeOver(takeOver);
       }
       book.step("roll back", recovery.restorer().undoing());
-      RunbookPlan plan = book.build().plan();
+      // A rollback can be interrupted too.
+      boolean begun = book.build().isBegun();
+      RunbookPlan plan = begun ? book.build().planResume() : book.build().plan();
       return recording.decide(
           plan,
           detail,
@@ -48,15 +52,9 @@ final class RollbackCommand implements Callable<Integer> {
           () ->
               recording.of(
                   run,
-                  "rollback",
-                  "recover rollback " + run.name(),
+                  Recording.Part.ROLLBACK,
                   book,
-                  undoing -> undo(run, undoing, plan)));
+                  undoing -> begun ? undoing.resume(plan) : undoing.run(plan)));
     }
-  }
-
-  /** A rollback can be interrupted too. */
-  private static Report undo(StoredRun run, Runbook undoing, RunbookPlan plan) {
-    return Files.exists(run.undoing()) ? undoing.resume() : undoing.run(plan);
   }
 }

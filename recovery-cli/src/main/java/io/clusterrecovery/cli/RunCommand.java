@@ -43,11 +43,7 @@ final class RunCommand implements Callable<Integer> {
       throws IOException {
     StoredRun run = StoredRun.create(StoredRun.home(), asked(), Instant.now());
     return recording.of(
-        run,
-        StoredRun.REPORT,
-        "recover resume " + run.name(),
-        recovery.runbook(run.journal()),
-        book -> book.run(plan));
+        run, Recording.Part.RECOVERY, recovery.runbook(run.journal()), book -> book.run(plan));
   }
 
   private Asked asked() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.Report;
+import io.clusterrecovery.RunHistory;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -13,7 +14,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -27,10 +30,8 @@ record StoredRun(Path folder) {
   private static final DateTimeFormatter NAME =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
-  /** The name of the files with the report of the recovery. */
-  static final String REPORT = "report";
-
   private static final String ASKED = "asked.properties";
+  private static final String NEW_MASTERS = "new-masters";
   private static final String SITE = "site";
   private static final String FOLDER = "folder";
   private static final String ARGUMENT = "argument.";
@@ -137,11 +138,37 @@ record StoredRun(Path folder) {
   }
 
   /**
-   * Keeps a report in the forms that people and programs read.
-   *
-   * @param name its files' name, without their ends
+   * {@return whether a rollback has begun its changes} Earlier releases did not mark that in the
+   * run's own journal.
    */
-  void keep(String name, Report report) throws IOException {
+  boolean isRolledBack() {
+    RunHistory rollback = RunHistory.read(undoing());
+    return rollback.hasChanges()
+        || rollback.state() == RunHistory.State.FINISHED
+        || RunHistory.read(journal()).state() == RunHistory.State.ROLLED_BACK;
+  }
+
+  /** Keeps the names and addresses that replace those of {@code --new}. */
+  void correctNewMasters(Map<String, String> masters) throws IOException {
+    StringBuilder lines = new StringBuilder();
+    masters.forEach((name, address) -> lines.append(name.strip() + "=" + address.strip() + "\n"));
+    write(NEW_MASTERS, lines.toString());
+  }
+
+  /** {@return the corrected new masters, in their order; none if nobody has corrected them} */
+  Map<String, String> correctedNewMasters() throws IOException {
+    Map<String, String> masters = new LinkedHashMap<>();
+    Path file = folder.resolve(NEW_MASTERS);
+    for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+      int end = line.indexOf('=');
+      masters.put(line.substring(0, Math.max(end, 0)), line.substring(end + 1));
+    }
+    return masters;
+  }
+
+  /** Keeps a report in the forms that people and programs read. */
+  void keep(Recording.Part part, Report report) throws IOException {
+    String name = part.files;
     write(name + ".txt", report + System.lineSeparator());
     write(name + ".json", report.toJson());
     write(name + ".html", report.toHtml());
@@ -154,9 +181,9 @@ record StoredRun(Path folder) {
     Files.writeString(file, text);
   }
 
-  /** {@return the report in that form, if the run has ended} */
-  Optional<String> report(String suffix) throws IOException {
-    Path file = folder.resolve(REPORT + "." + suffix);
+  /** {@return the report in that form, if an attempt has ended} */
+  Optional<String> report(Recording.Part part, String suffix) throws IOException {
+    Path file = folder.resolve(part.files + "." + suffix);
     return Files.exists(file)
         ? Optional.of(new String(Files.readAllBytes(file), UTF_8))
         : Optional.empty();

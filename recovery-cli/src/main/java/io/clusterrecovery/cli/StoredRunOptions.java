@@ -2,9 +2,11 @@ package io.clusterrecovery.cli;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.cli.StoredRun.Asked;
 import io.clusterrecovery.cli.site.SiteFile;
 import java.io.IOException;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
@@ -19,15 +21,50 @@ final class StoredRunOptions {
     return StoredRun.find(StoredRun.home(), name);
   }
 
-  /** {@return the recovery as it was asked for} */
-  static SiteRecoveryTonight open(StoredRun run, SshOptions ssh) throws IOException {
+  /**
+   * {@return the recovery as it was asked for}
+   *
+   * @param fresh names and addresses that replace those of the run's new masters; or none
+   */
+  static SiteRecoveryTonight open(StoredRun run, SshOptions ssh, Map<String, String> fresh)
+      throws IOException {
+    TonightOptions tonight = asked(run, ssh);
+    SiteFile site = site(run);
+    Map<String, String> corrected = fresh.isEmpty() ? run.correctedNewMasters() : fresh;
+    if (!corrected.isEmpty()) {
+      tonight.fresh = corrected;
+    }
+    try {
+      tonight.fresh(site);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "%s. To correct it: recover resume %s --new NAME=ADDRESS"
+              .formatted(FailureText.of(e), run.name()),
+          e);
+    }
+    return SiteRecoveryTonight.open(site, tonight, ssh);
+  }
+
+  /** {@return the recovery for a rollback} A mistake in a new master must not prevent that. */
+  static SiteRecoveryTonight openWithoutNewMasters(StoredRun run, SshOptions ssh)
+      throws IOException {
+    TonightOptions tonight = asked(run, ssh);
+    tonight.fresh = Map.of();
+    return SiteRecoveryTonight.open(site(run), tonight, ssh);
+  }
+
+  /** Also adds the run's options for SSH to those of now. */
+  private static TonightOptions asked(StoredRun run, SshOptions ssh) throws IOException {
     Asked asked = run.asked();
     CommandLine line = Recover.commandLine(asked.folder());
     line.parseArgs(asked.arguments().toArray(String[]::new));
     RunCommand command = requireNonNull(line.getSubcommands().get("run")).getCommand();
     ssh.askSudo |= command.ssh.askSudo;
     ssh.config = ssh.config == null ? command.ssh.config : ssh.config;
-    SiteFile site = SiteFile.readCopy(run.site(), asked.site());
-    return SiteRecoveryTonight.open(site, command.tonight, ssh);
+    return command.tonight;
+  }
+
+  private static SiteFile site(StoredRun run) throws IOException {
+    return SiteFile.readCopy(run.site(), run.asked().site());
   }
 }

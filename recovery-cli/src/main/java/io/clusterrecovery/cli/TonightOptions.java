@@ -23,13 +23,17 @@ import picocli.CommandLine.Parameters;
 
 /** What a person says anew for each recovery. A site file cannot say it. */
 final class TonightOptions {
+  /** Between the parts of a list. */
+  static final String COMMA = "\\s*,\\s*";
+
   @Parameters(paramLabel = "SITE.yaml", description = "The site file, as 'recover init' writes it.")
   Path site = Path.of("");
 
   @Option(
       names = "--lost",
       required = true,
-      split = ",",
+      split = COMMA,
+      splitSynopsisLabel = ",",
       paramLabel = "MASTER",
       description = "A master that is lost for good. You vouch that it is off.")
   List<String> lost = List.of();
@@ -42,6 +46,8 @@ final class TonightOptions {
 
   @Option(
       names = "--new",
+      split = COMMA,
+      splitSynopsisLabel = ",",
       paramLabel = "NAME=ADDRESS",
       description =
           "A new master that takes part. It takes the DNS record of a lost one, in the same order.")
@@ -208,7 +214,8 @@ final class TonightOptions {
   /**
    * {@return the new masters whose addresses are known}
    *
-   * @throws IllegalArgumentException if the Machine API is to make others, or cannot
+   * @throws IllegalArgumentException if the Machine API is to make others, or cannot; or if a name
+   *     or an address is not valid, or is that of a master that stays
    */
   List<Master> fresh(SiteFile site) {
     if (replaceMachines && !fresh.isEmpty()) {
@@ -220,8 +227,23 @@ final class TonightOptions {
               .formatted(site.platform().name()));
     }
     List<Master> masters = new ArrayList<>();
-    fresh.forEach((name, address) -> masters.add(new Master(name, address)));
+    List<Master> staying = new ArrayList<>(remaining(site));
+    staying.add(survivor(site).host());
+    fresh.forEach(
+        (name, address) -> {
+          Master master = Master.of(name.strip(), address.strip());
+          Stream.concat(staying.stream(), masters.stream())
+              .forEach(other -> requireDistinct(master, other));
+          masters.add(master);
+        });
     return masters;
+  }
+
+  private static void requireDistinct(Master fresh, Master other) {
+    if (fresh.name().equals(other.name()) || fresh.address().equals(other.address())) {
+      throw new IllegalArgumentException(
+          "the new master %s has the name or the address of %s".formatted(fresh, other));
+    }
   }
 
   /** Sets what concerns the restore. */

@@ -82,14 +82,26 @@ class RecoverIT {
     typed.recover(with(tonight, "plan", "--json"));
     assertThat(RunbookPlan.fromJson(typed.out()).refusals()).isEmpty();
     // First to the plan, then to the release of the controllers.
-    answering("yes\nyes\n", () -> typed.recover(with(tonight, "run", "--verbose")));
-    assertThat(typed.out()).contains("release the controllers");
+    answering(
+        "yes\nno\n",
+        () ->
+            assertThat(typed.status(with(tonight, "run", "--verbose")))
+                .as(typed.out())
+                .isEqualTo(5));
+    assertThat(typed.out()).contains("release the controllers", "What remains to do");
+    typed.recover("report");
+    String run = typed.out().split(" ", 2)[0];
+
+    // The restore of the first attempt counts, though this attempt changes nothing.
+    answering("no\n", () -> assertThat(typed.status("resume", run)).as(typed.out()).isEqualTo(5));
+    assertThat(typed.out()).containsPattern("restore quorum +DONE");
+
+    answering("yes\nyes\n", () -> typed.recover("resume", run, tonight[3]));
+    assertThat(typed.out()).contains("continues run", "master-2 at " + fresh.address());
 
     assertThat(typed.nodes(survivor))
         .containsPattern("master-0 +Ready")
         .containsPattern("master-2 +Ready");
-    typed.recover("report");
-    String run = typed.out().split(" ", 2)[0];
     typed.recover("report", run);
     assertThat(typed.out()).contains("grow etcd: master-2", "DONE");
 

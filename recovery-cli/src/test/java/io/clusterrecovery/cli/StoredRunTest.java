@@ -32,7 +32,7 @@ class StoredRunTest {
         .hasContent("platform: kubeadm");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(run.folder())))
         .isEqualTo("rwx------");
-    assertThat(run.report("txt")).isEmpty();
+    assertThat(run.report(Recording.Part.RECOVERY, "txt")).isEmpty();
     assertThat(StoredRun.all(runs)).containsExactly(run);
     assertThatThrownBy(() -> StoredRun.find(runs, "other"))
         .hasMessageContaining("there is no run 'other'")

@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class TonightOptionsTest {
@@ -50,6 +52,45 @@ class TonightOptionsTest {
     assertThat(typed("--lost=b,c", "--own-data").remaining(site("openshift4"))).isEmpty();
     assertThat(typed("--lost=b", "--survivor=c", "--own-data").remaining(site("openshift4")))
         .containsExactly(new Master("a", "10.0.0.1"));
+  }
+
+  @Test
+  void lists_withCommasAndBlanks_areTakenApart() throws Exception {
+    TonightOptions tonight = typed("--lost=b, c", "--own-data", "--new=d=10.0.0.4, b = 10.0.0.2");
+
+    assertThat(tonight.lost).containsExactly("b", "c");
+    assertThat(tonight.fresh(site("kubeadm")))
+        .containsExactly(new Master("d", "10.0.0.4"), new Master("b", "10.0.0.2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "d=10.0.0.313|neither an IP address nor a host name",
+        "d=|neither an IP address nor a host name",
+        "Master_3=10.0.0.4|cannot be the name of a node",
+        "d=10.0.0.3|the address of c at 10.0.0.3",
+        "a=10.0.0.4|the address of a at 10.0.0.1",
+        "d=10.0.0.4,e=10.0.0.4|the address of d at 10.0.0.4"
+      })
+  void fresh_masterThatCannotJoin_isRefused(String fresh, String message) throws Exception {
+    TonightOptions tonight = typed("--lost=b", "--survivor=a", "--own-data", "--new=" + fresh);
+    SiteFile site = site("kubeadm");
+
+    assertThatThrownBy(() -> tonight.fresh(site))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(message);
+  }
+
+  @Test
+  void site_addressOutOfRange_isRefused() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("site.yaml"), "platform: kubeadm\nmasters: {a: 10.0.0.311}");
+
+    assertThatThrownBy(() -> SiteFile.read(file))
+        .hasMessageContaining("'10.0.0.311' is not an IP address");
   }
 
   private TonightOptions typed(String... options) {

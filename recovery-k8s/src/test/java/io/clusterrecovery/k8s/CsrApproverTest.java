@@ -215,7 +215,7 @@ class CsrApproverTest extends ApproverSetup {
     api.calls.clear();
     Report report = book(folder).resume();
     assertThat(report.outcome()).isEqualTo(Outcome.DONE);
-    assertThat(report.steps()).extracting(Report.Step::outcome).containsOnly(Outcome.UNCHANGED);
+    assertThat(report.steps().get(0).plan()).matches(Plan::satisfied);
     assertThat(api.writes()).isEmpty();
   }
 

@@ -15,7 +15,8 @@ public interface ClusterSite extends AutoCloseable {
   /**
    * {@return the cluster's recovery} It must have a journal that every worker reaches, see {@link
    * Runbook.Builder#journal(io.clusterrecovery.JournalStore)}, and no {@link
-   * Runbook.Builder#decidedBy}: that is who approves the plan.
+   * Runbook.Builder#decidedBy}: that is who approves the plan. The journal can stay: the next
+   * outage gets a new run in it, and a new approval.
    */
   Runbook.Builder runbook();
 

@@ -3,6 +3,7 @@ package io.clusterrecovery.temporal;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.clusterrecovery.RemainingTasks;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -56,6 +57,14 @@ public record ClusterStatus(
   /** {@return whether nothing more happens to it} */
   public boolean ended() {
     return state == State.DONE || state == State.STOPPED || state == State.ELSEWHERE;
+  }
+
+  /**
+   * {@return the tasks that people must do} They are those of the plan that waits for approval, or
+   * those that the recovery has ended with. {@link #said()} ends with them.
+   */
+  public List<String> remaining() {
+    return RemainingTasks.in(said);
   }
 
   /** {@return a status without a plan} */

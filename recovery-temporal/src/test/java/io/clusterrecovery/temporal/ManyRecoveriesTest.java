@@ -85,7 +85,8 @@ class ManyRecoveriesTest {
     assertThat(ended)
         .extracting(ClusterStatus::state)
         .containsExactly(State.STOPPED, State.WAITING);
-    assertThat(ended.get(0).said()).contains("the disk is full");
+    assertThat(ended.get(0).said()).startsWith("UNEXPECTED: ").contains("the disk is full");
+    assertThat(ended.get(0).remaining()).hasSize(2).startsWith(MemorySites.TASK);
   }
 
   /** Whoever watches sees the step, and what it waits for. */
@@ -147,6 +148,60 @@ class ManyRecoveriesTest {
   }
 
   @Test
+  void recover_secondOutageThatLooksLikeTheFirst_needsAnApprovalOfItsOwn() {
+    ManyRecoveries first = start(1, 0, "a");
+    await(() -> state(first, "a") == State.NEEDS_APPROVAL);
+    Approval old = new Approval(status(first, "a").fingerprint(), "alice", List.of());
+    first.approve("a", old);
+    first.await();
+    sites.changes.clear();
+
+    ManyRecoveries second = startAgain();
+
+    assertThat(state(second, "a")).isEqualTo(State.NEEDS_APPROVAL);
+    assertThatThrownBy(() -> second.approve("a", old)).isInstanceOf(WorkflowUpdateException.class);
+    assertThat(sites.changes).isEmpty();
+    approve(second, "a");
+    assertThat(second.await().get(0).state()).isEqualTo(State.DONE);
+    assertThat(sites.changes).containsExactly("a: first", "a: second");
+  }
+
+  @Test
+  void recover_clusterThatStoppedBeforeAnyStepSucceeded_isAskedForAgain() {
+    sites.unreachable.add("a");
+    ManyRecoveries first = start(1, 0, "a");
+    await(() -> state(first, "a") == State.NEEDS_APPROVAL);
+    approve(first, "a");
+    first.await();
+    sites.unreachable.clear();
+
+    ManyRecoveries second = startAgain();
+
+    assertThat(state(second, "a")).isEqualTo(State.NEEDS_APPROVAL);
+    assertThat(status(second, "a").said()).contains("continues run");
+    approve(second, "a");
+    assertThat(second.await().get(0).state()).isEqualTo(State.DONE);
+  }
+
+  @Test
+  void status_showsWarningsAndTasks_alsoIfTheWorkerDiesAfterTheRunsEnd() {
+    sites.dyingAtTheEnd.add("a");
+    ManyRecoveries many = start(1, 0, "a");
+    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    assertThat(status(many, "a").toString())
+        .contains(MemorySites.WARNING)
+        .endsWith(MemorySites.TASK);
+    approve(many, "a");
+
+    ClusterStatus ended = many.await().get(0);
+
+    assertThat(sites.dyingAtTheEnd).isEmpty();
+    assertThat(ended.state()).isEqualTo(State.DONE);
+    assertThat(ended.remaining()).containsExactly(MemorySites.TASK);
+    assertThat(sites.changes).hasSize(2);
+  }
+
+  @Test
   void histories_holdNoSecret() {
     ManyRecoveries many = start(1, 0, "a");
     await(() -> state(many, "a") == State.NEEDS_APPROVAL);
@@ -164,6 +219,15 @@ class ManyRecoveriesTest {
   private ManyRecoveries start(int atOnce, int failures, String... clusters) {
     RecoveryRequest request = new RecoveryRequest(List.of(clusters), atOnce, failures);
     return ManyRecoveries.start(temporal.getWorkflowClient(), QUEUE, "region", request);
+  }
+
+  /** Starts the cluster "a" in another set, and waits until it ends or asks. */
+  private ManyRecoveries startAgain() {
+    RecoveryRequest request = new RecoveryRequest(List.of("a"), 1, 0);
+    ManyRecoveries many =
+        ManyRecoveries.start(temporal.getWorkflowClient(), QUEUE, "again", request);
+    await(() -> state(many, "a") == State.NEEDS_APPROVAL || status(many, "a").ended());
+    return many;
   }
 
   private static ClusterStatus status(ManyRecoveries many, String cluster) {

@@ -17,6 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 final class MemorySites implements ClusterSite.Directory {
   static final String SECRET = "token-9f86d081";
 
+  static final String WARNING = "The old members may come back.";
+  static final String TASK = "Wipe the old data.";
+
   private final Map<String, Lines> journals = new ConcurrentHashMap<>();
 
   /** What was changed, in order: the cluster and the step. */
@@ -30,6 +33,12 @@ final class MemorySites implements ClusterSite.Directory {
 
   /** Clusters whose second step fails. */
   final Set<String> broken = ConcurrentHashMap.newKeySet();
+
+  /** Clusters whose first step fails. */
+  final Set<String> unreachable = ConcurrentHashMap.newKeySet();
+
+  /** Clusters whose worker dies once after the run's end. */
+  final Set<String> dyingAtTheEnd = ConcurrentHashMap.newKeySet();
 
   static final class Lines implements JournalStore {
     final List<String> lines = new ArrayList<>();
@@ -66,7 +75,11 @@ final class MemorySites implements ClusterSite.Directory {
       }
 
       @Override
-      public void close() {}
+      public void close() {
+        if (isDone(name, "second") && dyingAtTheEnd.remove(name)) {
+          throw new IllegalStateException("the worker dies here");
+        }
+      }
     };
   }
 
@@ -99,7 +112,7 @@ final class MemorySites implements ClusterSite.Directory {
       Change change = Change.of(step, "change the " + step, name, "old", "new");
       boolean isDone = isDone(name, step);
       if (!isDone) {
-        plan.change(change);
+        plan.change(change).warn(WARNING).remains(TASK);
       }
       return new Prepared<>(
           plan.build(),
@@ -115,6 +128,9 @@ final class MemorySites implements ClusterSite.Directory {
     private void act() {
       while (slow.contains(name)) {
         Thread.onSpinWait();
+      }
+      if (unreachable.contains(name)) {
+        throw new IllegalStateException("no route to the host");
       }
       if (step.equals("second") && broken.contains(name)) {
         throw new IllegalStateException("the disk is full");

@@ -47,7 +47,7 @@ public final class Journal implements AutoCloseable {
   private final @Nullable Path path;
   private final JournalSink file;
   private final Clock clock;
-  private final List<JournalEntry> entries;
+  private final List<JournalEntry> entries = new ArrayList<>();
 
   /** The file's bytes: what a later version has added to a line is not lost in a copy. */
   private final ByteArrayOutputStream content = new ByteArrayOutputStream();
@@ -65,7 +65,7 @@ public final class Journal implements AutoCloseable {
     this.path = path;
     this.file = file;
     this.clock = clock;
-    this.entries = new ArrayList<>(lines.entries());
+    lines.entries().forEach(this::add);
     this.content.write(read, 0, lines.length());
   }
 
@@ -105,6 +105,30 @@ public final class Journal implements AutoCloseable {
       String how = "cannot be read: " + FailureText.of(e);
       throw unusable(store, how, "Check that the store can be reached, then try again.", e);
     }
+  }
+
+  /** {@return a journal without lines, which is kept nowhere} */
+  public static Journal empty() {
+    return inMemory("", Clock.system(), new byte[0]);
+  }
+
+  /** {@return the lines of a file, which another process may have open} The file stays as it is. */
+  public static Journal readOnly(Path path) {
+    try {
+      return inMemory(path.toString(), Clock.system(), Files.readAllBytes(path));
+    } catch (IOException e) {
+      String how = "cannot be read: " + FailureText.of(e, path);
+      throw unusable(path, how, "Correct the path or its permissions.", e);
+    }
+  }
+
+  /** {@return a copy whose further lines are kept nowhere} It needs no closing. */
+  public synchronized Journal inMemory() {
+    return inMemory(name, clock, content.toByteArray());
+  }
+
+  private static Journal inMemory(String name, Clock clock, byte[] content) {
+    return new Journal(name, null, JournalSink.NOWHERE, clock, content, readable(name, content));
   }
 
   /** Opens a journal that is there. */
@@ -158,6 +182,7 @@ public final class Journal implements AutoCloseable {
     return lines;
   }
 
+  /** {@return the lines of the latest run} */
   public synchronized List<JournalEntry> entries() {
     return List.copyOf(entries);
   }
@@ -182,11 +207,18 @@ public final class Journal implements AutoCloseable {
           "Check the free disk space and the permissions of the file, then resume the run.";
       throw refused(Code.JOURNAL_UNUSABLE, found, next, e);
     }
-    entries.add(entry);
+    add(entry);
     content.writeBytes(line);
     if (copier != null && COPIED.contains(kind) && hasChanges()) {
       copier.copy(content.toByteArray());
     }
+  }
+
+  private void add(JournalEntry entry) {
+    if (entry.kind() == JournalEntry.Kind.NEXT_RUN) {
+      entries.clear();
+    }
+    entries.add(entry);
   }
 
   /** Has copies made from the first change on; who made the copier closes it. */

@@ -25,13 +25,15 @@ public record JournalEntry(Instant at, Kind kind, String key, String detail) {
   public enum Kind {
     /** A run began; the key is the runbook's name, the detail the run's id. */
     RUN,
+    /** Another run began in the same journal, as {@link #RUN}; no earlier line belongs to it. */
+    NEXT_RUN,
     /** A run was taken up again. */
     RESUMED,
     /** A step began. */
     STEP,
     /** A change is about to be made. */
     INTENT,
-    /** The change was made. */
+    /** The change was made; the detail is a {@link ChangeText}. */
     DONE,
     /** The change failed, and may have had an effect. */
     FAILED,
@@ -39,6 +41,8 @@ public record JournalEntry(Instant at, Kind kind, String key, String detail) {
     STEP_END,
     /** The run ended; the detail is its outcome. */
     RUN_END,
+    /** Another run rolls this one back; the detail is that run's id. */
+    ROLLBACK,
     /** A value that the run settled once, or a decision, which a run can continue without. */
     VALUE
   }

@@ -10,9 +10,20 @@ import org.jspecify.annotations.Nullable;
 public final class RunMemory {
   private final Map<String, String> values = new HashMap<>();
   private final @Nullable Journal journal;
+  private final Runnable beforeChange;
 
   public RunMemory(@Nullable Journal journal) {
+    this(journal, () -> {});
+  }
+
+  /**
+   * Reads the values that the journal has.
+   *
+   * @param beforeChange runs before the intent of each change is recorded
+   */
+  public RunMemory(@Nullable Journal journal, Runnable beforeChange) {
     this.journal = journal;
+    this.beforeChange = beforeChange;
     if (journal != null) {
       journal.entries().stream()
           .filter(e -> e.kind() == JournalEntry.Kind.VALUE)
@@ -38,6 +49,9 @@ public final class RunMemory {
   }
 
   public void record(JournalEntry.Kind kind, String key, String detail) {
+    if (kind == JournalEntry.Kind.INTENT) {
+      beforeChange.run();
+    }
     if (journal != null) {
       journal.append(kind, key, detail);
     }

@@ -33,13 +33,6 @@ public final class TaskLog {
     }
   }
 
-  /** {@return the tasks that are open after these lines} */
-  public static List<String> openIn(List<JournalEntry> entries) {
-    TaskLog log = new TaskLog(null);
-    entries.stream().filter(TaskLog::isTask).forEach(log::apply);
-    return log.open();
-  }
-
   public static boolean isTask(JournalEntry entry) {
     return entry.kind() == JournalEntry.Kind.VALUE
         && (entry.key().equals(OPENED) || entry.key().equals(RESOLVED));

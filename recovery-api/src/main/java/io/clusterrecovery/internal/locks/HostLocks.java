@@ -62,6 +62,7 @@ public final class HostLocks {
   }
 
   private final RunId run;
+  private final @Nullable RunId follows;
   private final Terms terms;
   private final Clock clock;
   private final RunOwner operator;
@@ -74,17 +75,28 @@ public final class HostLocks {
   private record Held(RemoteHost host, String text) {}
 
   public HostLocks(RunId run, Terms terms, Clock clock) {
+    this(run, null, terms, clock);
+  }
+
+  /**
+   * The locks of a run that may follow another one in its journal.
+   *
+   * @param follows that run, or null; it cannot write its journal any more, so its locks are free
+   */
+  public HostLocks(RunId run, @Nullable RunId follows, Terms terms, Clock clock) {
+    this.follows = follows;
     this.run = run;
     this.terms = terms;
     this.clock = clock;
     this.operator = RunOwner.here(terms.owner());
     this.rules =
-        new LockRules(run, operator.owner(), terms.takeOver(), terms.undone(), this::leftBehind);
+        new LockRules(
+            run, follows, operator.owner(), terms.takeOver(), terms.undone(), this::leftBehind);
   }
 
   /** {@return locks of the same run that are held by themselves} */
   public HostLocks another() {
-    return new HostLocks(run, terms, clock);
+    return new HostLocks(run, follows, terms, clock);
   }
 
   /** Has these hosts looked at with the first plan, and locked before the first change. */

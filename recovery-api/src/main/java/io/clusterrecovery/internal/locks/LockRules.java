@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Decides what to do about the lock of a host, from what it says.
  *
  * @param run the run that wants it
+ * @param follows the run before it in the same journal, or null
  * @param owner who wants it
  * @param takeOver whose lock may be taken by force, or null
  * @param undone the journal of a run that is rolled back, or null
@@ -19,10 +20,21 @@ import org.jspecify.annotations.Nullable;
  */
 record LockRules(
     RunId run,
+    @Nullable RunId follows,
     String owner,
     @Nullable String takeOver,
     @Nullable String undone,
     Predicate<LockEntry> leftBehind) {
+
+  /** The rules of a run that is the first in its journal. */
+  LockRules(
+      RunId run,
+      String owner,
+      @Nullable String takeOver,
+      @Nullable String undone,
+      Predicate<LockEntry> leftBehind) {
+    this(run, null, owner, takeOver, undone, leftBehind);
+  }
 
   /**
    * Decides.
@@ -45,6 +57,9 @@ record LockRules(
   private LockMove decide(String host, String seen, LockEntry lock) {
     if (lock.run().equals(run.value())) {
       return new LockMove.Keep(Optional.ofNullable(lock.tookOverFrom()));
+    }
+    if (follows != null && lock.run().equals(follows.value())) {
+      return new LockMove.Take(seen);
     }
     boolean rolledBack = undone != null && undone.equals(lock.journal()) && leftBehind.test(lock);
     if (rolledBack || lock.owner().equals(takeOver)) {

@@ -47,8 +47,7 @@ final class LockShown {
       return Optional.of("%s was %s. This run has taken the lock over.".formatted(host, was));
     }
     if (move instanceof LockMove.Take take && !take.seen().isEmpty()) {
-      String line =
-          "%s has an old lock of run %s, which has ended on this machine. The lock is replaced.";
+      String line = "%s has an old lock of run %s, which has ended. The lock is replaced.";
       return Optional.of(line.formatted(host, LockEntry.of(take.seen()).run()));
     }
     return Optional.empty();

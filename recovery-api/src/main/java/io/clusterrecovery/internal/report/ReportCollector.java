@@ -1,6 +1,9 @@
 package io.clusterrecovery.internal.report;
 
+import static java.util.Objects.requireNonNull;
+
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Decision;
 import io.clusterrecovery.Event;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Moment;
@@ -10,6 +13,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.TimeShare;
+import io.clusterrecovery.internal.journal.Attempts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,10 +23,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects a report from the events of a run. */
 public final class ReportCollector implements EventListener {
+  private final List<String> names;
   private final Map<String, Report.Step> steps = new LinkedHashMap<>();
   private final List<Change> changes = new ArrayList<>();
   private final Set<String> forced = new LinkedHashSet<>();
@@ -32,9 +38,36 @@ public final class ReportCollector implements EventListener {
   private @Nullable Plan plan;
 
   public ReportCollector(List<String> stepNames) {
+    this.names = List.copyOf(stepNames);
     for (String name : stepNames) {
       steps.put(name, new Report.Step(name, null, 0, 0, Outcome.NOT_REACHED, List.of(), null));
     }
+  }
+
+  /** Takes what earlier attempts of the run have done and decided. */
+  public void earlier(String runbook, Attempts past, List<Decision> decisions) {
+    past.steps().stream()
+        .filter(step -> steps.containsKey(step.name()) || !step.changes().isEmpty())
+        .forEachOrdered(step -> steps.put(step.name(), step));
+    decisions.forEach(d -> timeline.on(new Event.Decided(d.at(), runbook, d)));
+    decisions.stream()
+        .filter(d -> d.kind() == Decision.Kind.FORCED)
+        .forEachOrdered(d -> forced.add(d.what()));
+    past.changes().forEach(timeline::add);
+  }
+
+  /** {@return the runbook's steps that have not succeeded} */
+  public List<String> unfinished() {
+    return steps.values().stream()
+        .filter(step -> step.outcome() != Outcome.DONE && step.outcome() != Outcome.UNCHANGED)
+        .map(Report.Step::name)
+        .filter(names::contains)
+        .toList();
+  }
+
+  /** {@return whether any attempt has begun a change} */
+  public boolean hasChanges() {
+    return timeline.moments().stream().anyMatch(moment -> moment.kind() == Moment.Kind.CHANGE);
   }
 
   @Override
@@ -56,13 +89,17 @@ public final class ReportCollector implements EventListener {
   }
 
   private Report.Step step(Event.StepFinished e) {
+    Report.Step before = requireNonNull(steps.get(e.step()), "a step of the runbook");
+    List<Change> all = Stream.concat(before.changes().stream(), changes.stream()).toList();
     return new Report.Step(
         e.step(),
-        started,
-        e.took().toMillis(),
+        before.started() == null ? started : before.started(),
+        before.millis() + e.took().toMillis(),
         limit.toMillis(),
-        e.outcome(),
-        List.copyOf(changes),
+        e.outcome() == Outcome.UNCHANGED && !before.changes().isEmpty()
+            ? Outcome.DONE
+            : e.outcome(),
+        all,
         plan);
   }
 

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,7 +59,11 @@ class StoredJournalTest {
     List<JournalEntry> entries =
         JournalLines.of(StoredFiles.text("failed.journal").getBytes(UTF_8)).entries();
 
-    assertThat(entries).extracting(JournalEntry::kind).contains(JournalEntry.Kind.values());
+    assertThat(entries)
+        .extracting(JournalEntry::kind)
+        .containsAll(
+            EnumSet.complementOf(
+                EnumSet.of(JournalEntry.Kind.NEXT_RUN, JournalEntry.Kind.ROLLBACK)));
     assertThat(entries)
         .contains(
             new JournalEntry(

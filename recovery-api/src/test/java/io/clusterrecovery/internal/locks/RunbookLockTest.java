@@ -180,6 +180,27 @@ class RunbookLockTest {
   }
 
   @Test
+  void resume_newRunInTheSameJournal_getsTheLocksOfTheRunBefore() {
+    halfWay("alice", "journal", survivor);
+    Runbook.Builder book =
+        Runbook.named("next outage").journal(folder.resolve("journal")).lockOn(survivor.port());
+    book.step("first", world.setting("a"));
+
+    assertThat(book.build().resume(book.build().planResume()).outcome()).isEqualTo(Outcome.DONE);
+    assertThat(survivor.lock).isEmpty();
+  }
+
+  @Test
+  void planResume_runThatHoldsItsLocks_isNotRefusedForThem() {
+    halfWay("alice", "journal", survivor);
+    Runbook.Builder book = book("bob", "journal");
+    book.step("first", world.setting("a"));
+
+    assertThat(book.build().plan().refusals()).isNotEmpty();
+    assertThat(book.build().planResume().refusals()).isEmpty();
+  }
+
+  @Test
   void run_takesOverFromSomebodyElse_isRefused() {
     halfWay("alice", "first-journal", survivor);
     Runbook.Builder book = book("bob", "journal").takeOver("carol");

@@ -1,11 +1,13 @@
 package io.clusterrecovery.cli.site;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.cli.platform.CliPlatform;
 import io.clusterrecovery.cli.platform.CliPlatforms;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Describes a site: what stays true from one year to the next. Which masters are lost is no part of
@@ -54,16 +56,21 @@ public record SiteFile(
    * @throws SiteFileException if it cannot be read or has something that it must not have
    */
   public static SiteFile read(Path file) {
-    return readCopy(file, file);
+    return read(file, file, Master::isIpAddress);
   }
 
   /**
-   * {@return the site that a copy of a file describes}
+   * {@return the site that a run's copy of a file describes} Its addresses are not checked again: a
+   * run that an earlier release has begun with a wrong one can still be rolled back.
    *
    * @param origin the original, from where relative paths are seen
    * @throws SiteFileException as {@link #read}
    */
   public static SiteFile readCopy(Path copy, Path origin) {
+    return read(copy, origin, address -> true);
+  }
+
+  private static SiteFile read(Path copy, Path origin, Predicate<String> validAddress) {
     Section top = Section.read(copy, origin);
     for (String key : OF_TONIGHT) {
       if (top.keys().contains(key)) {
@@ -88,7 +95,7 @@ public record SiteFile(
     return new SiteFile(
         platform,
         top.section(platform.name()).only(platform.settings()),
-        masters(top),
+        masters(top, validAddress),
         top.section("ssh").only(SSH),
         top.section("etcd").only(ETCD),
         top.section("kubernetes").only(KUBERNETES),
@@ -96,12 +103,14 @@ public record SiteFile(
         top.path("backups"));
   }
 
-  private static List<SiteMaster> masters(Section top) {
+  private static List<SiteMaster> masters(Section top, Predicate<String> validAddress) {
     Section masters = top.section("masters");
     if (masters.keys().isEmpty()) {
       throw top.wrong("masters", "'masters' needs each master with its address");
     }
-    return masters.keys().stream().map(name -> SiteMaster.read(masters, name)).toList();
+    return masters.keys().stream()
+        .map(name -> SiteMaster.read(masters, name, validAddress))
+        .toList();
   }
 
   /**

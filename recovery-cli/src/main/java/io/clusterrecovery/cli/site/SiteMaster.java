@@ -4,6 +4,7 @@ import io.clusterrecovery.Master;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A master in a site file.
@@ -16,22 +17,26 @@ import java.util.Optional;
 public record SiteMaster(Master host, String ssh, Optional<URI> peerUrl, Optional<String> dns) {
   static final List<String> KEYS = List.of("address", "ssh", "peerUrl", "dns");
 
-  private static String address(Section section, String key) {
+  private static String address(Section section, String key, Predicate<String> valid) {
     String address = section.text(key);
-    if (!address.matches("\\d+(\\.\\d+){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")) {
+    if (!valid.test(address)) {
       throw section.wrong(key, "'%s' is not an IP address".formatted(address));
     }
     return address;
   }
 
-  /** Reads {@code NAME: ADDRESS}, or a map with more about it. */
-  static SiteMaster read(Section masters, String name) {
+  /**
+   * Reads {@code NAME: ADDRESS}, or a map with more about it.
+   *
+   * @param valid tells whether a text is an address
+   */
+  static SiteMaster read(Section masters, String name, Predicate<String> valid) {
     if (!masters.isSection(name)) {
-      String address = address(masters, name);
+      String address = address(masters, name, valid);
       return new SiteMaster(new Master(name, address), address, Optional.empty(), Optional.empty());
     }
     Section more = masters.section(name).only(KEYS);
-    String address = address(more, "address");
+    String address = address(more, "address", valid);
     return new SiteMaster(
         new Master(name, address),
         more.optional("ssh").orElse(address),

@@ -1,5 +1,6 @@
 package io.clusterrecovery.temporal.internal;
 
+import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.temporal.ClusterStatus;
 import io.clusterrecovery.temporal.ClusterStatus.State;
 import io.clusterrecovery.temporal.RecoveryRequest;
@@ -92,15 +93,29 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
         : ClusterStatus.of(name, identity, State.STOPPED, ClusterWorkflowImpl.why(failure));
   }
 
-  /** {@return the status with its share of the room, if so many clusters have one} */
+  /**
+   * {@return the status with its share of the room, if so many clusters have one} Tasks get it
+   * first.
+   */
   static ClusterStatus shortened(ClusterStatus ended, int clusters) {
     int room = ROOM / clusters;
     if (ended.said().length() <= room) {
       return ended;
     }
     String rest = "…\nTemporal has the rest: workflow " + ClusterWorkflow.ID + ended.identity();
-    return ClusterStatus.of(
-        ended.cluster(), ended.identity(), ended.state(), ended.said().substring(0, room) + rest);
+    List<String> tasks = new ArrayList<>();
+    for (String task : ended.remaining()) {
+      tasks.add(task);
+      if (RemainingTasks.after("", tasks).length() > room) {
+        tasks.set(tasks.size() - 1, "Read the other tasks in that workflow's result.");
+        break;
+      }
+    }
+    String text = RemainingTasks.without(ended.said());
+    int left = Math.max(0, room - RemainingTasks.after("", tasks).length());
+    String said =
+        RemainingTasks.after(text.substring(0, Math.min(left, text.length())) + rest, tasks);
+    return ClusterStatus.of(ended.cluster(), ended.identity(), ended.state(), said);
   }
 
   /** It goes on if this workflow is ended by force. */

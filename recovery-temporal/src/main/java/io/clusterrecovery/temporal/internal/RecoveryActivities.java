@@ -14,7 +14,7 @@ public interface RecoveryActivities {
   /**
    * A plan for a person.
    *
-   * @param begun whether the cluster's journal has a run already, which was approved then
+   * @param begun whether the cluster's journal has an unfinished run whose approval still counts
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Planned(boolean begun, String text, String fingerprint, List<String> vouched) {}

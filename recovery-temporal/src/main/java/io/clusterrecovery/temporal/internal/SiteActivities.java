@@ -3,7 +3,10 @@ package io.clusterrecovery.temporal.internal;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.Report;
+import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.RunHistory.State;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.Running;
@@ -45,34 +48,39 @@ public final class SiteActivities implements RecoveryActivities {
   private Planned planned(String cluster) {
     try (ClusterSite site = sites.open(cluster)) {
       Runbook book = site.runbook().build();
-      if (book.isBegun()) {
+      RunHistory history = book.history();
+      RunbookPlan plan = plan(book, history);
+      if (history.state() != State.NOT_BEGUN && !book.needsAcceptance(plan)) {
         return new Planned(true, "", "", List.of());
       }
-      RunbookPlan plan = plan(book);
+      requireNoRefusal(plan, history);
       return new Planned(false, plan.toString(), plan.fingerprint(), plan.vouched());
     } catch (RecoveryException e) {
       throw stopped(e.code(), e.getMessage());
     }
   }
 
-  /** {@return a plan that can begin} */
-  private static RunbookPlan plan(Runbook book) {
-    RunbookPlan plan = book.plan();
+  private static RunbookPlan plan(Runbook book, RunHistory history) {
+    return history.state() == State.NOT_BEGUN ? book.plan() : book.planResume();
+  }
+
+  private static void requireNoRefusal(RunbookPlan plan, RunHistory history) {
     if (!plan.refusals().isEmpty()) {
+      String why =
+          plan.refusals().stream().map(Refusal::toString).collect(Collectors.joining("\n"));
+      boolean open = history.state() != State.FINISHED;
       throw stopped(
-          Code.STEP_REFUSED,
-          plan.refusals().stream().map(Refusal::toString).collect(Collectors.joining("\n")));
+          Code.STEP_REFUSED, RemainingTasks.after(why, open ? history.remaining() : List.of()));
     }
-    return plan;
   }
 
   @Override
   public String recover(String cluster, @Nullable Approval approval) {
     try (ClusterSite site = Pulse.during("connecting", () -> sites.open(cluster))) {
-      Report report = followed(Pulse.during("looking again", () -> begun(site, approval)));
+      Report report = recovered(site, approval);
       RecoveryException failure = report.failure();
       if (failure != null) {
-        throw stopped(failure.code(), failure.getMessage());
+        throw stopped(failure.code(), failure.code() + ": " + report);
       }
       return report.toString();
     } catch (RecoveryException e) {
@@ -80,15 +88,36 @@ public final class SiteActivities implements RecoveryActivities {
     }
   }
 
-  /** What was approved is what is done, also if hours have passed. */
-  private static Running<Report> begun(ClusterSite site, @Nullable Approval approval) {
-    Runbook.Builder builder = site.runbook();
-    Runbook book = (approval == null ? builder : builder.decidedBy(approval.by())).build();
-    if (book.isBegun()) {
-      return book.startResuming();
+  /** If the journal has the approved plan, an earlier attempt of this activity has begun it. */
+  private static Report recovered(ClusterSite site, @Nullable Approval approval) {
+    Runbook book =
+        Pulse.during(
+            "looking again",
+            () ->
+                (approval == null ? site.runbook() : site.runbook().decidedBy(approval.by()))
+                    .build());
+    RunHistory history = Pulse.during("reading the journal", book::history);
+    if (approval == null) {
+      return followed(book.startResuming());
     }
-    RunbookPlan plan = plan(book);
-    if (approval == null || !plan.fingerprint().equals(approval.fingerprint())) {
+    Optional<String> accepted = history.accepted().map(RunbookPlan::fingerprint);
+    if (accepted.equals(Optional.of(approval.fingerprint())) && isAttemptedAgain(history)) {
+      return history.report().orElseGet(() -> followed(book.startResuming()));
+    }
+    return followed(Pulse.during("looking again", () -> begun(book, history, approval)));
+  }
+
+  /** A run that has stopped can be approved a second time, with the same plan. */
+  private static boolean isAttemptedAgain(RunHistory history) {
+    return history.state() != State.STOPPED
+        || Activity.getExecutionContext().getInfo().getAttempt() > 1;
+  }
+
+  /** What was approved is what is done, also if hours have passed. */
+  private static Running<Report> begun(Runbook book, RunHistory history, Approval approval) {
+    RunbookPlan plan = plan(book, history);
+    requireNoRefusal(plan, history);
+    if (!plan.fingerprint().equals(approval.fingerprint())) {
       throw stopped(
           Code.PLAN_DRIFTED,
           Code.PLAN_DRIFTED
@@ -96,7 +125,7 @@ public final class SiteActivities implements RecoveryActivities {
               + " it anew. Now it is:\n"
               + plan);
     }
-    return book.start(plan);
+    return history.state() == State.NOT_BEGUN ? book.start(plan) : book.startResuming(plan);
   }
 
   /** A run whose worker Temporal has given up ends at its next safe point. */

@@ -1,0 +1,67 @@
+package io.clusterrecovery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The masters of a recovery, as facts of its first step. So they are shown and are part of the
+ * fingerprint, though the steps that use the new ones are planned later.
+ *
+ * <p>A resumed run compares these facts with those in its journal, so their words never change.
+ */
+final class Participants {
+  static final String SURVIVOR = "surviving master";
+  static final String NEW = "new master";
+  private static final String LOST = "lost master";
+  private static final String AT = " at ";
+
+  private Participants() {}
+
+  /** {@return the facts} The order of new masters counts, because it decides their DNS names. */
+  static List<Fact> of(RecoverySettings<?> recovery) {
+    List<Fact> facts = new ArrayList<>();
+    recovery.survivors().forEach(master -> facts.add(new Fact(SURVIVOR, text(master))));
+    recovery.lost().stream()
+        .map(Participants::text)
+        .sorted()
+        .forEachOrdered(master -> facts.add(new Fact(LOST, master)));
+    if (recovery.masters() instanceof RecoverySettings.Given<?> given) {
+      given.masters().forEach(master -> facts.add(new Fact(NEW, text(master))));
+    }
+    return facts;
+  }
+
+  static List<Fact> in(Plan plan) {
+    return plan.facts().stream()
+        .filter(fact -> List.of(SURVIVOR, LOST, NEW).contains(fact.name()))
+        .toList();
+  }
+
+  /**
+   * {@return the new masters whose addresses no other step of the accepted plan names} Plans of
+   * earlier releases have them only in the steps for DNS and the load balancer.
+   */
+  static List<String> notCovered(RunbookPlan accepted, String step, Plan now) {
+    List<String> covered =
+        accepted.steps().stream()
+            .filter(ahead -> !ahead.step().equals(step))
+            .flatMap(ahead -> Stream.ofNullable(ahead.plan()))
+            .flatMap(plan -> Stream.concat(plan.facts().stream(), plan.changes().stream()))
+            .map(String::valueOf)
+            .toList();
+    return now.values(NEW).stream()
+        .filter(master -> covered.stream().noneMatch(address(master).asPredicate()))
+        .toList();
+  }
+
+  private static Pattern address(String master) {
+    String address = master.substring(master.lastIndexOf(AT) + AT.length());
+    return Pattern.compile("(?<![\\w.:-])" + Pattern.quote(address) + "(?![\\w.-])");
+  }
+
+  private static String text(Master master) {
+    return master.name() + AT + master.address();
+  }
+}

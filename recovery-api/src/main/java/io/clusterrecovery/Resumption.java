@@ -1,0 +1,83 @@
+package io.clusterrecovery;
+
+import io.clusterrecovery.RunHistory.State;
+import io.clusterrecovery.RunbookPlan.Ahead;
+import io.clusterrecovery.internal.journal.Attempts;
+import io.clusterrecovery.internal.journal.Journal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+
+/**
+ * How a runbook goes on with a journal that has a run: it continues that run, or begins the next.
+ *
+ * <p>The plan names the run in the journal. So it never has the fingerprint of a plan that was
+ * accepted for an earlier run, even if the two outages look the same.
+ *
+ * @param continues whether it is the same run, with its id, its stored values and its locks
+ */
+record Resumption(RunbookPlan plan, boolean continues) {
+  /** The name of the fact that names the run. */
+  static final String FACT = "run in the journal";
+
+  private static final String CONTINUES = "continues run ";
+
+  /** Plans the rest of the run, or the next run. Changes nothing, not even the journal. */
+  static Resumption of(
+      String name, List<RunbookStep<?>> steps, RunbookSettings settings, Journal journal) {
+    Attempts past = Attempts.of(journal.entries());
+    RunId id = new RunId(past.run());
+    if (isOpen(past) && past.runbook().equals(name)) {
+      RunbookPlan rest = settings.plan(name, steps, id, journal.inMemory(), null);
+      if (!any(rest, (step, plan) -> ResumeRules.needsNewRun(step, plan, past))) {
+        return new Resumption(naming(rest, CONTINUES + id), true);
+      }
+    }
+    RunbookPlan next = settings.plan(name, steps, RunId.startingAt(settings.clock.now()), null, id);
+    String fact = "begins a new run after run %s, which %s".formatted(id, ending(past.state()));
+    return new Resumption(naming(next, fact), false);
+  }
+
+  /** See {@link Runbook#needsAcceptance}. */
+  static boolean needsAcceptance(RunbookPlan rest, Attempts past) {
+    AcceptedPlan accepted = AcceptedPlan.in(past);
+    return !isOpen(past)
+        || past.succeeded().isEmpty()
+        || !any(rest, (step, plan) -> plan.values(FACT).contains(CONTINUES + past.run()))
+        || any(rest, (step, plan) -> ResumeRules.isRestore(step, plan) && !plan.satisfied())
+        || any(rest, (step, plan) -> accepted.refusal(step, plan).isPresent());
+  }
+
+  private static boolean isOpen(Attempts past) {
+    return past.state() == State.NOT_ENDED || past.state() == State.STOPPED;
+  }
+
+  private static String ending(State state) {
+    return switch (state) {
+      case FINISHED -> "has finished";
+      case ROLLED_BACK -> "was rolled back";
+      default -> "has not finished and can then never be resumed";
+    };
+  }
+
+  private static boolean any(RunbookPlan whole, BiPredicate<String, Plan> test) {
+    return whole.steps().stream()
+        .anyMatch(a -> whole.of(a.step()).filter(plan -> test.test(a.step(), plan)).isPresent());
+  }
+
+  /** The first step that has a plan gets the fact. */
+  private static RunbookPlan naming(RunbookPlan whole, String fact) {
+    List<Ahead> steps = new ArrayList<>(whole.steps());
+    for (int i = 0; i < steps.size(); i++) {
+      Plan plan = steps.get(i).plan();
+      if (plan != null) {
+        Plan named = Plan.of(plan.operation(), plan.target()).fact(FACT, fact).addAll(plan).build();
+        steps.set(i, new Ahead(steps.get(i).step(), named, List.of()));
+        return new RunbookPlan(whole.runbook(), steps);
+      }
+    }
+    Plan own = Plan.of("read the journal", whole.runbook()).fact(FACT, fact).build();
+    steps.add(0, new Ahead(own.operation(), own, List.of()));
+    return new RunbookPlan(whole.runbook(), steps);
+  }
+}

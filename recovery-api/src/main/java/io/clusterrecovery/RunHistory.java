@@ -1,0 +1,91 @@
+package io.clusterrecovery;
+
+import io.clusterrecovery.internal.journal.Attempts;
+import io.clusterrecovery.internal.journal.DecisionLog;
+import io.clusterrecovery.internal.journal.Journal;
+import io.clusterrecovery.internal.journal.TaskLog;
+import io.clusterrecovery.internal.report.ReportCollector;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** What a journal tells about its latest run, across all attempts. Immutable. */
+public final class RunHistory {
+  private final Journal journal;
+  private final Attempts attempts;
+
+  /** How far a run has come. */
+  public enum State {
+    /** The journal has no run. */
+    NOT_BEGUN,
+    /** The last attempt has no end: it still works, or its process was killed. */
+    NOT_ENDED,
+    /** The last attempt was refused, has failed, or has reached a limit. */
+    STOPPED,
+    /** All steps have succeeded. */
+    FINISHED,
+    /**
+     * A run that is {@linkplain Runbook.Builder#undoing undoing} this one has begun its changes.
+     */
+    ROLLED_BACK
+  }
+
+  /** Takes a copy of the journal's lines. */
+  RunHistory(Journal journal) {
+    this.journal = journal.inMemory();
+    this.attempts = Attempts.of(journal.entries());
+  }
+
+  /**
+   * {@return what a journal file tells} Changes nothing, and needs no lock. Do not call this in a
+   * process that goes on with that run: on POSIX systems, reading the file ends the process's lock.
+   *
+   * @throws RefusedException if the journal cannot be read
+   */
+  public static RunHistory read(Path journal) {
+    return new RunHistory(Files.exists(journal) ? Journal.readOnly(journal) : Journal.empty());
+  }
+
+  /** {@return how far the run has come} */
+  public State state() {
+    return attempts.state();
+  }
+
+  /** {@return whether any attempt has begun a change} */
+  public boolean hasChanges() {
+    return journal.hasChanges();
+  }
+
+  /** {@return the plan that was accepted last, if the run has one} */
+  public Optional<RunbookPlan> accepted() {
+    return attempts.accepted();
+  }
+
+  /** {@return the tasks that people must still do} A run that was rolled back has none. */
+  public List<String> remaining() {
+    return state() == State.ROLLED_BACK ? List.of() : new TaskLog(journal).open();
+  }
+
+  /** {@return the report of a finished run} It has no plans, waits and output. */
+  public Optional<Report> report() {
+    if (state() != State.FINISHED) {
+      return Optional.empty();
+    }
+    String name = attempts.runbook();
+    Instant end = journal.entries().get(journal.entries().size() - 1).at();
+    ReportCollector collector =
+        new ReportCollector(attempts.steps().stream().map(Report.Step::name).toList());
+    collector.earlier(name, attempts, new DecisionLog(journal, "").decisions());
+    collector.remains(name, end, remaining());
+    return Optional.of(collector.report(name, new RunId(attempts.run()), Outcome.DONE, null, null));
+  }
+
+  @Override
+  public String toString() {
+    return state() == State.NOT_BEGUN
+        ? "no run"
+        : "Run %s of '%s': %s".formatted(attempts.run(), attempts.runbook(), state());
+  }
+}

@@ -1,0 +1,184 @@
+package io.clusterrecovery;
+
+import io.clusterrecovery.RunHistory.State;
+import io.clusterrecovery.internal.journal.Attempts;
+import io.clusterrecovery.internal.journal.Journal;
+import io.clusterrecovery.internal.journal.JournalEntry;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Decides from the journal whether a run may begin or go on, and under which accepted plan. */
+record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings settings) {
+
+  /**
+   * Runs from the beginning.
+   *
+   * @param plan the accepted plan, or null to accept whatever steps come up with
+   */
+  Report run(@Nullable RunbookPlan plan) {
+    RunId id = RunId.startingAt(settings.clock.now());
+    try (Journal journal = settings.openJournal()) {
+      if (journal != null) {
+        if (!journal.entries().isEmpty()) {
+          throw refused("already contains a run", "Resume that run, or use another journal file.");
+        }
+        journal.append(JournalEntry.Kind.RUN, name, id.value());
+      }
+      if (plan == null) {
+        return new Execution(name, steps, settings, AcceptedPlan.anything())
+            .run(
+                id,
+                null,
+                journal,
+                decided(Decision.Kind.STARTED, "the run without an accepted plan"));
+      }
+      return runAccepted(plan, id, null, journal, run -> {});
+    }
+  }
+
+  Report resume() {
+    try (Journal journal = openWithRun()) {
+      Attempts past = Attempts.of(journal.entries());
+      if (!past.runbook().equals(name)) {
+        throw withoutRun();
+      }
+      if (past.state() == State.ROLLED_BACK) {
+        throw ended("Run %s was rolled back.".formatted(past.run()), null);
+      }
+      RunId id = new RunId(past.run());
+      if (past.state() == State.FINISHED) {
+        return verify(id, journal.inMemory());
+      }
+      journal.append(JournalEntry.Kind.RESUMED, name, id.value());
+      return new Execution(name, steps, settings, AcceptedPlan.in(past))
+          .run(id, null, journal, decided(Decision.Kind.RESUMED, "the run"));
+    }
+  }
+
+  Report resume(RunbookPlan accepted) {
+    try (Journal journal = openWithRun()) {
+      Resumption now = Resumption.of(name, steps, settings, journal);
+      AcceptedPlan.requireUnchanged(accepted, now.plan());
+      RunId last = new RunId(Attempts.of(journal.entries()).run());
+      if (now.continues()) {
+        journal.append(JournalEntry.Kind.RESUMED, name, last.value());
+        return runAccepted(
+            accepted, last, null, journal, decided(Decision.Kind.RESUMED, "the run"));
+      }
+      RunId id = RunId.startingAt(settings.clock.now());
+      journal.append(JournalEntry.Kind.NEXT_RUN, name, id.value());
+      return runAccepted(accepted, id, last, journal, run -> {});
+    }
+  }
+
+  RunbookPlan planResume() {
+    try (Journal journal = openWithRun()) {
+      return Resumption.of(name, steps, settings, journal).plan();
+    }
+  }
+
+  boolean needsAcceptance(RunbookPlan rest) {
+    return Resumption.needsAcceptance(rest, Attempts.of(read().entries()));
+  }
+
+  boolean isBegun() {
+    Attempts past = Attempts.of(read().entries());
+    return past.state() != State.NOT_BEGUN && past.runbook().equals(name);
+  }
+
+  RunHistory history() {
+    return new RunHistory(read());
+  }
+
+  private Report runAccepted(
+      RunbookPlan plan,
+      RunId id,
+      @Nullable RunId follows,
+      @Nullable Journal journal,
+      Consumer<RunSettings> before) {
+    if (journal != null) {
+      journal.append(JournalEntry.Kind.VALUE, Attempts.ACCEPTED, plan.toJson());
+    }
+    return new Execution(name, steps, settings, AcceptedPlan.of(plan))
+        .run(id, follows, journal, before.andThen(run -> recordAcceptance(run, plan)));
+  }
+
+  private void recordAcceptance(RunSettings run, RunbookPlan plan) {
+    String rest = plan.isResumption() ? "the new plan of '" : "the plan of '";
+    String what = PlanMaker.accepted(rest + name + "'", plan.maker(), run.decisions().by());
+    run.decided(name, Decision.Kind.ACCEPTED, what);
+    run.decided(name, plan.vouched(), plan.forced());
+  }
+
+  /**
+   * The steps of a finished run look again, but change nothing. So a caller who has crashed after
+   * the run's end gets its report, and a caller in the next outage is refused.
+   */
+  private Report verify(RunId id, Journal inMemory) {
+    RunbookSettings looking = settings.copy();
+    looking.confirmation = (step, change) -> false;
+    looking.journalCopyOn = null;
+    looking.undone = null;
+    Report report =
+        new Execution(name, steps, looking, AcceptedPlan.nothing())
+            .run(id, null, inMemory, decided(Decision.Kind.RESUMED, "the run"));
+    RecoveryException failure = report.failure();
+    if (failure == null) {
+      return report;
+    }
+    throw failure.code() == Code.INTERRUPTED
+        ? failure
+        : ended("Run %s has finished. %s".formatted(id, failure.found()), failure);
+  }
+
+  private Consumer<RunSettings> decided(Decision.Kind kind, String what) {
+    return run -> run.decided(name, kind, what);
+  }
+
+  /** {@return the journal's lines; none if there is no journal} Makes no file. */
+  private Journal read() {
+    if (settings.journal != null && !Files.exists(settings.journal)) {
+      return Journal.empty();
+    }
+    try (Journal journal = settings.openJournal()) {
+      return Optional.ofNullable(journal).map(Journal::inMemory).orElseGet(Journal::empty);
+    }
+  }
+
+  private Journal openWithRun() {
+    if (settings.journal != null) {
+      Journal.requireThere(settings.journal);
+    }
+    Journal journal = settings.openJournal();
+    if (journal == null) {
+      throw refused(
+          "is not set, so there is no run to resume", "Set the journal file with journal(file).");
+    }
+    if (journal.entries().isEmpty()) {
+      journal.close();
+      throw withoutRun();
+    }
+    return journal;
+  }
+
+  private RefusedException withoutRun() {
+    return refused(
+        "contains no run of '" + name + "'", "Check the journal file and the name of the runbook.");
+  }
+
+  private static RefusedException ended(String found, @Nullable Throwable cause) {
+    String next =
+        "For a new recovery, read and accept a new plan: planResume() and resume(plan) in Java, or"
+            + " 'recover run'.";
+    return new RefusedException(new Refusal(Code.RUN_ENDED, found, next), cause);
+  }
+
+  private RefusedException refused(String found, String next) {
+    String journal = settings.journalName();
+    String text = "The journal " + (journal == null ? "" : journal + " ") + found + ".";
+    return new RefusedException(new Refusal(Code.JOURNAL_UNUSABLE, text, next), null);
+  }
+}

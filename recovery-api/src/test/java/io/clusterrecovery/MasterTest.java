@@ -1,0 +1,52 @@
+package io.clusterrecovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MasterTest {
+  @ParameterizedTest
+  @CsvSource({
+    "10.0.0.13, true",
+    "255.0.199.0, true",
+    "FD00::13, true",
+    "::ffff:10.0.0.13, true",
+    "master-3.Example.com., false",
+    "3com, false"
+  })
+  void of_addressOrHostName_isTaken(String address, boolean isIp) {
+    assertThat(Master.of("ip-10-0-0-13.ec2.internal", address).address()).isEqualTo(address);
+    assertThat(Master.isIpAddress(address)).isEqualTo(isIp);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "10.0.0.313",
+        "10.0.13",
+        "10.0.0.013",
+        "10.0.0.13:2380",
+        "10.0.0.13/24",
+        "10.0.0.13,m4=10.0.0.14",
+        "fd00:::13",
+        "[fd00::13]",
+        "master 3"
+      })
+  void of_neitherAddressNorHostName_isRefused(String address) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Master.of("m3", address))
+        .withMessageContaining("'" + address + "'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "Master-3", "master_3", "-m", "m.", "m\n"})
+  void of_nameThatNoNodeCanHave_isRefused(String name) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Master.of(name, "10.0.0.13"))
+        .withMessageContaining("cannot be the name of a node");
+  }
+}

@@ -1,0 +1,133 @@
+package io.clusterrecovery.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemainingTasks;
+import io.clusterrecovery.Report;
+import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.RunHistory.State;
+import io.clusterrecovery.cli.Recording.Part;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What is true of a stored run today. Its report files tell how one attempt has ended; the journals
+ * tell whether another attempt or a rollback came after it.
+ */
+record StoredRunReport(StoredRun run) {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** {@return one line for the list of runs} */
+  String headline() throws IOException {
+    if (isRolledBack()) {
+      return is(Part.ROLLBACK, State.FINISHED) ? "rolled back" : "rolled back in part";
+    }
+    return report(Part.RECOVERY, "txt", Report::toString)
+        .flatMap(text -> text.lines().findFirst())
+        .orElse(is(Part.RECOVERY, State.NOT_BEGUN) ? "not begun" : "not ended");
+  }
+
+  /** {@return the open tasks} After a rollback, those of the recovery would do harm. */
+  List<String> remaining() {
+    return history(last()).map(RunHistory::remaining).orElse(List.of());
+  }
+
+  /**
+   * {@return the report for people}
+   *
+   * @throws IllegalArgumentException if the run, or its rollback, has not ended
+   */
+  String text() throws IOException {
+    Part last = last();
+    String report = required(last, "txt", Report::toString).stripTrailing();
+    String before = "";
+    if (last == Part.ROLLBACK) {
+      before =
+          "Run %s was %s.\n\n".formatted(run.name(), headline())
+              + report(Part.RECOVERY, "txt", Report::toString)
+                  .map(recovery -> RemainingTasks.without(recovery).stripTrailing() + "\n\n")
+                  .orElse("");
+    }
+    String page =
+        run.report(last, "html").isPresent()
+            ? "\nAs a page: " + run.folder().resolve(last.files + ".html")
+            : "";
+    String again = is(last, State.STOPPED) ? "\nTo continue: " + last.again(run) : "";
+    return RemainingTasks.after(
+            before + RemainingTasks.without(report) + page, RemainingTasks.in(report))
+        + again;
+  }
+
+  /**
+   * {@return the report for programs} After a rollback it has that report as {@code rollback}.
+   *
+   * @throws IllegalArgumentException as {@link #text}
+   */
+  String json() throws IOException {
+    Part last = last();
+    String report = required(last, "json", Report::toJson);
+    if (last == Part.RECOVERY) {
+      return report;
+    }
+    JsonNode rollback = JSON.readTree(report);
+    ObjectNode whole =
+        (ObjectNode) JSON.readTree(report(Part.RECOVERY, "json", Report::toJson).orElse("{}"));
+    whole.remove("remaining");
+    whole.set("rollback", rollback);
+    whole.set("remaining", JSON.valueToTree(remaining()));
+    return whole.toPrettyString();
+  }
+
+  private Part last() {
+    return isRolledBack() ? Part.ROLLBACK : Part.RECOVERY;
+  }
+
+  private String required(Part part, String suffix, Function<Report, String> form)
+      throws IOException {
+    Optional<String> report = report(part, suffix, form);
+    if (report.isPresent()) {
+      return report.get();
+    }
+    if (part == Part.RECOVERY && is(part, State.NOT_BEGUN)) {
+      throw new IllegalArgumentException(
+          "run %s has not begun, and has changed nothing".formatted(run.name()));
+    }
+    throw new IllegalArgumentException(
+        "%s %s has not ended. To continue: %s"
+            .formatted(
+                part == Part.ROLLBACK ? "the rollback of run" : "run",
+                run.name(),
+                part.again(run)));
+  }
+
+  /** The report of an earlier attempt would deny what a later one has changed. */
+  private Optional<String> report(Part part, String suffix, Function<Report, String> form)
+      throws IOException {
+    return is(part, State.NOT_ENDED)
+        ? Optional.empty()
+        : run.report(part, suffix).or(() -> history(part).flatMap(RunHistory::report).map(form));
+  }
+
+  private boolean isRolledBack() {
+    return history(Part.RECOVERY).isPresent()
+        && history(Part.ROLLBACK).isPresent()
+        && run.isRolledBack();
+  }
+
+  private boolean is(Part part, State state) {
+    return history(part).filter(history -> history.state() == state).isPresent();
+  }
+
+  /** The report files can be read also if the journal is damaged. */
+  private Optional<RunHistory> history(Part part) {
+    try {
+      return Optional.of(RunHistory.read(part.journal(run)));
+    } catch (RefusedException unusable) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,163 @@
+package io.clusterrecovery.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.cli.Recording.Part;
+import io.clusterrecovery.cli.StoredRun.Asked;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands for a run that has begun, as far as they need no host. */
+class StoredRunCommandsTest {
+  private static final String WIPE = "Wipe the old data of b.";
+  private static final String RESTART = "Restart the API servers.";
+  private static final String SECTION = "What remains to do:\n  - ";
+
+  @TempDir Path folder;
+  private final StringWriter screen = new StringWriter();
+
+  /** Makes one change, and then does what it is told. */
+  private record Step(String operation, String task, Runnable after)
+      implements RecoveryStep<Boolean> {
+    @Override
+    public Prepared<Boolean> prepare(RunContext run) {
+      Change change = Change.of("data", operation, "a", "old", "new");
+      return new Prepared<>(
+          Plan.of(operation, "a").change(change).remains(task).build(),
+          acting -> {
+            acting.change(change, () -> {});
+            after.run();
+            return true;
+          });
+    }
+  }
+
+  /** The rollback leaves no mark in the run's journal here, as in the release before. */
+  @Test
+  void runThatWasRolledBack_showsAsSuch_andIsNotResumed() throws Exception {
+    StoredRun run = stored("10.0.0.4");
+    assertThatThrownBy(recovery(run, StoredRunCommandsTest::die)::run).hasMessage("killed");
+    Runbook.Builder rollback = Runbook.named("roll back").journal(run.undoing());
+    rollback.step("roll back", new Step("put back", RESTART, () -> {}));
+    run.keep(Part.ROLLBACK, rollback.build().run());
+
+    assertThat(new StoredRunReport(run).headline()).isEqualTo("rolled back");
+    assertThat(recover("report", run.toString())).isZero();
+    assertThat(screen.toString().strip())
+        .startsWith("Run " + run.name() + " was rolled back.")
+        .doesNotContain(WIPE, "recover resume")
+        .endsWith(SECTION + RESTART);
+
+    assertThat(recover("report", run.toString(), "--json")).isZero();
+    JsonNode json = new ObjectMapper().readTree(screen.toString());
+    assertThat(json.at("/rollback/outcome").asText()).isEqualTo("DONE");
+    assertThat(json.at("/remaining/0").asText()).isEqualTo(RESTART);
+
+    assertThat(recover("resume", run.toString())).isEqualTo(4);
+    assertThat(screen.toString()).contains(Code.RUN_ENDED.name(), "'recover run'");
+  }
+
+  @Test
+  void report_laterAttemptWasKilled_showsNoEarlierReport_butTheTasks() throws Exception {
+    StoredRun run = stored("10.0.0.4");
+    run.keep(Part.RECOVERY, recovery(run, StoredRunCommandsTest::fail).run());
+    assertThat(recover("report", run.toString())).isZero();
+    assertThat(screen.toString())
+        .containsSubsequence("FAILED", "As a page", SECTION + WIPE, "To continue: recover resume");
+
+    assertThatThrownBy(recovery(run, StoredRunCommandsTest::die)::resume).hasMessage("killed");
+
+    assertThat(new StoredRunReport(run).headline()).isEqualTo("not ended");
+    assertThat(recover("report", run.toString())).isEqualTo(2);
+    assertThat(screen.toString().strip()).contains("has not ended").endsWith(SECTION + WIPE);
+  }
+
+  @Test
+  void resume_survivorDoesNotAnswer_statusAndScreenCoverTheEarlierAttempt() throws Exception {
+    StoredRun run = stored("10.0.0.4");
+    recovery(run, StoredRunCommandsTest::fail).run();
+
+    assertThat(recover("resume", run.toString())).isEqualTo(5);
+    assertThat(screen.toString().strip()).contains("HOST_").endsWith(SECTION + WIPE);
+  }
+
+  @Test
+  void resume_finishedRunWithAPlan_isRefused() throws Exception {
+    StoredRun run = stored("10.0.0.4");
+    recovery(run, () -> {}).run();
+
+    assertThat(recover("resume", run.toString(), "--accept=f00")).isEqualTo(4);
+    assertThat(screen.toString()).contains(Code.RUN_ENDED.name(), "has finished");
+  }
+
+  @Test
+  void runWithAWrongAddress_canBeCorrectedOrRolledBack() throws Exception {
+    StoredRun run = stored("10.0.0.313");
+
+    assertThat(recover("resume", run.toString())).isEqualTo(2);
+    assertThat(screen.toString()).contains("'10.0.0.313'", "--new");
+    recover("rollback", run.toString());
+    assertThat(screen.toString()).contains("HOST_");
+    recover("resume", run.toString(), "--new=d=10.0.0.4");
+    assertThat(screen.toString()).contains("HOST_");
+
+    run.correctNewMasters(Map.of("d", "10.0.0.4"));
+    recover("resume", run.toString());
+    assertThat(screen.toString()).contains("HOST_");
+  }
+
+  /** The site has a wrong address that the release before took, and no host that answers. */
+  private StoredRun stored(String address) throws IOException {
+    Files.writeString(folder.resolve("ssh-config"), "Host *\n  ProxyCommand false\n");
+    Path site =
+        Files.writeString(
+            folder.resolve("site.yaml"),
+            """
+            platform: kubeadm
+            masters: {a: 127.0.0.1, b: 127.0.0.311}
+            ssh: {config: ssh-config}
+            """);
+    List<String> arguments =
+        List.of("run", "site.yaml", "--lost=b", "--own-data", "--new=d=" + address);
+    return StoredRun.create(
+        folder.resolve("runs"), new Asked(arguments, folder, site), Instant.EPOCH);
+  }
+
+  private static Runbook recovery(StoredRun run, Runnable after) {
+    Runbook.Builder book = Runbook.named("recover a").journal(run.journal());
+    book.step("restore quorum", new Step("replace", WIPE, after));
+    return book.build();
+  }
+
+  private static void die() {
+    throw new AssertionError("killed");
+  }
+
+  private static void fail() {
+    throw new IllegalStateException("broken");
+  }
+
+  private int recover(String... arguments) {
+    screen.getBuffer().setLength(0);
+    PrintWriter both = new PrintWriter(screen, true);
+    return Recover.commandLine(folder).setOut(both).setErr(both).execute(arguments);
+  }
+}
