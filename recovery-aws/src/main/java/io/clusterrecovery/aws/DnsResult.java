@@ -1,6 +1,7 @@
 package io.clusterrecovery.aws;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.aws.internal.dns.DnsEdit;
 import io.clusterrecovery.aws.internal.dns.DnsOutcome;
 import java.time.Instant;
@@ -39,6 +40,11 @@ public final class DnsResult {
     return outcome.staleUntil();
   }
 
+  /** {@return the tasks that people must still do, such as for records that stay unchanged} */
+  public List<String> remaining() {
+    return outcome.remaining();
+  }
+
   /** What this run changed, also before it was resumed. */
   List<DnsEdit> edits() {
     return outcome.edits();
@@ -46,10 +52,12 @@ public final class DnsResult {
 
   @Override
   public String toString() {
-    return "hosted zone %s%s%s"
-        .formatted(
-            zoneId(),
-            records().stream().map(record -> "\n  " + record).collect(Collectors.joining()),
-            Change.lines(changed()));
+    String text =
+        "hosted zone %s%s%s"
+            .formatted(
+                zoneId(),
+                records().stream().map(record -> "\n  " + record).collect(Collectors.joining()),
+                Change.lines(changed()));
+    return RemainingTasks.after(text, remaining());
   }
 }

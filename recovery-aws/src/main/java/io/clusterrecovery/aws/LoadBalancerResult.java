@@ -1,6 +1,7 @@
 package io.clusterrecovery.aws;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.RemainingTasks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +34,21 @@ public record LoadBalancerResult(List<Group> groups, List<Change> changed) {
     return groups.stream().filter(Updated.class::isInstance).map(Updated.class::cast).toList();
   }
 
+  /** {@return the tasks that people must still do: one for each group that was left unchanged} */
+  public List<String> remaining() {
+    return groups.stream()
+        .filter(ManagedByCluster.class::isInstance)
+        .map(
+            group ->
+                "Check that target group %s gets the new masters and drops the lost ones. The cluster manages this group, so the SDK leaves it unchanged."
+                    .formatted(group.name()))
+        .toList();
+  }
+
   @Override
   public String toString() {
-    return groups.stream().map(Group::toString).collect(Collectors.joining("\n"))
-        + Change.lines(changed);
+    String text = groups.stream().map(Group::toString).collect(Collectors.joining("\n"));
+    return RemainingTasks.after(text + Change.lines(changed), remaining());
   }
 
   /** The result of one target group. */

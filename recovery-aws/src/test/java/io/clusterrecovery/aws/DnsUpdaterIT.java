@@ -225,6 +225,16 @@ class DnsUpdaterIT {
   }
 
   @Test
+  void update_nameWithAnAddressOfTheOtherFamily_endsWithATask() {
+    run().carryOut(updating(b -> b.record("both", "fd00::11")));
+
+    DnsResult result = run().carryOut(updating(b -> b.record("both", "10.0.1.1")));
+
+    assertThat(result.remaining()).singleElement().asString().contains("AAAA fd00::11");
+    assertThat(result.toString()).contains("What remains to do:\n  - Correct or delete");
+  }
+
+  @Test
   void update_oldTtl_isWaitedForUpToItsLimit() {
     upsert("short", b -> b.ttl(2L).resourceRecords(value("10.0.0.1")));
     upsert("long", b -> b.ttl(3600L).resourceRecords(value("10.0.0.1")));
@@ -234,7 +244,7 @@ class DnsUpdaterIT {
     DnsUpdater notWaiting =
         updating(b -> b.record("long", "10.0.1.1").oldTtlLimit(Duration.ofSeconds(1)));
 
-    assertThat(run().plan(notWaiting).notes()).asString().contains("3600 s", "at most 1 s");
+    assertThat(run().plan(notWaiting).warnings()).asString().contains("3600 s", "at most 1 s");
     assertThat(waited.staleUntil().orElseThrow()).isBefore(clock.now());
     assertThat(run().carryOut(notWaiting).staleUntil().orElseThrow())
         .isAfter(clock.now().plusSeconds(3000));

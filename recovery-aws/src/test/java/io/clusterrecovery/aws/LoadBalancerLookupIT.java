@@ -170,6 +170,8 @@ class LoadBalancerLookupIT {
         .extracting(LoadBalancerResult.Updated::name)
         .containsExactly("internal");
     assertThat(setup.targets(aws.externalTargetGroup())).contains(LOST + ":" + PORT);
+    assertThat(result.remaining()).singleElement().asString().contains("target group external");
+    assertThat(run().plan(builder.build()).remaining()).isEqualTo(result.remaining());
     assertThat(run().plan(builder.acceptManagedByCluster().build()).forced())
         .containsExactly("acceptManagedByCluster");
   }

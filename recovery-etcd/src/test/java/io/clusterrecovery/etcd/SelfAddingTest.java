@@ -38,8 +38,8 @@ class SelfAddingTest {
             "grow/add-voter/two: quorum 1 of 1 > quorum 2 of 2 needs both",
             "grow/add-voter/three: quorum 2 of 2 needs both > quorum 2 of 3");
     assertThat(plan.changes().get(0).undo()).isEqualTo(Change.Undo.IMPOSSIBLE);
-    assertThat(plan.notes())
-        .anyMatch(note -> note.contains("you restore the survivor again"))
+    assertThat(plan.warnings())
+        .anyMatch(warning -> warning.contains("you restore the survivor again"))
         .contains("Until three has started, all 2 other voters must keep running (quorum 2 of 3).");
   }
 

@@ -104,7 +104,8 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
           diagnosis.remedies().forEach(remedy -> plan.change(remedy.change()));
         });
     return new Prepared<>(
-        plan.build(), own -> new CleanRun(api, look, own.at("Kubernetes")).clean(seen));
+        plan.build(),
+        own -> new CleanRun(api, look, own.at("Kubernetes")).clean(seen).recordedIn(own));
   }
 
   @Override

@@ -61,6 +61,7 @@ class OvnRenewalTest {
         .asString()
         .startsWith("OVN's databases stay on w0, because you have not given these hosts.")
         .endsWith("rm -f /var/lib/ovn-ic/etc/*.db && systemctl restart ovs-vswitchd ovsdb-server");
+    assertThat(plan.remaining()).singleElement().asString().contains("w0", "rm -f");
   }
 
   @Test

@@ -162,6 +162,21 @@ class QuorumGuardTest {
   }
 
   @Test
+  void during_guardStaysOff_isATaskUntilALaterAttemptTurnsItOn() {
+    cluster.put(ETCD, "{'spec': {}}");
+    RunContext run = RunContext.builder().clock(new FakeClock()).build();
+    RecoveryStep<String> losing = guarded(new Inner(plan(), this::loseTheApi));
+    assertThat(catchThrowableOfType(RecoveryException.class, () -> run.carryOut(losing)))
+        .isNotNull();
+    assertThat(run.remaining()).singleElement().asString().contains("oc patch etcd/cluster");
+
+    cluster.fault = call -> null;
+    run.carryOut(guarded(growing()));
+
+    assertThat(run.remaining()).isEmpty();
+  }
+
+  @Test
   void during_stepFailsAndApiIsGone_tellsBoth() {
     cluster.put(ETCD, "{'spec': {}}");
     RecoveryException failed =

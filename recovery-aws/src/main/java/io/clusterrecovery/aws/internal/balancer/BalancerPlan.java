@@ -26,6 +26,9 @@ public final class BalancerPlan {
       plan.fact(
           group.name() + " is managed by the cluster itself, according to its tag", group.tag());
     }
+    new LoadBalancerResult(List.copyOf(decision.managed()), List.of())
+        .remaining()
+        .forEach(plan::remains);
     decision.moves().forEach(m -> m.registrations().forEach(plan::change));
     decision.moves().forEach(m -> m.deregistrations().forEach(plan::change));
     decision.refusals().forEach(plan::refuse);

@@ -8,7 +8,7 @@ import java.util.Optional;
  * What is to be done to a zone: all refusals, or the edits.
  *
  * @param held what the zone holds afterwards, of every record that was named
- * @param notes what a reader of the plan should know besides
+ * @param notes records that stay unchanged, though they may lead to lost hosts
  */
 public record DnsDecision(
     List<Refusal> refusals, List<DnsEdit> edits, List<Held> held, List<String> notes) {

@@ -57,7 +57,8 @@ final class DnsExecution {
     List<DnsRecord> records = own.isEmpty() && decision.edits().isEmpty() ? records() : verified();
     staleUntil.ifPresent(this::awaitOldTtl);
     settings.resolvers().forEach(this::awaitResolver);
-    return new DnsOutcome(zone.id(), records, run.changed(), staleUntil, batches.edits());
+    return new DnsOutcome(
+        zone.id(), records, run.changed(), staleUntil, batches.edits(), run.remaining());
   }
 
   private void submit(List<DnsEdit> batch) {

@@ -13,16 +13,19 @@ import java.util.Optional;
  * @param changed what this call changed
  * @param staleUntil until when resolvers may give an old answer; empty if nothing was changed
  * @param edits what the run changed, also before it was resumed
+ * @param remaining the tasks that are left to people
  */
 public record DnsOutcome(
     String zoneId,
     List<DnsRecord> records,
     List<Change> changed,
     Optional<Instant> staleUntil,
-    List<DnsEdit> edits) {
+    List<DnsEdit> edits,
+    List<String> remaining) {
   public DnsOutcome {
     records = List.copyOf(records);
     changed = List.copyOf(changed);
     edits = List.copyOf(edits);
+    remaining = List.copyOf(remaining);
   }
 }

@@ -75,7 +75,12 @@ public final class DnsStep<T> implements RecoveryStep<T> {
     decision.edits().forEach(edit -> plan.change(edit.planned(zone.id())));
     decision.refusals().forEach(plan::refuse);
     settings.accepted().shown().forEach(plan::forced);
-    decision.notes().forEach(plan::note);
+    decision
+        .notes()
+        .forEach(
+            left ->
+                plan.remains(
+                    "Correct or delete this record if it leads to a lost host: " + left + "."));
     note(decision, plan);
     return plan.build();
   }
@@ -96,8 +101,8 @@ public final class DnsStep<T> implements RecoveryStep<T> {
                 ? ", then %d s until resolvers forget the old answers".formatted(forgetting)
                 : ""));
     if (oldTtl.compareTo(settings.limits().oldTtl()) > 0) {
-      plan.note(
-          "resolvers may return old answers for %d s; the run waits at most %d s for this"
+      plan.warn(
+          "Resolvers may return old answers for %d s. The run waits at most %d s for this."
               .formatted(oldTtl.toSeconds(), settings.limits().oldTtl().toSeconds()));
     }
   }

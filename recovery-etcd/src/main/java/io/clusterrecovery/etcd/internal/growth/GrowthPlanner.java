@@ -108,11 +108,11 @@ public final class GrowthPlanner {
             .formatted(name));
     Quorum after = new Quorum(add.voters() + 1);
     if (add.voters() == 1) {
-      plan.note(
+      plan.warn(
           "Until %s has started, etcd does not answer, because a cluster of 2 voters needs both. If the new host fails during this time, etcd stays down until the host is back, or until you restore the survivor again."
               .formatted(name));
     } else if (add.voters() == after.needed()) {
-      plan.note(
+      plan.warn(
           "Until %s has started, all %d other voters must keep running (%s)."
               .formatted(name, add.voters(), after));
     }

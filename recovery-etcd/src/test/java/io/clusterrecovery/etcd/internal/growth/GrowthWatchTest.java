@@ -175,9 +175,9 @@ class GrowthWatchTest {
     Plan plan = run().plan(expander);
     Membership grown = run().carryOut(expander);
 
-    assertThat(plan.notes())
-        .anyMatch(note -> note.contains("has no learners"))
-        .anyMatch(note -> note.contains("a cluster of 2 voters needs both"));
+    assertThat(plan.notes()).anyMatch(note -> note.contains("has no learners"));
+    assertThat(plan.warnings())
+        .anyMatch(warning -> warning.contains("a cluster of 2 voters needs both"));
     assertThat(grown.changed())
         .extracting(Change::id)
         .containsExactly("grow/add-voter/two", "grow/start/two");

@@ -14,6 +14,8 @@ import java.time.Duration;
 final class GuardSwitch {
   private static final Duration PACE = Duration.ofSeconds(1);
 
+  private static final String TASK = "Turn the quorum guard on again: ";
+
   private final KubeApi api;
   private final Duration limit;
   private final RunContext run;
@@ -35,12 +37,19 @@ final class GuardSwitch {
           mayBeOff = true;
           turn(true);
         });
+    run.remains(TASK + seen.command());
     run.line("The quorum guard is off. If this program dies, " + advice());
   }
 
   void on() {
     run.change(GuardRules.ON, () -> turn(false));
+    resolveTask(run);
     run.line("The quorum guard is on again.");
+  }
+
+  /** Also an earlier attempt may have left the task to turn the guard on. */
+  static void resolveTask(RunContext run) {
+    run.remaining().stream().filter(task -> task.startsWith(TASK)).forEach(run::resolved);
   }
 
   /** An interrupt waits until that is done; another one does not. */

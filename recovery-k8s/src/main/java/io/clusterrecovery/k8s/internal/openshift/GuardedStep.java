@@ -79,7 +79,7 @@ public record GuardedStep<R>(KubeApi api, Duration limit, RecoveryStep<R> inner)
     inner.notes().forEach(plan::note);
     for (Refusal refusal : inner.refusals()) {
       if (leftOff) {
-        plan.note("After the guard is on, the step will be refused: " + refusal.found());
+        plan.warn("After the guard is on, the step will be refused: " + refusal.found());
       } else {
         plan.refuse(refusal);
       }
@@ -88,6 +88,9 @@ public record GuardedStep<R>(KubeApi api, Duration limit, RecoveryStep<R> inner)
 
   private R act(Prepared<R> prepared, GuardRules rules, RunContext run) {
     if (!rules.turnsOn()) {
+      if (rules.guard().filter(GuardState::isOff).isEmpty()) {
+        GuardSwitch.resolveTask(run);
+      }
       return prepared.act().apply(run);
     }
     GuardSwitch guard = new GuardSwitch(api, limit, rules.guard().orElseThrow(), run);

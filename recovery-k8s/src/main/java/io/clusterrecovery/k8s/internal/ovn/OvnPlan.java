@@ -46,6 +46,9 @@ public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost) {
       plan.warn(
           "OVN's databases stay on %s, because you have not given these hosts. If pods there have no network, run on the host: %s"
               .formatted(String.join(", ", rules.left()), rules.byHand()));
+      plan.remains(
+          "If pods on %s have no network, renew OVN's databases there: %s"
+              .formatted(String.join(", ", rules.left()), rules.byHand()));
     }
     if (!rules.withoutPods().isEmpty()) {
       plan.warn(
