@@ -21,4 +21,16 @@ public interface Witness {
    *     for once for each
    */
   Testimony of(Master host);
+
+  /**
+   * {@return what this witness says of a host in the survivor's cluster} A restore calls this
+   * method; by default it calls {@link #of(Master)}. Override it if addresses alone do not identify
+   * a host, as in a cloud with several networks.
+   *
+   * @param host as in {@link #of(Master)}
+   * @param survivor a master of the same cluster that is on
+   */
+  default Testimony of(Master host, Master survivor) {
+    return of(host);
+  }
 }

@@ -12,6 +12,7 @@ import io.clusterrecovery.aws.internal.instances.Instances;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /**
@@ -22,19 +23,22 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
  *   <tr><th>instance</th><th>testimony</th></tr>
  *   <tr><td>terminated</td><td>{@link Testimony.State#GONE}</td></tr>
  *   <tr><td>stopped</td><td>{@link Testimony.State#OFF}</td></tr>
- *   <tr><td>pending, or running without an impaired status check</td>
+ *   <tr><td>pending or running, whatever its status checks say</td>
  *       <td>{@link Testimony.State#ON}</td></tr>
  *   <tr><td>anything else</td><td>{@link Testimony.State#UNKNOWN}, with the reason</td></tr>
  * </table>
  *
  * <p>Finds the instance by the host's address, in the region and account of the client. Addresses
- * are unique only within a VPC, so the testimony names the instance and its VPC. Give the
+ * are unique only within a VPC. So a stopped instance counts only in the VPC of the survivor's
+ * running instance, or if you gave its id. Each testimony names the instance and its VPC. Give the
  * instance's id with {@link #instance} in these cases:
  *
  * <ul>
- *   <li>The instance is terminated, because it has no address any more. EC2 forgets it after about
- *       an hour; from then on, this witness does not know.
- *   <li>Instances in several VPCs have the same address.
+ *   <li>The instance is terminated, because it has no address any more. It counts if its tag {@code
+ *       Name} is the host's name, or if no other instance in the survivor's VPC has the host's
+ *       address. EC2 forgets it after about an hour; from then on, this witness does not know.
+ *   <li>Instances with the survivor's address run in several VPCs, or the masters are in different
+ *       VPCs.
  *   <li>An availability zone is down. EC2 then looks for no addresses, but still knows the ids of
  *       instances in other zones.
  * </ul>
@@ -60,8 +64,9 @@ public final class Ec2Witness implements Witness {
   }
 
   /**
-   * {@return the same witness, which knows the instance of one more host} If that instance has
-   * other addresses than the host, the testimony is {@code UNKNOWN}: the id may be a wrong one.
+   * {@return the same witness, which knows the instance of one more host} An instance with other
+   * addresses than the host does not count: the id may be a wrong one. The host may be the
+   * survivor.
    *
    * @param host the host's name, as in {@link Master#name()}: usually that of its etcd member
    * @param id the instance id, such as {@code i-0123456789abcdef0}
@@ -78,9 +83,15 @@ public final class Ec2Witness implements Witness {
     return new Ec2Witness(new Instances(instances.ec2(), Map.copyOf(ids)));
   }
 
+  /** {@inheritDoc} Without the survivor, only an instance whose id was given can be off. */
   @Override
   public Testimony of(Master host) {
-    return instances.testimony(AwsTestimony.run(), host);
+    return instances.testimony(AwsTestimony.run(), host, Optional.empty());
+  }
+
+  @Override
+  public Testimony of(Master host, Master survivor) {
+    return instances.testimony(AwsTestimony.run(), host, Optional.of(survivor));
   }
 
   List<String> instancesOf(RunContext run, Master host) {

@@ -16,6 +16,7 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
 /** What EC2 says of instances that are started, stopped and terminated. */
 class Ec2WitnessIT {
   private static final Master HOST = new Master("master-1", "10.1.0.11");
+  private static final Master SURVIVOR = new Master("master-0", "10.1.0.10");
 
   @TempDir Path dir;
   private AwsSimulator aws;
@@ -39,20 +40,63 @@ class Ec2WitnessIT {
   void of_instanceThroughItsLife_followsItsState() {
     String subnet = setup.subnet("10.1.0.0/16");
     String id = setup.instance(subnet, HOST.address());
+    setup.instance(subnet, SURVIVOR.address());
     Ec2Witness byAddress = Ec2Witness.of(ec2);
     Ec2Witness byId = byAddress.instance("master-1", id);
 
-    assertThat(byAddress.of(HOST).state()).isEqualTo(Testimony.State.ON);
-    assertThat(byId.of(HOST).state()).isEqualTo(Testimony.State.ON);
+    assertThat(byAddress.of(HOST, SURVIVOR).state()).isEqualTo(Testimony.State.ON);
+    assertThat(byId.of(HOST, SURVIVOR).state()).isEqualTo(Testimony.State.ON);
 
     ec2.stopInstances(r -> r.instanceIds(id));
-    assertThat(byAddress.of(HOST).state()).isEqualTo(Testimony.State.OFF);
-    assertThat(byId.of(HOST).detail()).contains(id, "vpc-", "is stopped");
+    assertThat(byAddress.of(HOST, SURVIVOR).state()).isEqualTo(Testimony.State.OFF);
+    assertThat(byId.of(HOST, SURVIVOR).detail()).contains(id, "vpc-", "is stopped");
 
     ec2.terminateInstances(r -> r.instanceIds(id));
-    assertThat(byAddress.of(HOST).state()).isEqualTo(Testimony.State.UNKNOWN);
-    assertThat(byAddress.of(HOST).detail()).contains("instance(\"master-1\", \"i-…\")");
-    assertThat(byId.of(HOST).state()).isEqualTo(Testimony.State.GONE);
+    assertThat(byAddress.of(HOST, SURVIVOR).state()).isEqualTo(Testimony.State.UNKNOWN);
+    assertThat(byAddress.of(HOST, SURVIVOR).detail()).contains("instance(\"master-1\", \"i-…\")");
+    assertThat(byId.of(HOST, SURVIVOR).state()).isEqualTo(Testimony.State.GONE);
+  }
+
+  /** The client is for the wrong region, where a cold standby has the same addresses. */
+  @Test
+  void of_survivorsInstanceIsStoppedToo_isUnknown() {
+    String subnet = setup.subnet("10.1.0.0/16");
+    String twin = setup.instance(subnet, HOST.address());
+    String survivor = setup.instance(subnet, SURVIVOR.address());
+    ec2.stopInstances(r -> r.instanceIds(twin, survivor));
+
+    Testimony said = Ec2Witness.of(ec2).of(HOST, SURVIVOR);
+
+    assertThat(said.state()).isEqualTo(Testimony.State.UNKNOWN);
+    assertThat(said.detail()).contains(twin, "Check the region");
+  }
+
+  @Test
+  void of_idOfAnotherTerminatedInstance_isOnByTheRunningOne() {
+    String subnet = setup.subnet("10.1.0.0/16");
+    setup.instance(subnet, SURVIVOR.address());
+    String own = setup.instance(subnet, HOST.address());
+    String worker = setup.instance(subnet, "10.1.0.77");
+    ec2.terminateInstances(r -> r.instanceIds(worker));
+
+    Testimony said = Ec2Witness.of(ec2).instance("master-1", worker).of(HOST, SURVIVOR);
+
+    assertThat(said.state()).isEqualTo(Testimony.State.ON);
+    assertThat(said.detail()).contains(own);
+  }
+
+  @Test
+  void of_sameAddressRunsInTwoVpcs_isOnUntilTheOneBesideTheSurvivorStops() {
+    setup.instance(setup.subnet("10.1.0.0/16"), HOST.address());
+    String subnet = setup.subnet("10.1.0.0/16");
+    String own = setup.instance(subnet, HOST.address());
+    Ec2Witness witness = Ec2Witness.of(ec2);
+    assertThat(witness.of(HOST, SURVIVOR).state()).isEqualTo(Testimony.State.ON);
+
+    setup.instance(subnet, SURVIVOR.address());
+    ec2.stopInstances(r -> r.instanceIds(own));
+
+    assertThat(witness.of(HOST, SURVIVOR).state()).isEqualTo(Testimony.State.OFF);
   }
 
   @Test

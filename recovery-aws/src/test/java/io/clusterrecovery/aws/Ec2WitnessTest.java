@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Testimony;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import software.amazon.awssdk.services.ec2.model.SummaryStatus;
 
 class Ec2WitnessTest {
@@ -25,37 +23,17 @@ class Ec2WitnessTest {
   }
 
   @Test
-  void of_systemCheckImpaired_isUnknownAndNamesTheCheck() {
+  void of_systemCheckImpaired_isOn() {
     ec2.page(FakeEc2.running(ID, HOST.address())).systemCheck(SummaryStatus.IMPAIRED);
-
-    Testimony said = Ec2Witness.of(ec2).of(HOST);
-
-    assertThat(said)
-        .hasToString(
-            "EC2: unknown (instance %s is running, but its system status check is impaired)"
-                .formatted(ID));
-  }
-
-  @ParameterizedTest
-  @EnumSource(
-      value = SummaryStatus.class,
-      names = {"INITIALIZING", "INSUFFICIENT_DATA", "NOT_APPLICABLE"})
-  void of_systemCheckWithoutResult_isOn(SummaryStatus status) {
-    ec2.page(FakeEc2.running(ID, HOST.address())).systemCheck(status);
 
     assertThat(Ec2Witness.of(ec2).of(HOST).state()).isEqualTo(Testimony.State.ON);
   }
 
   @Test
-  void of_checksMayNotBeRead_isUnknownAndSaysThatItRuns() {
+  void of_checksMayNotBeRead_isOn() {
     ec2.page(FakeEc2.running(ID, HOST.address())).checksDenied();
 
-    Testimony said = Ec2Witness.of(ec2).of(HOST);
-
-    assertThat(said.state()).isEqualTo(Testimony.State.UNKNOWN);
-    assertThat(said.detail())
-        .contains("is running, but its status checks are unknown", "UnauthorizedOperation")
-        .contains("Check the credentials and permissions");
+    assertThat(Ec2Witness.of(ec2).of(HOST).state()).isEqualTo(Testimony.State.ON);
   }
 
   @Test

@@ -6,20 +6,13 @@ import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsTestimony;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.DescribeInstancesResponse;
-import software.amazon.awssdk.services.ec2.model.EbsStatusSummary;
 import software.amazon.awssdk.services.ec2.model.Filter;
-import software.amazon.awssdk.services.ec2.model.InstanceStatus;
-import software.amazon.awssdk.services.ec2.model.InstanceStatusSummary;
-import software.amazon.awssdk.services.ec2.model.SummaryStatus;
 
-/** Reads instances and their status checks; never judges. */
+/** Reads instances; never judges. */
 final class InstanceObserver {
   private static final int PAGE = 1000;
 
@@ -95,39 +88,5 @@ final class InstanceObserver {
         .flatMap(reservation -> reservation.instances().stream())
         .map(InstanceSeen::of)
         .toList();
-  }
-
-  /** What is wrong with a running instance; EC2 does not check others. */
-  List<String> troubles(String id) {
-    try {
-      return calls
-          .repeatable(
-              "reading status checks of instance " + id,
-              limit ->
-                  ec2.describeInstanceStatus(r -> r.instanceIds(id).overrideConfiguration(limit)))
-          .instanceStatuses()
-          .stream()
-          .flatMap(InstanceObserver::impaired)
-          .map(check -> "its %s status check is impaired".formatted(check))
-          .toList();
-    } catch (RecoveryException e) {
-      return List.of("its status checks are unknown: " + AwsTestimony.reason(e));
-    }
-  }
-
-  private static Stream<String> impaired(InstanceStatus seen) {
-    return Stream.of(
-            ifImpaired("system", seen.systemStatus(), InstanceStatusSummary::status),
-            ifImpaired("instance", seen.instanceStatus(), InstanceStatusSummary::status),
-            ifImpaired("attached EBS", seen.attachedEbsStatus(), EbsStatusSummary::status))
-        .flatMap(Optional::stream);
-  }
-
-  private static <S> Optional<String> ifImpaired(
-      String check, @Nullable S summary, Function<S, SummaryStatus> status) {
-    return Optional.ofNullable(summary)
-        .map(status)
-        .filter(SummaryStatus.IMPAIRED::equals)
-        .map(impaired -> check);
   }
 }

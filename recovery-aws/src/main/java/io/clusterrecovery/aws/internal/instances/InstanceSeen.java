@@ -15,20 +15,21 @@ import software.amazon.awssdk.services.ec2.model.Tag;
 /**
  * One instance as EC2 describes it.
  *
- * @param place its name and VPC, by which people recognize it
+ * @param name its tag {@code Name}; empty if it has none
+ * @param vpc the id of its VPC; empty once it is terminated
  * @param addresses all of them, private and public; none once it is terminated
  */
 public record InstanceSeen(
-    String id, String place, InstanceStateName state, Set<String> addresses) {
-
+    String id, String name, String vpc, InstanceStateName state, Set<String> addresses) {
   static InstanceSeen of(Instance seen) {
-    Stream<String> name =
-        seen.tags().stream().filter(tag -> "Name".equals(tag.key())).map(Tag::value);
     return new InstanceSeen(
         seen.instanceId(),
-        Stream.concat(name, Stream.ofNullable(seen.vpcId()))
-            .filter(part -> !part.isBlank())
-            .collect(Collectors.joining(", ")),
+        seen.tags().stream()
+            .filter(tag -> "Name".equals(tag.key()))
+            .map(Tag::value)
+            .collect(Collectors.joining())
+            .strip(),
+        Optional.ofNullable(seen.vpcId()).orElse(""),
         Optional.ofNullable(seen.state())
             .map(InstanceState::name)
             .orElse(InstanceStateName.UNKNOWN_TO_SDK_VERSION),
@@ -51,8 +52,14 @@ public record InstanceSeen(
                         : Stream.of(one.privateIpAddress(), one.association().publicIp())));
   }
 
+  boolean isOn() {
+    return state == InstanceStateName.RUNNING || state == InstanceStateName.PENDING;
+  }
+
   @Override
   public String toString() {
+    String place =
+        Stream.of(name, vpc).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
     return "instance " + id + (place.isEmpty() ? "" : " (" + place + ")");
   }
 }

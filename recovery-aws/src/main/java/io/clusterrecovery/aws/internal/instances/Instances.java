@@ -1,6 +1,8 @@
 package io.clusterrecovery.aws.internal.instances;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.aws.internal.calls.AwsTestimony;
@@ -8,9 +10,10 @@ import io.clusterrecovery.aws.internal.calls.Ip;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.ec2.Ec2Client;
-import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 /**
  * The instances of hosts.
@@ -19,17 +22,39 @@ import software.amazon.awssdk.services.ec2.model.InstanceStateName;
  */
 public record Instances(Ec2Client ec2, Map<String, String> ids) {
 
-  public Testimony testimony(RunContext run, Master host) {
+  public Testimony testimony(RunContext run, Master host, Optional<Master> survivor) {
     InstanceObserver observer = new InstanceObserver(ec2, run);
-    return AwsTestimony.orReason(
-        InstanceRules.SOURCE,
-        () -> {
-          List<InstanceSeen> found = find(observer, host);
-          Optional<String> doubt = InstanceRules.doubt(host, ids.get(host.name()), found);
-          return doubt.isPresent()
-              ? InstanceRules.unknown(doubt.get())
-              : InstanceRules.decide(found.get(0), troubles(observer, found.get(0)));
-        });
+    return AwsTestimony.orReason(InstanceRules.SOURCE, () -> testimony(observer, host, survivor));
+  }
+
+  /** Searches by address only if the id proves nothing: a search fails while a zone is down. */
+  private Testimony testimony(InstanceObserver observer, Master host, Optional<Master> survivor) {
+    @Nullable String id = ids.get(host.name());
+    Optional<InstanceSeen> given =
+        id == null ? Optional.empty() : observer.withId(id).stream().findFirst();
+    InstanceRules rules = new InstanceRules(host, Optional.ofNullable(id), given);
+    return rules
+        .byId()
+        .orElseGet(
+            () ->
+                rules.byAddress(
+                    observer.withAddress(Ip.normal(host.address())),
+                    survivor.map(master -> vpcs(observer, master))));
+  }
+
+  /** A failure here must not hide that an instance with the lost host's address runs. */
+  private Set<String> vpcs(InstanceObserver observer, Master survivor) {
+    try {
+      return find(observer, survivor).stream()
+          .filter(seen -> seen.isOn() && seen.addresses().contains(Ip.normal(survivor.address())))
+          .map(InstanceSeen::vpc)
+          .collect(Collectors.toSet());
+    } catch (RecoveryException e) {
+      if (e.code() == Code.INTERRUPTED) {
+        throw e;
+      }
+      return Set.of();
+    }
   }
 
   /** The ids that the host may have as a target of a load balancer. */
@@ -43,9 +68,5 @@ public record Instances(Ec2Client ec2, Map<String, String> ids) {
   private List<InstanceSeen> find(InstanceObserver observer, Master host) {
     @Nullable String given = ids.get(host.name());
     return given == null ? observer.withAddress(Ip.normal(host.address())) : observer.withId(given);
-  }
-
-  private static List<String> troubles(InstanceObserver observer, InstanceSeen seen) {
-    return seen.state() == InstanceStateName.RUNNING ? observer.troubles(seen.id()) : List.of();
   }
 }

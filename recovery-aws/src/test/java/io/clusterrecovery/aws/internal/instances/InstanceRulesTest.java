@@ -17,78 +17,101 @@ class InstanceRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "TERMINATED,             '',      GONE,    is terminated",
-    "STOPPED,                '',      OFF,     is stopped",
-    "PENDING,                '',      ON,      is starting",
-    "RUNNING,                '',      ON,      is running",
-    "RUNNING,                is sick, UNKNOWN, 'is running, but is sick'",
-    "STOPPING,               '',      UNKNOWN, is still shutting down",
-    "SHUTTING_DOWN,          '',      UNKNOWN, is still shutting down",
-    "UNKNOWN_TO_SDK_VERSION, '',      UNKNOWN, is in a state that this program does not know"
+    "TERMINATED,             GONE,    is terminated",
+    "STOPPED,                OFF,     is stopped",
+    "PENDING,                ON,      is starting",
+    "RUNNING,                ON,      is running",
+    "STOPPING,               UNKNOWN, is still shutting down",
+    "SHUTTING_DOWN,          UNKNOWN, is still shutting down",
+    "UNKNOWN_TO_SDK_VERSION, UNKNOWN, is in a state that this program does not know"
   })
-  void decide_eachState_saysWhatItProves(
-      InstanceStateName state, String trouble, Testimony.State expected, String detail) {
-    InstanceSeen seen = new InstanceSeen("i-1", "prod-1, vpc-1", state, Set.of());
-
-    Testimony said = InstanceRules.decide(seen, trouble.isEmpty() ? List.of() : List.of(trouble));
+  void ofState_eachState_saysWhatItProves(
+      InstanceStateName state, Testimony.State expected, String detail) {
+    Testimony said =
+        InstanceRules.ofState(new InstanceSeen("i-1", "prod-1", "vpc-1", state, Set.of()));
 
     assertThat(said.state()).isEqualTo(expected);
     assertThat(said.source()).isEqualTo("EC2");
     assertThat(said.detail()).isEqualTo("instance i-1 (prod-1, vpc-1) " + detail);
   }
 
-  @Test
-  void doubt_theOnlyInstanceWithTheAddress_isNone() {
-    assertThat(InstanceRules.doubt(HOST, null, List.of(at("i-1", "10.0.0.11")))).isEmpty();
-    assertThat(InstanceRules.doubt(HOST, "i-1", List.of(at("i-1", "10.0.0.11")))).isEmpty();
+  @ParameterizedTest
+  @CsvSource({
+    // given instance, instances with the address as STATE@VPC, the survivor's VPCs (?: no survivor)
+    "'',         STOPPED@a,           a,   OFF,     i-a (a) is stopped",
+    "'',         STOPPED@a RUNNING@b, a,   OFF,     i-a (a) is stopped",
+    "'',         RUNNING@a STOPPED@b, a,   ON,      i-a (a) is running",
+    "'',         RUNNING@b,           a,   ON,      i-b (b) is running",
+    "'',         RUNNING@a RUNNING@b, a b, ON,      i-a (a) and instance i-b (b) are running",
+    "'',         RUNNING@a RUNNING@b, ?,   ON,      are running",
+    "'',         RUNNING@a,           '',  ON,      i-a (a) is running",
+    "'',         STOPPED@a,           '',  UNKNOWN, no running instance of the survivor",
+    "'',         STOPPED@a,           ?,   UNKNOWN, the survivor's VPC is not known",
+    "'',         STOPPED@b,           a,   UNKNOWN, 'i-b (b), but the survivor runs in a'",
+    "'',         STOPPED@a STOPPED@b, a b, UNKNOWN, run in several VPCs",
+    "'',         '',                  a,   UNKNOWN, no instance has the address 10.0.0.11",
+    "stopped,    RUNNING@b,           ?,   OFF,     i-1 (a) is stopped",
+    "elsewhere,  '',                  a,   UNKNOWN, has other addresses than master-1",
+    "elsewhere,  RUNNING@a,           a,   ON,      i-a (a) is running",
+    "forgotten,  '',                  a,   UNKNOWN, there is no instance i-1",
+    "forgotten,  RUNNING@a,           a,   ON,      i-a (a) is running",
+    "=Master-1,  RUNNING@a,           a,   GONE,    i-1 (Master-1) is terminated",
+    "=worker-7,  RUNNING@a,           a,   ON,      i-a (a) is running",
+    "=worker-7,  RUNNING@a,           ?,   ON,      i-a (a) is running",
+    "=worker-7,  STOPPED@a,           a,   OFF,     i-a (a) is stopped",
+    "=worker-7,  '',                  '',  UNKNOWN, its tag Name is not master-1",
+    "=worker-7,  '',                  ?,   UNKNOWN, its tag Name is not master-1",
+    "=prod-m1,   RUNNING@b,           a,   GONE,    i-1 (prod-m1) is terminated",
+    "=,          '',                  ?,   GONE,    i-1 is terminated",
+    "=,          '',                  '',  UNKNOWN, Check the region"
+  })
+  void testimony_eachShape_isOffOnlyWithProof(
+      String given, String found, String vpcs, Testimony.State expected, String detail) {
+    InstanceRules rules =
+        new InstanceRules(HOST, Optional.of("i-1").filter(id -> !given.isEmpty()), given(given));
+    List<InstanceSeen> atAddress = words(found).stream().map(InstanceRulesTest::found).toList();
+    Optional<Set<String>> survivor =
+        vpcs.equals("?") ? Optional.empty() : Optional.of(Set.copyOf(words(vpcs)));
+
+    Testimony said = rules.byId().orElseGet(() -> rules.byAddress(atAddress, survivor));
+
+    assertThat(said.state()).isEqualTo(expected);
+    assertThat(said.detail()).contains(detail);
   }
 
   @Test
-  void doubt_addressInAnotherSpelling_isNone() {
+  void byId_addressInAnotherSpelling_isThisHost() {
     Master host = new Master("master-1", "FD00:0:0::11");
 
-    assertThat(InstanceRules.doubt(host, null, List.of(at("i-1", "fd00::11")))).isEmpty();
+    assertThat(new InstanceRules(host, Optional.of("i-1"), stopped("fd00::11")).byId())
+        .hasValueSatisfying(said -> assertThat(said.isOff()).isTrue());
   }
 
-  @Test
-  void doubt_terminatedInstanceById_isNoneThoughItHasNoAddress() {
-    InstanceSeen gone = new InstanceSeen("i-1", "", InstanceStateName.TERMINATED, Set.of());
-
-    assertThat(InstanceRules.doubt(HOST, "i-1", List.of(gone))).isEmpty();
+  /** {@code =NAME} is a terminated instance with that tag. */
+  private static Optional<InstanceSeen> given(String kind) {
+    return switch (kind) {
+      case "", "forgotten" -> Optional.empty();
+      case "stopped" -> stopped(HOST.address());
+      case "elsewhere" -> stopped("10.0.0.12");
+      default ->
+          Optional.of(
+              new InstanceSeen(
+                  "i-1", kind.substring(1), "", InstanceStateName.TERMINATED, Set.of()));
+    };
   }
 
-  @Test
-  void doubt_nothingFoundByAddress_saysWhenAnIdIsNeeded() {
-    assertThat(InstanceRules.doubt(HOST, null, List.of()))
-        .contains(
-            "no instance has the address 10.0.0.11. If the instance of this host is terminated, give"
-                + " its id with instance(\"master-1\", \"i-…\")");
+  private static Optional<InstanceSeen> stopped(String address) {
+    return Optional.of(
+        new InstanceSeen("i-1", "", "a", InstanceStateName.STOPPED, Set.of(address)));
   }
 
-  @Test
-  void doubt_nothingFoundById_saysThatEc2Forgets() {
-    assertThat(InstanceRules.doubt(HOST, "i-1", List.of()))
-        .contains(
-            "there is no instance i-1. EC2 forgets an instance about an hour after its termination");
+  private static InstanceSeen found(String word) {
+    String[] parts = word.split("@", 2);
+    return new InstanceSeen(
+        "i-" + parts[1], "", parts[1], InstanceStateName.valueOf(parts[0]), Set.of(HOST.address()));
   }
 
-  @Test
-  void doubt_severalWithTheAddress_namesThemInOrder() {
-    Optional<String> doubt =
-        InstanceRules.doubt(HOST, null, List.of(at("i-2", "10.0.0.11"), at("i-1", "10.0.0.11")));
-
-    assertThat(doubt).hasValueSatisfying(why -> assertThat(why).containsSubsequence("i-1", "i-2"));
-  }
-
-  @Test
-  void doubt_idOfAnInstanceElsewhere_namesItsAddresses() {
-    assertThat(InstanceRules.doubt(HOST, "i-1", List.of(at("i-1", "10.0.0.12"))))
-        .contains(
-            "instance i-1 has other addresses than master-1 at 10.0.0.11: [10.0.0.12]. Check the id"
-                + " that you have given for this host");
-  }
-
-  private static InstanceSeen at(String id, String address) {
-    return new InstanceSeen(id, "", InstanceStateName.STOPPED, Set.of(address));
+  private static List<String> words(String text) {
+    return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
   }
 }
