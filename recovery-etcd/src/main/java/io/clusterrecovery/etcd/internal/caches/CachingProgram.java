@@ -43,7 +43,7 @@ public enum CachingProgram {
   }
 
   /** {@return the name it usually has} */
-  String program() {
+  public String program() {
     return program;
   }
 

@@ -14,13 +14,13 @@ import java.util.Optional;
  * Units that run a program which caches etcd's content, by their names or command lines: an API
  * server without etcd ends again and again, so that its process may be missed.
  */
-final class CachingUnits {
+public final class CachingUnits {
   private static final Command LIST =
       Command.of("systemctl", "show", "--type=service", "--property=Id,ActiveState,ExecStart", "*");
 
   private CachingUnits() {}
 
-  static List<CacheHolder> on(RemoteHost host) {
+  public static List<CacheHolder> on(RemoteHost host) {
     return parse(HostFile.must(host, LIST).out());
   }
 

@@ -4,6 +4,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
 
 /**
  * Keeps other hosts from the API server of a survivor. Their kubelets would end pods that the
@@ -60,17 +61,6 @@ final class ApiDoor {
       WantedBy=multi-user.target
       """;
 
-  /** An API server says its port in its manifest, its unit or its command line. */
-  private static final String PORT =
-      """
-      port=$({
-        cat /etc/kubernetes/manifests/kube-apiserver* /var/lib/cluster-recovery/*/manifests/kube-apiserver*
-        systemctl cat kube-apiserver
-        grep -lE kube-apiserver /proc/[0-9]*/cmdline | xargs -r cat | tr '\\000' '\\n'
-      } 2>/dev/null | grep -aoE -- '--secure-port[= ][0-9]+' | grep -oE '[0-9]+$' | head -n 1)
-      echo "${port:-6443}"
-      """;
-
   private static final String OPEN =
       """
       systemctl disable --now %1$s 2>/dev/null
@@ -92,8 +82,12 @@ final class ApiDoor {
         .succeeded();
   }
 
-  void close() {
-    String port = HostFile.must(host, Command.of("sh", "-c", PORT).asRoot()).text();
+  void close(ApiServerFlags server) {
+    String port =
+        server.values("secure-port").stream()
+            .filter(value -> value.matches("[1-9][0-9]*"))
+            .findFirst()
+            .orElse("6443");
     String client = host.run(Command.of("sh", "-c", "echo \"${SSH_CONNECTION%% *}\"")).text();
     HostFile.write(host, SCRIPT, Secret.of(RULES.formatted(port, client)));
     String unit = SERVICE_TEXT.formatted(HeldControllers.RECORD, SCRIPT, SCRIPT);

@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.internal.caches.HostCaches;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
+import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +32,19 @@ public final class ControllerHold {
 
   private final RemoteHost host;
   private final HeldControllers found;
+  private final ApiServerFlags server;
   private final boolean door;
   private final Supplier<List<String>> lost;
 
   private ControllerHold(
-      RemoteHost host, HeldControllers found, boolean door, Supplier<List<String>> lost) {
+      RemoteHost host,
+      HeldControllers found,
+      ApiServerFlags server,
+      boolean door,
+      Supplier<List<String>> lost) {
     this.host = host;
     this.found = found;
+    this.server = server;
     this.door = door;
     this.lost = lost;
   }
@@ -67,6 +74,7 @@ public final class ControllerHold {
     return new ControllerHold(
         host,
         new HeldControllers(run.runId().value(), since, units, folder, pods, List.of()),
+        ApiServerFlags.on(host),
         new ApiDoor(host).canClose(),
         lost);
   }
@@ -76,12 +84,21 @@ public final class ControllerHold {
     return HostFile.must(host, list).out().lines();
   }
 
-  /** Adds to a plan what waits. */
+  /** Adds to a plan what waits, and warns of what the SDK cannot hold. */
   public void describe(Plan.Builder plan) {
     plan.change(change());
-    if (!door) {
-      plan.note(
-          "%s has no iptables, so the SDK cannot keep other hosts from the API. Their kubelets end pods that the restored state does not have."
+    if (found.isEmpty()) {
+      plan.warn(
+          "The SDK found no controller manager or scheduler on %s, so it holds none. Those on other hosts can act on the restored state at once: stop them before the restore."
+              .formatted(host.name()));
+    }
+    if (server.servers().isEmpty()) {
+      plan.warn(
+          "The SDK found no API server on %s. API servers on other hosts serve the restored state at once, and kubelets end pods that it does not have: stop these API servers before the restore."
+              .formatted(host.name()));
+    } else if (!door) {
+      plan.warn(
+          "%s has no working iptables, so the SDK cannot keep other hosts from the API. Their kubelets end pods that the restored state does not have. Install iptables there, or close the API's port yourself."
               .formatted(host.name()));
     }
   }
@@ -113,7 +130,7 @@ public final class ControllerHold {
             lost.get())
         .writeTo(host);
     if (door) {
-      new ApiDoor(host).close();
+      new ApiDoor(host).close(server);
     }
     for (String unit : found.units()) {
       String dropIn = dropIn(unit);

@@ -25,10 +25,12 @@ public enum Pause {
 
   /** What a plan says where they do not wait. */
   static void warn(RestoreMethod method, Plan.Builder plan) {
-    plan.note(
-        "Controllers start together with the API server and act on the restored state at once."
-            + (method.holdsControllers()
-                ? " To look at that state first, use holdControllers()."
-                : ""));
+    String atOnce =
+        "Controllers start together with the API server and act on the restored state at once.";
+    if (method.holdsControllers()) {
+      plan.note(atOnce + " To look at that state first, use holdControllers().");
+    } else {
+      plan.warn(atOnce + " The SDK cannot hold them on this platform.");
+    }
   }
 }

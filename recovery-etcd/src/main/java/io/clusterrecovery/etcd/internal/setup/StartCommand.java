@@ -91,7 +91,7 @@ public record StartCommand(
   }
 
   /** As Go's package {@code flag} reads them: one dash or two, and the last one counts. */
-  private static Map<String, String> flags(List<String> words) {
+  static Map<String, String> flags(List<String> words) {
     Map<String, String> flags = new LinkedHashMap<>();
     for (int i = 0; i < words.size() && words.get(i).startsWith("-"); i++) {
       String flag = words.get(i).replaceFirst("^--?", "");

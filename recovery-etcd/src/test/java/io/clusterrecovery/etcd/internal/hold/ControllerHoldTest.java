@@ -44,10 +44,31 @@ class ControllerHoldTest {
 
   @Test
   void describe_hostWithoutIptables_saysWhatOtherHostsWillDo() {
-    host.fails("command -v iptables", 1);
+    host.fails("command -v iptables", 1)
+        .prints("apiserver|etcd-servers", "kube-apiserver\t--v=2\n");
 
-    assertThat(described().notes()).singleElement().asString().contains("master-0 has no iptables");
+    assertThat(described().warnings())
+        .singleElement()
+        .asString()
+        .contains("master-0 has no working iptables");
     assertThat(described().changes().get(0).what()).isEqualTo("stop cluster-brain");
+  }
+
+  @Test
+  void describe_hostWithOnlyEtcd_warnsThatNothingIsHeld() {
+    host.prints("--type=service", "");
+
+    assertThat(described().warnings())
+        .satisfiesExactly(
+            warning -> assertThat(warning).contains("no controller manager or scheduler"),
+            warning -> assertThat(warning).contains("no API server on master-0"));
+  }
+
+  @Test
+  void describe_controllersApiServerAndIptables_warnsOfNothing() {
+    host.prints("apiserver|etcd-servers", "kube-apiserver\t--v=2\n");
+
+    assertThat(described().warnings()).isEmpty();
   }
 
   /** The run that stopped them may have been killed. */

@@ -1,0 +1,138 @@
+package io.clusterrecovery.etcd.internal.hold;
+
+import io.clusterrecovery.Command;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.Concurrently;
+import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Warns if the survivor's API server still lists lost members in {@code --etcd-servers}, as
+ * kubespray sets it. Old members that come back after a restore from a snapshot form the old
+ * cluster again, and the API server spreads its writes over both clusters.
+ */
+public final class EtcdServerList {
+  private EtcdServerList() {}
+
+  /**
+   * Adds the warning and its tasks to a plan, if there is a reason. Changes nothing.
+   *
+   * @param lost the members that the restore removes, with their URLs
+   */
+  public static void judge(RemoteHost survivor, List<EtcdMember> lost, Plan.Builder plan) {
+    ApiServerFlags flags = ApiServerFlags.on(survivor);
+    List<URI> servers =
+        Stream.of("etcd-servers", "etcd-servers-overrides")
+            .flatMap(flag -> flags.values(flag).stream())
+            .flatMap(EtcdServerList::urls)
+            .distinct()
+            .toList();
+    if (servers.stream().allMatch(EtcdServerList::isLocal)) {
+      return;
+    }
+    Map<String, Set<String>> resolved = resolved(survivor, servers, lost);
+    List<URI> stale =
+        servers.stream()
+            .filter(url -> lost.stream().anyMatch(member -> leadsTo(url, member, resolved)))
+            .toList();
+    List<String> names =
+        lost.stream()
+            .filter(member -> stale.stream().anyMatch(url -> leadsTo(url, member, resolved)))
+            .map(MemberName::given)
+            .sorted()
+            .toList();
+    if (!stale.isEmpty()) {
+      tell(survivor.name(), String.join(", ", names), stale, plan);
+    }
+  }
+
+  /** The list may have names where members have addresses, or the other way round. */
+  private static Map<String, Set<String>> resolved(
+      RemoteHost survivor, List<URI> servers, List<EtcdMember> lost) {
+    List<String> hosts =
+        Stream.concat(servers.stream(), lost.stream().flatMap(EtcdServerList::urls))
+            .map(Urls::host)
+            .distinct()
+            .toList();
+    return Concurrently.map(hosts, host -> Map.entry(host, addresses(survivor, host))).stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  private static Set<String> addresses(RemoteHost survivor, String host) {
+    return survivor
+        .run(Command.of("timeout", "3", "getent", "ahosts", "--", host))
+        .out()
+        .lines()
+        .map(line -> line.split("\\s+", 2)[0])
+        .collect(Collectors.toSet());
+  }
+
+  private static void tell(String host, String names, List<URI> stale, Plan.Builder plan) {
+    String urls = stale.stream().map(URI::toString).sorted().collect(Collectors.joining(", "));
+    plan.warn(
+        "The API server on %s still lists lost members in --etcd-servers: %s. If they come back with their old data, it can send writes to the old cluster."
+            .formatted(host, names));
+    plan.remains(
+        "Remove %s from --etcd-servers of each API server, unless a new member has that URL. Then restart the API servers."
+            .formatted(urls));
+    plan.remains(
+        "Wipe etcd's old data on %s before you connect them to the network again."
+            .formatted(names));
+  }
+
+  /** An override has the form {@code group/resource#URL;URL} (kube-apiserver's reference). */
+  private static Stream<URI> urls(String list) {
+    return Stream.of(list.split("[,;#]", -1)).map(String::strip).flatMap(EtcdServerList::url);
+  }
+
+  /** etcd's client also takes a host and port without a scheme. */
+  private static Stream<URI> url(String text) {
+    try {
+      return Stream.of(new URI(text.contains("://") ? text : "https://" + text))
+          .filter(url -> !Urls.host(url).isEmpty() && Urls.port(url) > 0);
+    } catch (URISyntaxException e) {
+      return Stream.empty();
+    }
+  }
+
+  private static Stream<URI> urls(EtcdMember member) {
+    return Stream.concat(member.clientUrls().stream(), member.peerUrls().stream());
+  }
+
+  /**
+   * Another port is another etcd, such as one for events. A snapshot may not have the client URLs
+   * of its members; then the host decides alone.
+   */
+  private static boolean leadsTo(URI url, EtcdMember member, Map<String, Set<String>> resolved) {
+    boolean port =
+        member.clientUrls().isEmpty()
+            || member.clientUrls().stream().anyMatch(own -> Urls.port(own) == Urls.port(url));
+    return port
+        && !isLocal(url)
+        && urls(member)
+            .anyMatch(own -> !Collections.disjoint(names(own, resolved), names(url, resolved)));
+  }
+
+  private static Set<String> names(URI url, Map<String, Set<String>> resolved) {
+    Set<String> names = new HashSet<>(resolved.getOrDefault(Urls.host(url), Set.of()));
+    names.add(Urls.host(url).toLowerCase(Locale.ROOT));
+    return names;
+  }
+
+  private static boolean isLocal(URI url) {
+    return Urls.host(url).matches("127\\..*|::1|(?i)localhost");
+  }
+}

@@ -1,0 +1,101 @@
+package io.clusterrecovery.etcd.internal.hold;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.RecordingHost;
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EtcdServerListTest {
+  private static final String ALL =
+      "https://10.0.0.10:2379,https://10.0.0.11:2379,https://10.0.0.12:2379";
+  private static final String PROCESSES = "apiserver|etcd-servers";
+
+  private final RecordingHost host = new RecordingHost("master-0");
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--etcd-servers=" + ALL + "| m1, m2",
+        "--etcd-servers " + ALL + "| m1, m2",
+        "--etcd-servers=https://10.0.0.11:2379 --etcd-servers=https://10.0.0.10:2379 | m1",
+        "--etcd-servers=10.0.0.12:2379 | m2",
+        "--etcd-servers=https://etcd-2.example.com:2379 | m2",
+        "--etcd-servers-overrides=/events#https://10.0.0.10:2379;https://10.0.0.11:2379 | m1",
+        "--etcd-servers-overrides=/events#https://10.0.0.11:2383 | ''",
+        "--etcd-servers=https://10.0.0.10:2379,https://10.0.0.110:2379 | ''",
+        "--etcd-servers=https://127.0.0.1:2379 | ''"
+      })
+  void judge_runningProcess_namesTheLostMembersThatItLists(String flags, String names) {
+    host.prints(PROCESSES, "/usr/bin/kube-apiserver\t--v=2\t" + flags.replace(' ', '\t') + "\t\n")
+        .prints("ahosts -- etcd-2.example.com", "10.0.0.12  STREAM etcd-2\n");
+
+    assertThat(judged().warnings().stream().map(w -> w.replaceAll(".*servers: |\\. If.*", "")))
+        .isEqualTo(names.isEmpty() ? List.of() : List.of(names));
+  }
+
+  @Test
+  void judge_stoppedUnitWithAnEnvironmentFile_warnsAndLeavesTasks() {
+    host.prints(
+            "show kube-apiserver",
+            """
+            LoadState=loaded
+            ActiveState=failed
+            ExecStart={ path=/k ; argv[]=/usr/bin/kube-apiserver $KUBE_ETCD ; ignore_errors=no }
+            EnvironmentFiles=/etc/kubernetes/apiserver (ignore_errors=no)
+            """)
+        .holds("/etc/kubernetes/apiserver", "KUBE_ETCD=\"--etcd-servers=" + ALL + "\"\n");
+
+    assertThat(judged().warnings()).singleElement().asString().contains("master-0", "m1, m2");
+    assertThat(judged().remaining())
+        .satisfiesExactly(
+            task ->
+                assertThat(task)
+                    .startsWith("Remove https://10.0.0.11:2379, https://10.0.0.12:2379 from"),
+            task -> assertThat(task).startsWith("Wipe etcd's old data on m1, m2"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[kube-apiserver, '--etcd-servers=%s']",
+        "[/bin/sh, -c, 'exec kube-apiserver --etcd-servers=%s > /var/log/api.log']"
+      })
+  void judge_staticPodThatDoesNotRun_warns(String command) {
+    String path = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+    host.prints("ls -d", path + "\n")
+        .holds(
+            path,
+            "kind: Pod\nspec: {containers: [{command: %s}]}".formatted(command.formatted(ALL)));
+
+    assertThat(judged().warnings()).singleElement().asString().contains("m1, m2");
+  }
+
+  @Test
+  void judge_hostWithoutAnApiServer_saysNothing() {
+    assertThat(judged().facts()).isEmpty();
+  }
+
+  private Plan judged() {
+    Plan.Builder plan = Plan.of("restore quorum", "master-0");
+    EtcdServerList.judge(host, List.of(member(1), member(2)), plan);
+    return plan.build();
+  }
+
+  private static EtcdMember member(int number) {
+    String url = "https://10.0.0.1" + number;
+    return new EtcdMember(
+        "a" + number,
+        "m" + number,
+        List.of(URI.create(url + ":2380")),
+        List.of(URI.create(url + ":2379")),
+        EtcdMember.Role.VOTER);
+  }
+}
