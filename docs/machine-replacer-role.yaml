@@ -11,6 +11,7 @@ rules:
   resources: [controlplanemachinesets]
   verbs: [list]
 # Of nodes in kube-node-lease: a lost node that renews its lease is not lost.
+# With get on nodes besides, it also sees their heartbeats, and that such a node is off again.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [get]

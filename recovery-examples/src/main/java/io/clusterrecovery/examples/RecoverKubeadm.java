@@ -73,7 +73,8 @@ public final class RecoverKubeadm {
         .masters(settings.master(settings.text("new")))
         .order(RecoveryOrder.ONE_BY_ONE)
         .api(found -> ControlPlane.on(api).controllersAfter(time(found.restored())).build())
-        .forgetting(found -> new LostNodes(api, List.of(settings.texts("lost"))))
+        .forgetting(
+            found -> new LostNodes(api, List.of(settings.texts("lost")), time(found.restored())))
         .growth(found -> expander())
         .approval(found -> approver(time(found.restored())))
         .after(RecoveryPart.APPROVAL, "wait for kubeadm", found -> joined())

@@ -9,12 +9,17 @@ import com.google.gson.JsonObject;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Runbook;
 import io.clusterrecovery.k8s.internal.csr.FakeApi;
+import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
 import io.kubernetes.client.openapi.ApiClient;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Where the API does not let them look. */
 class ClusterCleanerTest {
@@ -36,6 +41,36 @@ class ClusterCleanerTest {
         catchThrowableOfType(RefusedException.class, () -> run().carryOut(cleaner));
     assertThat(refused.code()).isEqualTo(Code.API_ACCESS_DENIED);
     assertThat(api.calls).allSatisfy(call -> assertThat(call).startsWith("GET"));
+  }
+
+  @Test
+  void clean_problemThatItCannotFix_remainsToDoUntilItIsSolved(@TempDir Path folder) {
+    try (FakeCluster cluster = new FakeCluster()) {
+      String heartbeat = Instant.now().plusSeconds(60).toString();
+      cluster.put(
+          "/api/v1/nodes/master-1",
+          "{'status': {'conditions': [{'type': 'Ready', 'lastHeartbeatTime': '%s'}]}}"
+              .formatted(heartbeat));
+      Runbook.Builder book = Runbook.named("r").journal(folder.resolve("journal")).clock(clock);
+      book.step(
+          "clean",
+          ClusterCleaner.on(cluster.client())
+              .restoredAt(FakeClock.START)
+              .lost("master-1")
+              .only("stale-nodes")
+              .build());
+      book.step(
+          "fail",
+          results -> {
+            throw new IllegalStateException("so that it can be resumed");
+          });
+
+      assertThat(book.build().run().remaining())
+          .anySatisfy(task -> assertThat(task).contains("are alive: master-1", "power off"));
+
+      cluster.objects.remove("/api/v1/nodes/master-1");
+      assertThat(book.build().resume().remaining()).noneMatch(task -> task.contains("master-1"));
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Change;
@@ -108,6 +109,36 @@ class MachineReplacerTest {
     assertThat(replacer().plan().refusals())
         .singleElement()
         .satisfies(refusal -> assertThat(refusal.code()).isEqualTo(Code.LOST_MEMBER_ALIVE));
+  }
+
+  @Test
+  void plan_lostNodeHasOnlyAHeartbeat_isRefused() {
+    heartbeat("node-2");
+
+    assertThat(replacer().plan().refusals())
+        .singleElement()
+        .satisfies(refusal -> assertThat(refusal.code()).isEqualTo(Code.LOST_MEMBER_ALIVE));
+  }
+
+  @Test
+  void replace_secondHostComesBackMeanwhile_keepsItsMachine() {
+    cluster.controllers =
+        call -> {
+          machineApi(call);
+          if (call.startsWith("POST")) {
+            heartbeat("node-2");
+          }
+        };
+
+    assertThatThrownBy(this::carryOut).hasMessageContaining("node-2 was declared lost, but");
+    assertThat(cluster.objects).containsKey(MACHINES + "/prod-master-2");
+  }
+
+  private void heartbeat(String node) {
+    cluster.put(
+        "/api/v1/nodes/" + node,
+        "{'status': {'conditions': [{'type': 'Ready', 'lastHeartbeatTime': '%s'}]}}"
+            .formatted(Instant.now().plusSeconds(60)));
   }
 
   @Test

@@ -30,6 +30,19 @@ public sealed interface ApiWrite {
     }
   }
 
+  /** Deletes a pod at once, without waiting for its kubelet. */
+  record ForceDelete(String path, String uid) implements ApiWrite {
+    @Override
+    public void on(KubeApi api) {
+      JsonObject preconditions = new JsonObject();
+      preconditions.addProperty("uid", uid);
+      JsonObject options = new JsonObject();
+      options.add("preconditions", preconditions);
+      options.addProperty("gracePeriodSeconds", 0);
+      api.delete(path, options);
+    }
+  }
+
   /** Replaces an object by a document that carries the version it was read with. */
   record Replace(String path, JsonObject document) implements ApiWrite {
     @Override

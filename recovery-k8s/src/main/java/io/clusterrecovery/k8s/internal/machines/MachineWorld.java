@@ -7,7 +7,7 @@ import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Pages;
-import io.clusterrecovery.k8s.internal.nodes.LeaderLock;
+import io.clusterrecovery.k8s.internal.nodes.LostNode;
 import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
 import java.time.Instant;
 import java.util.HashSet;
@@ -20,7 +20,7 @@ import java.util.Set;
  *
  * @param documents the Machines of the control plane
  * @param managed whether a ControlPlaneMachineSet makes a new one for each that is deleted
- * @param alive the names of lost nodes that have renewed their lease since the restore
+ * @param alive the names of lost nodes whose kubelets still report
  */
 record MachineWorld(List<JsonObject> documents, boolean managed, Set<String> alive) {
   private static final ApiResource SETS =
@@ -29,10 +29,9 @@ record MachineWorld(List<JsonObject> documents, boolean managed, Set<String> ali
   static MachineWorld of(KubeApi api, ReplacementSettings settings, Instant restoredAt) {
     Set<String> alive = new HashSet<>();
     for (Master master : settings.lost()) {
-      LeaderLock.lease(api, "kube-node-lease", master.name())
-          .flatMap(LeaderLock::renewed)
-          .filter(restoredAt::isBefore)
-          .ifPresent(renewed -> alive.add(master.name()));
+      if (LostNode.readAsAllowed(api, master.name()).isAlive(restoredAt)) {
+        alive.add(master.name());
+      }
     }
     return new MachineWorld(machines(api), isManaged(api), alive);
   }

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.k8s.internal.nodes.LostNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ record ReplacementRules(
     for (MachineMove move : moves) {
       // Once the Machine is being deleted, a node of that name may be a new one.
       if (move.deletion().isPresent() && world.alive().contains(move.master().name())) {
-        refusals.add(alive(move.master()));
+        refusals.add(LostNode.refusal(move.master().name()));
       }
       move.old().flatMap(this::survivor).ifPresent(refusals::add);
     }
@@ -75,14 +76,6 @@ record ReplacementRules(
                   + " name."));
     }
     return refusals;
-  }
-
-  private Refusal alive(Master master) {
-    return new Refusal(
-        Code.LOST_MEMBER_ALIVE,
-        "The node %s was declared lost, but it has renewed its lease after %s."
-            .formatted(master.name(), settings.restoredAt()),
-        "Power off this host, or do not declare it lost.");
   }
 
   private Optional<Refusal> survivor(JsonObject machine) {

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.machines;
 
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Poll;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.k8s.Machine;
@@ -11,6 +12,7 @@ import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.Denials;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.nodes.LostNode;
 import io.clusterrecovery.k8s.internal.openshift.MachineSettings;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +55,9 @@ final class ReplacementRun {
 
   /** The new one is remembered first: once the old one is gone, nothing else tells what it was. */
   private void replace(MachineMove move) {
+    if (move.deletion().isPresent()) {
+      requireSilent(move.master().name());
+    }
     move.fresh().ifPresent(fresh -> run.once(key(move.master().name()), () -> fresh.toString()));
     move.deletion()
         .ifPresent(
@@ -67,6 +72,16 @@ final class ReplacementRun {
       run.change(
           move.creation().orElseThrow(),
           () -> calls.read("create the Machine", () -> create(fresh)));
+    }
+  }
+
+  /** The host may have come back while the Machine before it was replaced. */
+  private void requireSilent(String node) {
+    if (calls
+        .read("read the node " + node, () -> LostNode.readAsAllowed(api, node))
+        .isAlive(restoredAt)) {
+      Refusal alive = LostNode.refusal(node);
+      throw run.failure(alive.code(), alive.found(), alive.next(), null);
     }
   }
 

@@ -13,6 +13,7 @@ import io.clusterrecovery.k8s.internal.api.ApiWrite;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.csr.FakeApi;
 import io.clusterrecovery.k8s.internal.nodes.LeaderLock;
+import io.clusterrecovery.k8s.internal.nodes.LostNode;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeStore;
 import java.time.Instant;
@@ -281,7 +282,8 @@ class ClusterChecksTest {
   }
 
   private static Diagnosis nodes(JsonObject node, Optional<Instant> renewed) {
-    return new StaleNodes().judge(List.of(new StaleNodes.Seen(node, renewed)), LOST);
+    return new StaleNodes()
+        .judge(List.of(new LostNode("master-1", Optional.of(node), renewed)), LOST);
   }
 
   private static Diagnosis webhooks(WebhookConfig config, Set<String> served) {
