@@ -8,6 +8,9 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.etcd.MemberStarter.Start;
+import io.clusterrecovery.etcd.internal.platform.kubeadm.JoinSource;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmEnd;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmInvitation;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmJob;
@@ -20,6 +23,7 @@ import java.util.function.Function;
  * thread-safe.
  *
  * <ol>
+ *   <li>Waits until the new host gets an answer from the cluster's endpoint.
  *   <li>{@link MemberExpander} adds the member. kubeadm finds this member by its peer URL, and does
  *       not add another one.
  *   <li>Writes the configuration to a file below {@code /run}, mode 0600, and deletes the file when
@@ -41,11 +45,11 @@ public final class KubeadmJoin implements MemberStarter {
   private static final String DEFAULT_DATA_DIRECTORY = "/var/lib/etcd";
   private static final Duration END_LIMIT = Duration.ofMinutes(10);
 
-  private final Function<JoiningMember, Secret> configuration;
+  private final JoinSource source;
   private final String dataDirectory;
 
-  private KubeadmJoin(Function<JoiningMember, Secret> configuration, String dataDirectory) {
-    this.configuration = configuration;
+  private KubeadmJoin(JoinSource source, String dataDirectory) {
+    this.source = source;
     this.dataDirectory = dataDirectory;
   }
 
@@ -55,24 +59,28 @@ public final class KubeadmJoin implements MemberStarter {
    * @param configuration gives the text of kubeadm's {@code JoinConfiguration} for a new member,
    *     with bootstrap token and certificate key; called when the join starts, not for a plan, so
    *     the function may create the token and the key. It must register the node by the member's
-   *     name, at the address in its peer URL
+   *     name, at the address in its peer URL. The token stays yours: the SDK does not revoke it
    */
   public static KubeadmJoin configuredBy(Function<JoiningMember, Secret> configuration) {
-    return new KubeadmJoin(requireNonNull(configuration, "configuration"), DEFAULT_DATA_DIRECTORY);
+    return new KubeadmJoin(
+        new JoinSource.Given(requireNonNull(configuration, "configuration")),
+        DEFAULT_DATA_DIRECTORY);
   }
 
   /**
    * {@return a starter that joins hosts by the help of a master that works} When a join starts,
    * {@code kubeadm} on that master makes a bootstrap token for 2 hours, and stores the control
-   * plane's certificates in the cluster, encrypted and for 2 hours.
+   * plane's certificates in the cluster, encrypted and for 2 hours. Both are deleted when the join
+   * has ended or is undone.
    *
    * @param master the master; the caller closes it
    * @param more gives further settings for a new member, as YAML of a {@code JoinConfiguration},
    *     such as {@code nodeRegistration: {criSocket: …}}; an empty text for none
    */
   public static KubeadmJoin invitedBy(RemoteHost master, Function<JoiningMember, String> more) {
-    return configuredBy(
-        new KubeadmInvitation(requireNonNull(master, "master"), requireNonNull(more, "more")));
+    return new KubeadmJoin(
+        new KubeadmInvitation(requireNonNull(master, "master"), requireNonNull(more, "more")),
+        DEFAULT_DATA_DIRECTORY);
   }
 
   /**
@@ -85,7 +93,7 @@ public final class KubeadmJoin implements MemberStarter {
     if (!path.startsWith("/")) {
       throw new IllegalArgumentException("'%s' is not an absolute path".formatted(path));
     }
-    return new KubeadmJoin(configuration, path);
+    return new KubeadmJoin(source, path);
   }
 
   /**
@@ -98,7 +106,7 @@ public final class KubeadmJoin implements MemberStarter {
 
   @Override
   public Start prepareStart(JoiningMember member, RunContext run, Plan.Builder plan) {
-    return KubeadmStart.prepare(member, configuration, dataDirectory, run, plan);
+    return KubeadmStart.prepare(member, source, dataDirectory, run, plan);
   }
 
   @Override

@@ -75,6 +75,11 @@ public interface MemberStarter {
   /** Starts etcd on the new host, and stops it again if that has to be undone. */
   @FunctionalInterface
   interface Start {
+    /**
+     * Waits for anything else that the start needs, and throws if it does not come. Called before
+     * the member is added. Changes nothing.
+     */
+    default void awaitReady() {}
 
     /**
      * {@return the change that moves old data aside before the member is added; empty if there is

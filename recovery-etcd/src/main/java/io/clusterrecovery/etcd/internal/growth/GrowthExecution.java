@@ -128,6 +128,9 @@ public final class GrowthExecution {
   /** Gives the failure of a member that made no progress, once its add is undone. */
   private Optional<RecoveryException> attempt(MemberGrowth growth) {
     LearnerCalls steps = new LearnerCalls(calls, growth, run);
+    if (growth.stage() == Stage.NEW) {
+      growth.start().awaitReady();
+    }
     growth.start().clearing().ifPresent(c -> run.change(c, growth.start()::clear));
     List<MembershipMove> left = new ArrayList<>(growth.moves());
     if (left.get(0) instanceof MembershipMove.Add add) {

@@ -50,6 +50,13 @@ final class JoinConfigurationRules {
         .filter(socket -> !socket.isEmpty());
   }
 
+  /** {@return host and port of the API server that kubeadm asks first; empty text if none} */
+  static String discoveryServer(Secret text) {
+    return configuration(text)
+        .map(join -> join.at("/discovery/bootstrapToken/apiServerEndpoint").asText())
+        .orElse("");
+  }
+
   private static Optional<JsonNode> configuration(Secret text) {
     try (MappingIterator<JsonNode> documents =
         YAML.readerFor(JsonNode.class).readValues(text.reveal())) {

@@ -9,6 +9,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Waits for the end of {@code kubeadm join} on a host. */
 public record KubeadmEnd(KubeadmJob job, Duration limit) implements RecoveryStep<CommandResult> {
@@ -28,15 +29,19 @@ public record KubeadmEnd(KubeadmJob job, Duration limit) implements RecoveryStep
               .formatted(job.member(), job.host().name()),
           "Add the member with MemberExpander first.");
     }
-    return new Prepared<>(plan.build(), acting -> acting.await(waiting(), this::look));
+    return new Prepared<>(plan.build(), acting -> acting.await(waiting(), () -> look(acting)));
   }
 
   private Wait waiting() {
     return Wait.named("kubeadm join ended on " + job.host().name(), limit);
   }
 
-  private Poll<CommandResult> look() {
-    return job.result()
+  private Poll<CommandResult> look(RunContext run) {
+    Optional<CommandResult> ended = job.result();
+    if (ended.filter(result -> result.out().contains(KubeadmJob.NOT_REVOKED)).isPresent()) {
+      run.remains(KubeadmMaster.revokeByHand(job.member()));
+    }
+    return ended
         .map(result -> result.succeeded() ? Poll.done(result) : failed(result))
         .orElse(Poll.notYet("kubeadm still runs"));
   }
@@ -45,6 +50,6 @@ public record KubeadmEnd(KubeadmJob job, Duration limit) implements RecoveryStep
     return Poll.never(
         Code.COMMAND_FAILED,
         "kubeadm join on %s ended with %s.".formatted(job.host().name(), result.summary()),
-        "The new etcd member is a voter and stays in the cluster. Read kubeadm's output, and finish the join by hand on that host.");
+        "The new etcd member is a voter and stays in the cluster. Read kubeadm's output, and finish the join by hand on that host. If the kubelet has no certificate yet, it needs a new token.");
   }
 }

@@ -21,15 +21,21 @@ import java.util.Optional;
 public record KubeadmJob(RemoteHost host, String member) {
   private static final String FILE = "/run/cluster-recovery-join.yaml";
 
+  /** The job prints this line if it could not revoke its token. */
+  static final String NOT_REVOKED = "The join token was not revoked.";
+
   /**
    * Arguments: the configuration, which is gone however kubeadm ends, unless it is killed, and
    * etcd's data directory. kubeadm wants that folder to be empty. One that is a file system of its
    * own has {@code lost+found}, and old data that was moved aside.
+   *
+   * <p>For a token of the SDK, three more: the script that revokes it, and the script's arguments.
+   * The kubelet needs the token until kubeadm ends, and the SDK may not run any more by then.
    */
   static final String JOIN =
       ToolFolders.IN_PATH
           + """
-          config=$1 data=$2
+          config=$1 data=$2 revoke=${3:-} server=${4:-} member=${5:-}
           trap 'rm -f -- "$config"' EXIT
           set --
           kept=$(ls -A -- "$data" 2>/dev/null)
@@ -37,7 +43,12 @@ public record KubeadmJob(RemoteHost host, String member) {
           [ -z "$kept" ] || [ -n "$others" ] ||
             set -- "--ignore-preflight-errors=DirAvailable-$(printf '%s' "$data" | tr / -)"
           kubeadm join --config "$config" "$@"
-          """;
+          status=$?
+          [ -z "$revoke" ] || sh -c "$revoke" sh "$server" "$member" > /dev/null 2>&1 ||
+          """
+          + "echo '"
+          + NOT_REVOKED
+          + "'\nexit $status\n";
 
   private static final String RESET = ToolFolders.IN_PATH + "exec kubeadm reset \"$@\"";
 
@@ -47,10 +58,18 @@ public record KubeadmJob(RemoteHost host, String member) {
     return host.find(name()).isPresent();
   }
 
-  /** Starts it, unless it was started before. */
-  void start(Secret configuration, String dataDirectory) {
+  /**
+   * Starts it, unless it was started before.
+   *
+   * @param revoking whether the job revokes the token when kubeadm has ended
+   */
+  void start(Secret configuration, String dataDirectory, boolean revoking) {
     HostFile.write(host, FILE, configuration);
-    host.start(name(), Command.of("sh", "-c", JOIN, "sh", FILE, dataDirectory).asRoot());
+    String revoke = revoking ? KubeadmMaster.REVOKE_FROM_NEW_HOST : "";
+    String server = revoking ? JoinConfigurationRules.discoveryServer(configuration) : "";
+    host.start(
+        name(),
+        Command.of("sh", "-c", JOIN, "sh", FILE, dataDirectory, revoke, server, member).asRoot());
   }
 
   /** How it ended; empty while it runs, or was never started. */

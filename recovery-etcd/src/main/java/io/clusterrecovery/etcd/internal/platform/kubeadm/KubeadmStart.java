@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.MemberStarter.Start;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.growth.GrowthExecution;
@@ -26,13 +27,12 @@ import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A new member on a host that joins the control plane by kubeadm. */
 public final class KubeadmStart implements Start {
   private final JoiningMember member;
-  private final Function<JoiningMember, Secret> configuration;
+  private final JoinSource source;
   private final KubeadmJob job;
   private final RestorePaths paths;
   private final RunContext run;
@@ -41,12 +41,12 @@ public final class KubeadmStart implements Start {
 
   private KubeadmStart(
       JoiningMember member,
-      Function<JoiningMember, Secret> configuration,
+      JoinSource source,
       RestorePaths paths,
       RunContext run,
       Optional<String> leftover) {
     this.member = member;
-    this.configuration = configuration;
+    this.source = source;
     this.job = new KubeadmJob(member.host(), member.name());
     this.paths = paths;
     this.run = run;
@@ -55,7 +55,7 @@ public final class KubeadmStart implements Start {
 
   public static Start prepare(
       JoiningMember member,
-      Function<JoiningMember, Secret> configuration,
+      JoinSource source,
       String dataDirectory,
       RunContext run,
       Plan.Builder plan) {
@@ -71,8 +71,20 @@ public final class KubeadmStart implements Start {
       plan.note(
           "kubeadm finds member %s by its peer URL, so it does not add another member. It promotes the member as soon as etcd allows that, even if another voter is not healthy."
               .formatted(member.name()));
+      if (source.master().isEmpty()) {
+        plan.remains(
+            "Revoke the token of your join configuration with 'kubeadm token delete' when all new masters have joined.");
+      }
     }
-    return new KubeadmStart(member, configuration, paths, run, seen.leftover());
+    if (member.stage() == Stage.NEW) {
+      new JoinEndpoint(member, source.master()).judge(plan);
+    }
+    return new KubeadmStart(member, source, paths, run, seen.leftover());
+  }
+
+  @Override
+  public void awaitReady() {
+    new JoinEndpoint(member, source.master()).await(run);
   }
 
   @Override
@@ -100,7 +112,7 @@ public final class KubeadmStart implements Start {
     }
     Optional<Refusal> against = JoinConfigurationRules.against(text(), member);
     GrowthExecution.requireNone(against.stream().toList(), run);
-    job.start(text(), paths.dataDir());
+    job.start(text(), paths.dataDir(), source.master().isPresent());
   }
 
   @Override
@@ -128,16 +140,31 @@ public final class KubeadmStart implements Start {
   /** In this order, no container can come back while its data is moved. */
   @Override
   public void undo() {
+    source.master().ifPresent(this::revoke);
     job.stop();
     new StaticPodHost(host(), StaticPodFiles.of(host(), paths.runFolder())).stop(run);
     HostFile.must(host(), DataDirectoryScripts.moveLearnerAside(paths));
     job.reset(criSocket());
   }
 
+  /** A token that stays is no reason to leave the host half joined. */
+  private void revoke(KubeadmMaster master) {
+    text = null;
+    String byHand = KubeadmMaster.revokeByHand(member.name());
+    try {
+      master.revoke(member.name());
+      run.resolved(byHand);
+    } catch (RecoveryException e) {
+      run.line("The join token could not be revoked: " + e.found());
+      run.remains(byHand);
+    }
+  }
+
   /** A configuration that cannot be had any more leaves it to kubeadm to find the socket. */
   private Optional<String> criSocket() {
     try {
-      return JoinConfigurationRules.criSocket(text());
+      return JoinConfigurationRules.criSocket(
+          source.master().isPresent() ? source.settings(member) : text());
     } catch (RuntimeException e) {
       run.line(
           "The configuration for kubeadm join could not be read for its criSocket: "
@@ -149,7 +176,7 @@ public final class KubeadmStart implements Start {
   /** Made once, since it may make a token. */
   private Secret text() {
     if (text == null) {
-      text = configuration.apply(member);
+      text = source.configuration(member);
     }
     return text;
   }

@@ -26,6 +26,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -70,6 +71,44 @@ class KubeadmJoinIT {
         assertThat(lab.hashes(List.of(first, second))).hasSize(1);
         assertThat(told.toString(UTF_8))
             .doesNotContain(value(right, "token"), value(right, "certificateKey"));
+      }
+    }
+  }
+
+  @Test
+  void expand_byInvitation_leavesNoTokenAfterAFailureOrACrash() throws Exception {
+    try (EtcdLab lab = EtcdLab.byKubeadm(LabBuilder.ETCD_VERSION, "master-0")) {
+      LabHost first = lab.lab.host("master-0");
+      LabHost second = lab.lab.create("master-1");
+      second.script("systemctl start images.service").orThrow();
+      String tokens = "kubeadm token list | cut -c 1-6 | sort";
+      String before = first.script(tokens).orThrow();
+      try (SshHost master = lab.ssh(first);
+          SshHost ssh = lab.ssh(second)) {
+        String more =
+            "skipPhases: [preflight]\nnodeRegistration: {kubeletExtraArgs: [{name: node-ip, value: %s}]}\n"
+                .formatted(second.address());
+        BiFunction<CrashPoint, String, MemberExpander> invited =
+            (point, settings) ->
+                MemberExpander.on(point.on(lab.cluster(first)))
+                    .add("master-1", EtcdLab.peer(second), point.on(RemoteHost.class, ssh))
+                    .starter(KubeadmJoin.invitedBy(master, member -> settings))
+                    .build();
+        String broken = more + "controlPlane: {certificateKey: '%s'}".formatted("0".repeat(64));
+
+        assertThat(catchThrowable(invited.apply(CrashPoint.never(), broken)::expand))
+            .hasMessageContaining("kubeadm join ended with exit status");
+        assertThat(first.script(tokens).orThrow()).isEqualTo(before);
+
+        assertThat(catchThrowable(invited.apply(CrashPoint.behind("start"), more)::expand))
+            .hasStackTraceContaining("dead: ");
+        assertThat(invited.apply(CrashPoint.never(), more).expand().voters()).isEqualTo(2);
+        RunContext.standalone().carryOut(KubeadmJoin.ended("master-1", ssh));
+        assertThat(first.script(tokens).orThrow()).isEqualTo(before);
+        first
+            .script(
+                "kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system wait --for=delete secret/kubeadm-certs --timeout=50s")
+            .orThrow();
       }
     }
   }

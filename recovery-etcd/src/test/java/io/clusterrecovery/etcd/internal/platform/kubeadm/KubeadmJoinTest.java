@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -12,6 +14,7 @@ import io.clusterrecovery.etcd.KubeadmJoin;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.etcd.RunHere;
 import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
@@ -140,6 +143,28 @@ class KubeadmJoinTest {
     assertThat(printed.strip())
         .isEqualTo("join --config " + configuration + (ignored ? check : ""));
     assertThat(configuration).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void join_howeverKubeadmEnds_revokesAfterwardsAndKeepsItsStatus(int status, @TempDir Path folder)
+      throws Exception {
+    Path kubeadm =
+        Files.writeString(folder.resolve("kubeadm"), "#!/bin/sh\necho joined\nexit " + status);
+    assertThat(kubeadm.toFile().setExecutable(true)).isTrue();
+    String path = "PATH=" + folder + ":" + System.getenv("PATH");
+    String none = folder.resolve("none").toString();
+    Path seen = folder.resolve("seen");
+    String revoke = "echo $1 $2 > " + seen + "; exit 1";
+
+    CommandResult ended =
+        RunHere.run(
+            Command.of(
+                "env", path, "sh", "-c", KubeadmJob.JOIN, "sh", none, none, revoke, "api", "two"));
+
+    assertThat(ended.exitStatus()).isEqualTo(status);
+    assertThat(ended.out().lines()).containsExactly("joined", KubeadmJob.NOT_REVOKED);
+    assertThat(seen).hasContent("api two");
   }
 
   /** kubeadm does not choose between two sockets by itself. */

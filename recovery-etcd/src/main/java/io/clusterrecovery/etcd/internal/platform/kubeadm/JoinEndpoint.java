@@ -1,0 +1,120 @@
+package io.clusterrecovery.etcd.internal.platform.kubeadm;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The cluster's endpoint, as a new host reaches it. Whatever server kubeadm is given for discovery,
+ * it goes on with the server in the ConfigMap {@code cluster-info} (kubeadm, {@code
+ * app/discovery/discovery.go}), and writes {@code controlPlaneEndpoint} into its kubeconfigs.
+ *
+ * @param master the master that invites the new host, if there is one
+ */
+record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
+  private static final String CLUSTER_INFO =
+      "/api/v1/namespaces/kube-public/configmaps/cluster-info";
+  private static final Pattern SERVER = Pattern.compile("server: https://([\\[\\]\\w.:-]+)");
+  private static final Pattern ADDRESS = Pattern.compile("([0-9.]+|\\[.*])(:\\d+)?");
+  private static final String API_PORT = ":6443";
+
+  /** A name may be a load balancer's, whose health checks take minutes. */
+  private static final Duration NAME_LIMIT = Duration.ofMinutes(5);
+
+  private static final Duration ADDRESS_LIMIT = Duration.ofMinutes(1);
+  private static final Duration PACE = Duration.ofSeconds(2);
+
+  private static final String NEXT =
+      "Let this name or address lead to a master that works. Or put the address of such a master"
+          + " into the ConfigMaps kube-public/cluster-info (server) and kube-system/kubeadm-config"
+          + " (controlPlaneEndpoint).";
+
+  /** Warns if an endpoint does not answer now. It may answer by the time of the join. */
+  void judge(Plan.Builder plan) {
+    List<String> endpoints = endpoints();
+    if (endpoints.isEmpty()) {
+      plan.note(
+          "The cluster's endpoint was not tried from %s: curl could not read the ConfigMap cluster-info there."
+              .formatted(member.host().name()));
+    }
+    silent(endpoints).ifPresent(endpoint -> plan.warn(found(endpoint) + " " + NEXT));
+  }
+
+  /** Waits until each endpoint answers. Reads them anew each time: somebody may correct them. */
+  void await(RunContext run) {
+    Optional<String> first = silent(endpoints());
+    if (first.isEmpty()) {
+      return;
+    }
+    Duration limit = ADDRESS.matcher(first.get()).matches() ? ADDRESS_LIMIT : NAME_LIMIT;
+    Duration end = run.clock().elapsed().plus(limit);
+    String name = "the cluster's endpoint answers on " + member.host().name();
+    // The last look ends the wait with advice, before the wait's own limit.
+    run.await(
+        Wait.named(name, limit.plusMinutes(1)).every(PACE),
+        () -> {
+          Optional<String> silent = silent(endpoints());
+          if (silent.isEmpty()) {
+            return Poll.done(true);
+          }
+          return run.clock().elapsed().compareTo(end) < 0
+              ? Poll.notYet(silent.get() + " does not answer")
+              : Poll.never(
+                  Code.ENDPOINT_UNREACHABLE, found(silent.get()), NEXT + " Then try again.");
+        });
+  }
+
+  private String found(String endpoint) {
+    return "%s gets no answer from the cluster's endpoint %s, which kubeadm join needs."
+        .formatted(member.host().name(), endpoint);
+  }
+
+  /** Everybody may read {@code cluster-info}. If the host cannot, nothing is known. */
+  private List<String> endpoints() {
+    List<String> told = master.map(KubeadmMaster::addresses).orElse(List.of());
+    Stream<String> servers = told.isEmpty() ? serversOfMembers() : told.stream().limit(1);
+    return servers
+        .map(server -> SERVER.matcher(get(server, CLUSTER_INFO).out()))
+        .filter(Matcher::find)
+        .findFirst()
+        .map(info -> Stream.concat(Stream.of(info.group(1)), configured(told)).distinct().toList())
+        .orElse(List.of());
+  }
+
+  /** An endpoint without a port has that of the API server. */
+  private static Stream<String> configured(List<String> told) {
+    return told.stream()
+        .skip(1)
+        .map(one -> one.matches(".*:\\d+") ? one : one + told.get(0).replaceFirst(".*:", ":"));
+  }
+
+  private Stream<String> serversOfMembers() {
+    return member.members().stream()
+        .filter(EtcdMember::votes)
+        .flatMap(voter -> voter.peerUrls().stream())
+        .map(url -> url.getRawAuthority().replaceFirst(":\\d+$", "") + API_PORT);
+  }
+
+  /** Any status counts as an answer: the request has no credentials. */
+  private Optional<String> silent(List<String> endpoints) {
+    return endpoints.stream().filter(one -> !get(one, "/version").succeeded()).findFirst();
+  }
+
+  /** The host has no authority yet to check certificates by. kubeadm does that later. */
+  private CommandResult get(String server, String path) {
+    String url = "https://" + server + path;
+    return member.host().run(Command.of("curl", "-gsk", "-m", "5", url).asRoot());
+  }
+}

@@ -1,0 +1,139 @@
+package io.clusterrecovery.etcd.internal.platform.kubeadm;
+
+import io.clusterrecovery.Command;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
+import io.clusterrecovery.etcd.internal.host.ToolFolders;
+import java.util.List;
+
+/**
+ * A master that works, on which {@code kubeadm} makes and revokes what a new master joins with.
+ *
+ * <p>kubeadm talks to the API server of this host, since a load balancer may still send to lost
+ * masters. A token's description names its member. So the token is found again after a crash, and
+ * no record has to hold a secret.
+ */
+public record KubeadmMaster(RemoteHost host) {
+  /**
+   * Defines {@code revoke MEMBER}, for a script that has a kubeconfig in {@code $work/admin.conf}.
+   *
+   * <p>The secret with the uploaded certificates belongs to a second token, and Kubernetes deletes
+   * it with that token (kubeadm, {@code app/phases/copycerts/copycerts.go}). The description has
+   * the id of that token too. An id is no secret.
+   */
+  private static final String REVOKE =
+      """
+      tokens() { timeout 20 kubeadm token "$@" --kubeconfig "$work/admin.conf"; }
+      revoke() {
+        listed=$(tokens list) || return 1
+        for id in $(printf '%s\\n' "$listed" | awk -v mark="cluster-recovery/$1/" '{
+            for (i = 2; i <= NF; i++)
+              if (index($i, mark) == 1) print substr($i, length(mark) + 1), substr($1, 1, 6) }'); do
+          case $listed in *"$id".*) tokens delete "$id" > /dev/null || return 1 ;; esac
+        done
+      }
+      """;
+
+  /** Writes a kubeconfig for the API server at {@code $server}. */
+  private static final String KUBECONFIG =
+      """
+      umask 077
+      work=$(mktemp -d)
+      trap 'rm -rf -- "$work"' EXIT
+      sed -E "s|^( *server:).*|\\1 https://$server|" /etc/kubernetes/admin.conf > "$work/admin.conf"
+      """;
+
+  /** The beginning of each script on this master. Argument: the folder of the manifests. */
+  private static final String LOCAL =
+      ToolFolders.IN_PATH
+          + """
+          set -eu
+          flag() { sed -nE "s|^.*--$1=([^ \\"']+).*$|\\1|p" "$manifest" | head -n 1; }
+          manifest=$(ls "$1"/kube-apiserver* | head -n 1)
+          address=$(flag advertise-address)
+          port=$(flag secure-port)
+          case $address in *:*) server="[$address]:${port:-6443}" ;; *) server=$address:${port:-6443} ;; esac
+          """
+          + KUBECONFIG
+          + REVOKE;
+
+  /** Revokes from the host that has joined. Arguments: the master's API server, the member. */
+  static final String REVOKE_FROM_NEW_HOST =
+      "set -eu\nserver=$1\n" + KUBECONFIG + REVOKE + "revoke \"$2\"\n";
+
+  /**
+   * Prints five lines: the version of kubeadm's configuration, the key of the certificates, the
+   * API's address, the token, and the digest of the cluster's authority. Second argument: the
+   * member.
+   *
+   * <p>The configuration names what kubeadm would otherwise ask the network for: its own version
+   * and the host's address (kubeadm, {@code cmd/phases/init/uploadcerts.go}). Version v1beta4
+   * exists since 1.31, v1beta3 since 1.22.
+   */
+  private static final String INVITE =
+      """
+      version=$(kubeadm version -o short)
+      minor=$(printf '%s' "$version" | cut -d . -f 2)
+      api=v1beta4
+      [ "$minor" -ge 31 ] || api=v1beta3
+      [ "$minor" -ge 22 ] || api=v1beta2
+      cat > "$work/config.yaml" <<CONFIG
+      apiVersion: kubeadm.k8s.io/$api
+      kind: InitConfiguration
+      localAPIEndpoint: {advertiseAddress: '$address'}
+      ---
+      apiVersion: kubeadm.k8s.io/$api
+      kind: ClusterConfiguration
+      kubernetesVersion: $version
+      certificatesDir: $(dirname "$(flag client-ca-file)")
+      CONFIG
+      revoke "$2"
+      printf '%s\\n' "$listed" | cut -c 1-6 > "$work/before"
+      kubeadm init phase upload-certs --upload-certs --config "$work/config.yaml" \\
+        --kubeconfig "$work/admin.conf" > "$work/certificates"
+      owner=$(tokens list | grep -F kubeadm-certs | cut -c 1-6 | grep -vxFf "$work/before" | head -n 1)
+      kubeadm token create --ttl 2h --description "cluster-recovery/$2/$owner" \\
+        --print-join-command --kubeconfig "$work/admin.conf" > "$work/join" ||
+        { [ -z "$owner" ] || tokens delete "$owner" > /dev/null; exit 1; }
+      echo "$api"
+      grep -xE '[0-9a-f]{64}' "$work/certificates"
+      echo "$server"
+      grep -oE -- '--token [^ ]+' "$work/join" | cut -d ' ' -f 2
+      grep -oE -- 'sha256:[0-9a-f]+' "$work/join"
+      """;
+
+  /** Prints the API's address, and {@code controlPlaneEndpoint} if the host has kubectl. */
+  private static final String ADDRESSES =
+      """
+      echo "$server"
+      kubectl --kubeconfig "$work/admin.conf" --cache-dir "$work" --request-timeout 10s get --raw \\
+        /api/v1/namespaces/kube-system/configmaps/kubeadm-config 2> /dev/null |
+        sed -nE 's/.*[n"]controlPlaneEndpoint: [\\\\"'"'"']*([][A-Za-z0-9.:_-]+).*/\\1/p' | head -n 1
+      """;
+
+  /** {@return the five lines of a new invitation} Revokes earlier ones for that member. */
+  List<String> invite(String member) {
+    return HostFile.must(host, script(INVITE, member)).text().lines().toList();
+  }
+
+  /** Revokes the member's token and deletes its certificates; does nothing if there are none. */
+  void revoke(String member) {
+    HostFile.must(host, script("revoke \"$2\"\n", member));
+  }
+
+  /** {@return host and port of its API server, then the cluster's endpoint; as far as known} */
+  List<String> addresses() {
+    return host.run(script(ADDRESSES, "")).text().lines().toList();
+  }
+
+  /** {@return the task for a person, if the SDK could not revoke a token} */
+  static String revokeByHand(String member) {
+    return "Revoke the join token of %s: find 'cluster-recovery/%s/ID' in 'kubeadm token list', and delete that token and the token ID with 'kubeadm token delete'. Otherwise they expire after 2 hours."
+        .formatted(member, member);
+  }
+
+  private Command script(String text, String member) {
+    return Command.of("sh", "-c", LOCAL + text, "sh", StaticPodFiles.folder(host), member).asRoot();
+  }
+}
