@@ -56,7 +56,10 @@ class DrillRecoveryTest {
     DrillPlatform parts = DrillPlatforms.named(platform).parts();
     try (DrillRecovery recovery = new DrillRecovery(new Site(folder), parts, Source.SNAPSHOT)) {
       assertThat(recovery.book(folder.resolve("journal"), EventListener.NONE, Confirmation.ALL))
-          .hasToString("Runbook 'drill: two of three masters lost': " + steps);
+          .hasToString(
+              "Runbook 'drill: two of three masters lost': "
+                  + steps
+                  + ", try the cluster's endpoint");
     }
   }
 

@@ -45,6 +45,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *   <li>The certificate requests of the new masters are approved, and their nodes awaited.
  *   <li>DNS and load balancer are corrected, if they are given, and etcd grows.
  *   <li>The cluster is cleaned, and a fresh snapshot of etcd is kept, if there is a folder for it.
+ *   <li>The API is tried at the cluster's endpoint, as {@link io.clusterrecovery.k8s.EndpointCheck}
+ *       does it.
  * </ol>
  *
  * <p>Thread-safe. A host is reached when it is first needed, and stays open until {@link #close()}.
@@ -108,6 +110,11 @@ public final class RecoverySite implements AutoCloseable {
   /** {@return that master's host; the same one at each call} */
   public RemoteHost host(Master master) {
     return hosts.computeIfAbsent(requireNonNull(master, "master"), settings.hosts());
+  }
+
+  /** {@return whether an earlier step has needed that master's host} */
+  boolean isReached(Master master) {
+    return hosts.containsKey(master);
   }
 
   /** {@return the master that quorum is restored on} */

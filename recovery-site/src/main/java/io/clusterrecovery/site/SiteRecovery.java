@@ -17,10 +17,12 @@ import io.clusterrecovery.k8s.CleanReport;
 import io.clusterrecovery.k8s.ClusterCleaner;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.CsrApprover;
+import io.clusterrecovery.k8s.EndpointCheck;
 import io.clusterrecovery.k8s.ReleaseCheck;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Puts the recovery of a site together from the operations of the SDK. */
 record SiteRecovery(RecoverySite site, SiteSettings settings) {
@@ -32,11 +34,12 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
             .lost(settings.lost().toArray(Master[]::new))
             .order(settings.order())
             .check(Preflight.of(hostsThere()).build())
+            .check(endpoint(settings.masters().there(), List.of()))
             .beforeRelease(
                 ReleaseCheck.on(settings.kubernetes(), lostNames().toArray(String[]::new)))
             .after(RecoveryPart.RESTORE, "free locks of dead leaders", found -> locks(at(found)))
             .api(found -> api(at(found)))
-            .nodes(found -> nodes(found.masters(), at(found)))
+            .nodes(this::nodes)
             .cleaning(found -> cleaner(at(found)));
     settings.masters().addTo(recovery);
     settings.dns().ifPresent(dns -> recovery.dns(dns, settings.names().toArray(String[]::new)));
@@ -49,7 +52,11 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
       recovery.approval(found -> approver(found.masters(), at(found)));
       settings.platform().addGrowth(recovery, site);
     }
-    return recovery;
+    // Last, so that DNS and load balancer are corrected, and the backup is kept in any case.
+    return recovery.after(
+        RecoveryPart.BACKUP,
+        "try the cluster's endpoint",
+        found -> endpoint(found.masters(), found.masters()));
   }
 
   QuorumRestorer restorer() {
@@ -65,7 +72,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     settings
         .remaining()
         .forEach(m -> restorer.memberHost(platform.memberName(m.name()), site.host(m)));
-    settings.witnesses().forEach(restorer::witness);
+    settings.witnesses().forEach(witness -> restorer.witness(host -> witness.of(host, survivor)));
     if (settings.witnessRequired()) {
       restorer.requireWitness();
     }
@@ -100,6 +107,37 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
       }
     }
     return approver.build();
+  }
+
+  /**
+   * {@return the check of the endpoint}
+   *
+   * @param fresh the new masters; one of them may have the address of a lost one
+   * @param joined those of them that the endpoint is tried from
+   */
+  private EndpointCheck endpoint(List<Master> fresh, List<Master> joined) {
+    List<Master> lost =
+        settings.lost().stream()
+            .filter(old -> fresh.stream().noneMatch(now -> now.address().equals(old.address())))
+            .toList();
+    // Nobody may have a login on masters that the Machine API has made.
+    List<RemoteHost> hosts =
+        Stream.concat(
+                Stream.of(settings.survivor()),
+                joined.stream().filter(master -> site.isReached(master)))
+            .map(site::host)
+            .toList();
+    return EndpointCheck.on(settings.kubernetes(), settings.survivor(), hosts, lost);
+  }
+
+  /**
+   * The survivor's kubelet cannot report through a dead endpoint. The last step fails for that with
+   * the right advice, after the backup; the resumed run then waits for the node.
+   */
+  private RecoveryStep<?> nodes(Recovered<RestoreResult> found) {
+    return found.masters().isEmpty() && endpoint(List.of(), List.of()).isDead()
+        ? new SkippedStep(RecoveryPart.NODES.title(), "the cluster's endpoint is a lost master")
+        : nodes(found.masters(), at(found));
   }
 
   private ControlPlane nodes(List<Master> masters, Instant restoredAt) {

@@ -33,6 +33,8 @@ class RecoverySiteTest {
   private static final String RESTORED =
       "restore quorum, release the controllers, free locks of dead leaders, ";
 
+  private static final String LAST = ", try the cluster's endpoint";
+
   private final List<String> asked = new ArrayList<>();
 
   @Test
@@ -103,6 +105,25 @@ class RecoverySiteTest {
         .endsWith("renew OVN-Kubernetes, get new masters, " + growth);
     assertThat(steps(described(openShift).withoutNewMasters()))
         .endsWith("renew OVN-Kubernetes, wait for the nodes, clean the cluster");
+  }
+
+  @Test
+  void plan_endpointIsALostMaster_warnsUnlessANewMasterHasItsAddress() {
+    assertThat(warnings(described(SYSTEMD).masters(NEW)))
+        .anyMatch(warning -> warning.contains("192.0.2.11:6443 leads to the lost master master-1"));
+    assertThat(warnings(described(SYSTEMD).masters(new Master("master-3", "192.0.2.11"))))
+        .noneMatch(warning -> warning.contains("endpoint"));
+  }
+
+  /** The restore is refused at once, because its snapshot is missing. */
+  private static List<String> warnings(RecoverySiteBuilder description) {
+    try (RecoverySite site = description.build()) {
+      ((FakeHost) site.host(SURVIVOR))
+          .file(
+              "/etc/kubernetes/admin.conf",
+              "clusters: [{cluster: {server: 'https://192.0.2.11:6443'}}]");
+      return site.runbook("r").build().plan().warnings();
+    }
   }
 
   @Test
@@ -241,7 +262,9 @@ class RecoverySiteTest {
 
   private static String steps(RecoverySiteBuilder description) {
     try (RecoverySite site = description.build()) {
-      return site.runbook("r").build().toString().replace("Runbook 'r': ", "");
+      String steps = site.runbook("r").build().toString().replace("Runbook 'r': ", "");
+      assertThat(steps).endsWith(LAST);
+      return steps.replace(LAST, "");
     }
   }
 

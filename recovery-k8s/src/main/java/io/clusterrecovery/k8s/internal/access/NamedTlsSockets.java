@@ -13,7 +13,7 @@ import javax.net.ssl.SSLSocketFactory;
  * Asks a server for the certificate of a name. An API server with several certificates chooses by
  * this name.
  */
-final class NamedTlsSockets extends SSLSocketFactory {
+public final class NamedTlsSockets extends SSLSocketFactory {
   private final SSLSocketFactory sockets;
   private final String name;
 
@@ -22,7 +22,7 @@ final class NamedTlsSockets extends SSLSocketFactory {
    *
    * @param name as {@code tls-server-name} has it; if empty, that of the server's address
    */
-  NamedTlsSockets(SSLSocketFactory sockets, String name) {
+  public NamedTlsSockets(SSLSocketFactory sockets, String name) {
     this.sockets = sockets;
     this.name = name;
   }

@@ -1,0 +1,139 @@
+package io.clusterrecovery.k8s.internal.endpoint;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Tunnel;
+import io.clusterrecovery.k8s.internal.access.NamedTlsSockets;
+import io.clusterrecovery.k8s.internal.access.TunnelSockets;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import okhttp3.ConnectionPool;
+import okhttp3.Dns;
+import okhttp3.HttpUrl;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.Response;
+import okhttp3.internal.tls.OkHostnameVerifier;
+
+/**
+ * Asks an endpoint whether the API is ready. Checks the server's certificate as the endpoint's
+ * clients do. Sends no token, so a denial counts as an answer too.
+ *
+ * @param own the settings of the recovery's client; they count where no authority is known
+ */
+public record EndpointProbe(OkHttpClient own) {
+  private static final Duration LIMIT = Duration.ofSeconds(5);
+
+  /**
+   * One try.
+   *
+   * @param tried false if the host could not even try, so that nothing is known
+   * @param problem why the API did not answer; empty if it did
+   */
+  record Answer(boolean tried, String problem) {
+    boolean works() {
+      return problem.isEmpty();
+    }
+  }
+
+  /** {@return the answer that a host gets} */
+  Answer from(RemoteHost host, Endpoint endpoint) {
+    String where = "from " + host.name() + ": ";
+    try (Tunnel tunnel = host.tunnel(endpoint.url().host(), endpoint.url().port())) {
+      OkHttpClient.Builder http =
+          client(endpoint)
+              .dns(name -> List.of(InetAddress.getLoopbackAddress()))
+              .socketFactory(new TunnelSockets(tunnel.localPort()));
+      Optional<String> problem = ask(http, endpoint);
+      Optional<String> why = tunnel.lastFailure().map(RecoveryException::found);
+      // An SSH server that forbids tunnels has the same code as a port that nobody listens on.
+      boolean forbidden = why.filter(found -> found.contains("forbids a tunnel")).isPresent();
+      return new Answer(!forbidden, problem.map(seen -> where + why.orElse(seen)).orElse(""));
+    } catch (RecoveryException e) {
+      if (e.code() == Code.INTERRUPTED) {
+        throw e;
+      }
+      return new Answer(false, where + e.found());
+    }
+  }
+
+  /** {@return the answer that this machine gets} Silence proves nothing: it may have no route. */
+  Answer fromHere(Endpoint endpoint) {
+    OkHttpClient.Builder http =
+        client(endpoint)
+            .dns(name -> Dns.SYSTEM.lookup(endpoint.url().host()))
+            .socketFactory(SocketFactory.getDefault());
+    return new Answer(false, ask(http, endpoint).map(seen -> "from here: " + seen).orElse(""));
+  }
+
+  private static Optional<String> ask(OkHttpClient.Builder http, Endpoint endpoint) {
+    OkHttpClient client = http.build();
+    HttpUrl url = endpoint.url().newBuilder().addPathSegment("readyz").build();
+    try (Response answer = client.newCall(new Request.Builder().url(url).build()).execute()) {
+      return answer.code() < 500
+          ? Optional.empty()
+          : Optional.of("/readyz answers with " + answer.code());
+    } catch (IOException e) {
+      return Optional.of(FailureText.of(e));
+    } finally {
+      client.connectionPool().evictAll();
+    }
+  }
+
+  private OkHttpClient.Builder client(Endpoint endpoint) {
+    OkHttpClient.Builder http =
+        own.newBuilder()
+            .proxy(Proxy.NO_PROXY)
+            .connectionPool(new ConnectionPool())
+            .followRedirects(false)
+            .callTimeout(LIMIT);
+    http.interceptors().clear();
+    http.networkInterceptors().clear();
+    if (!endpoint.authorities().isEmpty()) {
+      trust(http, endpoint);
+    }
+    return http;
+  }
+
+  private static void trust(OkHttpClient.Builder http, Endpoint endpoint) {
+    try {
+      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+      store.load(null, null);
+      ByteArrayInputStream pem = new ByteArrayInputStream(endpoint.authorities().getBytes(UTF_8));
+      for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+        store.setCertificateEntry("authority-" + store.size(), one);
+      }
+      TrustManagerFactory trust =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trust.init(store);
+      SSLContext tls = SSLContext.getInstance("TLS");
+      tls.init(null, trust.getTrustManagers(), null);
+      http.sslSocketFactory(
+              new NamedTlsSockets(tls.getSocketFactory(), endpoint.serverName()),
+              (X509TrustManager) trust.getTrustManagers()[0])
+          .hostnameVerifier(
+              (host, session) ->
+                  OkHostnameVerifier.INSTANCE.verify(endpoint.serverName(), session));
+    } catch (GeneralSecurityException | IOException e) {
+      System.getLogger(EndpointProbe.class.getName())
+          .log(System.Logger.Level.DEBUG, "the client's own authorities count for " + endpoint, e);
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package io.clusterrecovery.k8s.internal.endpoint;
+
+import static org.mockito.Mockito.verify;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
+import io.clusterrecovery.k8s.internal.api.ApiCalls;
+import io.clusterrecovery.k8s.internal.endpoint.EndpointProbe.Answer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Tries each endpoint of a cluster, until one host gets an answer there. One host alone is not
+ * enough: a load balancer may not send a target's connections back to that target (AWS,
+ * "Troubleshoot your Network Load Balancer", hairpinning).
+ *
+ * @param hosts where the endpoints are tried from, besides this machine; the survivor first
+ */
+public record EndpointRun(
+    EndpointObserver observer, EndpointProbe probe, EndpointRules rules, List<RemoteHost> hosts) {
+  /** The health checks of a load balancer take minutes. */
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  private static final Duration PACE = Duration.ofSeconds(5);
+
+  /** {@return the endpoints that answer} Leaves a task for each one that is not proven to work. */
+  public List<String> verify(RunContext run) {
+    List<Endpoint> endpoints =
+        new ApiCalls(observer.api(), run).read("read the cluster's endpoints", observer::all);
+    // Tasks of an earlier attempt are judged anew.
+    run.remaining().stream()
+        .filter(task -> task.contains("the cluster's endpoint"))
+        .forEach(run::resolved);
+    if (endpoints.isEmpty()) {
+      run.remains(
+          "Check that nodes and users reach the API. The SDK found no kubeconfig on %s with the cluster's endpoint."
+              .formatted(rules.survivor().name()));
+    }
+    return endpoints.stream().filter(one -> verify(one, run)).map(Endpoint::toString).toList();
+  }
+
+  /** {@return whether an endpoint of the nodes leads only to lost masters, and is silent} */
+  public boolean isDead() {
+    return observer.onSurvivor().stream()
+        .filter(endpoint -> endpoint.leadsOnlyTo(rules.lost()))
+        .anyMatch(endpoint -> answers(endpoint).stream().noneMatch(Answer::works));
+  }
+
+  private boolean verify(Endpoint endpoint, RunContext run) {
+    Duration end = run.clock().elapsed().plus(LIMIT);
+    // The last look ends the wait with advice, before the wait's own limit.
+    Wait wait = Wait.named("the API answers at " + endpoint, LIMIT.plusMinutes(1)).every(PACE);
+    boolean works = run.await(wait, () -> look(endpoint, end, run));
+    boolean partlyLost =
+        !endpoint.leadsTo(rules.lost()).isEmpty() && !endpoint.leadsOnlyTo(rules.lost());
+    if (!works || partlyLost) {
+      run.remains(rules.task(endpoint));
+    }
+    return works;
+  }
+
+  private Poll<Boolean> look(Endpoint endpoint, Duration end, RunContext run) {
+    List<Answer> answers = answers(endpoint);
+    if (answers.stream().anyMatch(Answer::works)) {
+      return Poll.done(true);
+    }
+    boolean lost = endpoint.leadsOnlyTo(rules.lost());
+    if (!rules.isRequired(endpoint) || !(lost || answers.stream().anyMatch(Answer::tried))) {
+      return Poll.done(false);
+    }
+    String problems =
+        answers.stream()
+            .map(answer -> answer.problem().replaceFirst("\\.$", ""))
+            .collect(Collectors.joining("; "));
+    if (!lost && run.clock().elapsed().compareTo(end) < 0) {
+      return Poll.notYet(problems);
+    }
+    run.remains("Make the API answer at the cluster's endpoint " + endpoint + ".");
+    return Poll.never(
+        Code.ENDPOINT_UNREACHABLE,
+        rules.found(endpoint, problems),
+        rules.next(endpoint) + " Then resume the run.");
+  }
+
+  /** Stops at the first answer. A loopback address means something only on the survivor. */
+  private List<Answer> answers(Endpoint endpoint) {
+    List<Answer> answers = new ArrayList<>();
+    for (RemoteHost host : endpoint.isLoopback() ? hosts.subList(0, 1) : hosts) {
+      Answer answer = probe.from(host, endpoint);
+      answers.add(answer);
+      if (answer.works()) {
+        return answers;
+      }
+    }
+    if (!endpoint.isLoopback()) {
+      answers.add(probe.fromHere(endpoint));
+    }
+    return answers;
+  }
+}

@@ -1,0 +1,20 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunContext;
+
+/** A step that is left out, and says why. */
+record SkippedStep(String operation, String reason) implements RecoveryStep<Boolean> {
+  @Override
+  public Prepared<Boolean> prepare(RunContext run) {
+    String skipped = "Skipped, because " + reason + ".";
+    return new Prepared<>(
+        Plan.of(operation, "").note(skipped).build(),
+        acting -> {
+          acting.line(skipped);
+          return false;
+        });
+  }
+}
