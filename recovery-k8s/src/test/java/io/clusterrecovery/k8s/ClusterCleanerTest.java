@@ -66,7 +66,9 @@ class ClusterCleanerTest {
           });
 
       assertThat(book.build().run().remaining())
-          .anySatisfy(task -> assertThat(task).contains("are alive: master-1", "power off"));
+          .singleElement()
+          .asString()
+          .contains("are alive: master-1", "power off");
 
       cluster.objects.remove("/api/v1/nodes/master-1");
       assertThat(book.build().resume().remaining()).noneMatch(task -> task.contains("master-1"));

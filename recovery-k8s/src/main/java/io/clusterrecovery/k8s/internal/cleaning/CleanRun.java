@@ -5,7 +5,6 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
-import io.clusterrecovery.k8s.CheckVerdict;
 import io.clusterrecovery.k8s.CleanReport;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
@@ -40,17 +39,7 @@ public final class CleanRun {
             diagnosis.remedies().forEach(r -> run.change(r.change(), () -> apply(check, r))));
     Map<ClusterCheck<?>, Diagnosis> after =
         run.await(Wait.named("the cluster is clean", LIMIT), () -> denials.around(this::readBack));
-    after.forEach(this::leaveTask);
     return new CleanReport(CleanLook.results(before), run.changed(), CleanLook.results(after));
-  }
-
-  /** Replaces the task of an earlier attempt: its problem may be solved by now. */
-  private void leaveTask(ClusterCheck<?> check, Diagnosis found) {
-    String start = "Solve the problem that the check " + check.name() + " found";
-    run.remaining().stream().filter(task -> task.startsWith(start)).forEach(run::resolved);
-    if (found.verdict() instanceof CheckVerdict.Troubled problem) {
-      run.remains("%s (%s): %s.".formatted(start, problem.found(), problem.next()));
-    }
   }
 
   /** Looks by one check now, and applies its remedies as part of the caller's change. */
