@@ -28,10 +28,11 @@ import java.util.Optional;
  *       with {@link QuorumRestorerBuilder#lost} and it shows no sign of life.
  *   <li>Checks the host: configuration, names, tools and free space.
  *   <li>Saves a snapshot of the survivor to this machine, if its etcd answers.
- *   <li>Lets the {@link RestoreMethod} restore a cluster of one member. Old data is moved aside,
- *       never deleted.
- *   <li>Verifies the restored etcd: it must have one member, and must answer a linearizable read
- *       and the write of a test key, which is deleted again.
+ *   <li>Lets the {@link RestoreMethod} restore a cluster of one member. Directly before etcd is
+ *       stopped, asks every member again. Old data is moved aside, never deleted.
+ *   <li>Verifies the running etcd: it must have one member, and the cluster id and revision of the
+ *       restored data. It must answer a linearizable read and the write of a test key, which is
+ *       deleted again.
  *   <li>Restarts the programs that the method names, such as the API server.
  *   <li>Saves a snapshot of the restored etcd to this machine.
  *   <li>Watches the restored etcd's log for members of the old cluster that still run and try to
@@ -45,9 +46,13 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
   private final RestoreSettings settings;
   private final Pause pause;
 
-  QuorumRestorer(RestoreSettings settings, Pause pause) {
+  /** Whether further steps follow by themselves, so that old members must stop the run. */
+  private final boolean inRecovery;
+
+  QuorumRestorer(RestoreSettings settings, Pause pause, boolean inRecovery) {
     this.settings = settings;
     this.pause = pause;
+    this.inRecovery = inRecovery;
   }
 
   /**
@@ -99,9 +104,13 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
     return new ControllerRelease(settings.survivor());
   }
 
+  /**
+   * {@inheritDoc} As the first step of a whole recovery, it also fails if members of the old
+   * cluster still run, so that somebody decides which cluster to keep.
+   */
   @Override
   public QuorumRestorer pausing() {
-    return pause == Pause.NEVER ? new QuorumRestorer(settings, Pause.IF_ASKED) : this;
+    return new QuorumRestorer(settings, pause == Pause.NEVER ? Pause.IF_ASKED : pause, true);
   }
 
   /**
@@ -148,7 +157,7 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
 
   @Override
   public Prepared<RestoreResult> prepare(RunContext run) {
-    return new RestorePlanner(settings, pause, operation(), run).prepared();
+    return new RestorePlanner(settings, pause, inRecovery, operation(), run).prepared();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.internal.Limits;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.SetOnce;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
 import io.clusterrecovery.etcd.internal.restore.OldMembers;
 import io.clusterrecovery.etcd.internal.restore.Pause;
@@ -32,6 +33,8 @@ public final class QuorumRestorerBuilder {
   private final RemoteHost survivor;
   private final Set<String> lost = new LinkedHashSet<>();
   private final Map<String, RemoteHost> memberHosts = new LinkedHashMap<>();
+  private final Map<String, RemoteHost> lostHosts = new LinkedHashMap<>();
+  private final Set<String> unchecked = new LinkedHashSet<>();
   private final List<Witness> witnesses = new ArrayList<>();
   private final Map<String, Master> masters = new LinkedHashMap<>();
   private boolean witnessRequired;
@@ -111,6 +114,35 @@ public final class QuorumRestorerBuilder {
     for (String name : names) {
       lost.add(MemberName.require(name));
     }
+    return this;
+  }
+
+  /**
+   * Confirms that a member is {@link #lost}, and gives the way to its host in case the host answers
+   * after all. If the host has this member's data, and etcd is stopped or crashes there, the
+   * restore fences the host. If etcd runs there or the SDK cannot tell, the restore is refused. An
+   * empty host or another machine stays untouched. The SDK waits 10 seconds at most for the login.
+   *
+   * @param name the member's name, or its id if it has none
+   * @param host its host; the caller closes it
+   * @throws IllegalArgumentException if that member's host was given already
+   */
+  public QuorumRestorerBuilder lostHost(String name, RemoteHost host) {
+    if (lostHosts.putIfAbsent(MemberName.require(name), requireNonNull(host, "host")) != null) {
+      throw new IllegalArgumentException(
+          "the host of member '%s' was given already".formatted(name));
+    }
+    return lost(name);
+  }
+
+  /**
+   * Lets your word count for a {@link #lostHost} that answers and does not let the SDK log in, such
+   * as a stranger's machine that has the address now. Shown in plan and report.
+   *
+   * @param name the name given with {@link #lostHost}
+   */
+  public QuorumRestorerBuilder acceptUncheckedHost(String name) {
+    unchecked.add(MemberName.require(name));
     return this;
   }
 
@@ -324,6 +356,7 @@ public final class QuorumRestorerBuilder {
             SetOnce.required("method(…)", method),
             lost,
             memberHosts,
+            lostHosts(),
             new Witnesses(witnesses, masters),
             witnessRequired,
             withoutChecksum,
@@ -336,7 +369,21 @@ public final class QuorumRestorerBuilder {
             safetyFolder == null ? defaultFolder() : safetyFolder,
             withoutSafetySnapshots,
             healthyLimit),
-        pause);
+        pause,
+        false);
+  }
+
+  private Map<String, LostHost> lostHosts() {
+    for (String name : unchecked) {
+      if (!lostHosts.containsKey(name)) {
+        throw new IllegalArgumentException(
+            "acceptUncheckedHost(…) is for the host of a lost member, and '%s' has none"
+                .formatted(name));
+      }
+    }
+    Map<String, LostHost> all = new LinkedHashMap<>();
+    lostHosts.forEach((name, host) -> all.put(name, new LostHost(host, unchecked.contains(name))));
+    return all;
   }
 
   private static Path defaultFolder() {

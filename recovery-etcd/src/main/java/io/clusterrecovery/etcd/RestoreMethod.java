@@ -222,6 +222,14 @@ public interface RestoreMethod {
     }
 
     /**
+     * {@return the directory on the survivor that has the restored {@code member}; empty by
+     * default} The restore verifies that the running etcd has the cluster id of this data.
+     */
+    default Optional<String> restoredDirectory() {
+      return Optional.empty();
+    }
+
+    /**
      * {@return the newest lines that the restored etcd has logged since its start and that contain
      * one of these phrases, a few dozen at most; by default none}
      */
@@ -296,16 +304,18 @@ public interface RestoreMethod {
     List<Change> changes();
 
     /**
-     * Starts to prove again, in the background, that quorum is lost. A method calls this before its
-     * last preparations, because the proof takes seconds: a silent member must be distinguished
-     * from a slow one. Repeated calls are cheap: a proof that started in the last 15 seconds
-     * continues.
+     * Does nothing.
+     *
+     * @deprecated a proof that begins before the last preparations can miss members that return;
+     *     {@link #pass} always makes a new one
      */
+    @Deprecated
     void approach(RunContext run);
 
     /**
-     * Proves again that quorum is lost, and throws if it is not. Then fences the other hosts. A
-     * proof that {@link #approach} started is used if it is not older than 30 seconds.
+     * Looks at all members, and throws unless quorum is lost. Then fences the other hosts, asks the
+     * survivor again, and throws if it has a leader. Do all slow work before this call, and stop
+     * etcd directly after it.
      */
     void pass(RunContext run);
   }

@@ -1,7 +1,9 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.internal.ChangesWithTasks;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,23 +37,30 @@ public record RestoreResult(
   /** Copies the list. */
   public RestoreResult {
     oldMembersSeen = List.copyOf(oldMembersSeen);
-    changed = List.copyOf(changed);
+    changed = ChangesWithTasks.copyOf(changed);
+  }
+
+  /** {@return the tasks that people must still do} */
+  public List<String> remaining() {
+    return ChangesWithTasks.tasksOf(changed);
   }
 
   @Override
   public String toString() {
-    return "etcd restored in run %s: cluster %s of %s, revision %d, verified at %s%s%s%s%s"
-        .formatted(
-            run,
-            clusterId,
-            member,
-            revision,
-            verifiedAt,
-            oldMembersSeen.stream()
-                .map(old -> "\n  STILL RUNS, of the old cluster: " + old)
-                .collect(Collectors.joining()),
-            "\n  snapshot before: " + before,
-            "\n  snapshot after: " + after,
-            Change.lines(changed));
+    String text =
+        "etcd restored in run %s: cluster %s of %s, revision %d, verified at %s%s%s%s%s"
+            .formatted(
+                run,
+                clusterId,
+                member,
+                revision,
+                verifiedAt,
+                oldMembersSeen.stream()
+                    .map(old -> "\n  STILL RUNS, of the old cluster: " + old)
+                    .collect(Collectors.joining()),
+                "\n  snapshot before: " + before,
+                "\n  snapshot after: " + after,
+                Change.lines(changed));
+    return RemainingTasks.after(text, remaining());
   }
 }

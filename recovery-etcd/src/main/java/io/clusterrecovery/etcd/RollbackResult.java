@@ -1,7 +1,9 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.internal.ChangesWithTasks;
 import java.util.List;
 
 /**
@@ -14,11 +16,17 @@ public record RollbackResult(RunId undone, List<Change> changed) {
 
   /** Copies the list. */
   public RollbackResult {
-    changed = List.copyOf(changed);
+    changed = ChangesWithTasks.copyOf(changed);
+  }
+
+  /** {@return the tasks that people must still do} */
+  public List<String> remaining() {
+    return ChangesWithTasks.tasksOf(changed);
   }
 
   @Override
   public String toString() {
-    return "restore of run %s rolled back%s".formatted(undone, Change.lines(changed));
+    String text = "restore of run %s rolled back%s".formatted(undone, Change.lines(changed));
+    return RemainingTasks.after(text, remaining());
   }
 }

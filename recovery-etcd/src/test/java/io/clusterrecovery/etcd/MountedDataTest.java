@@ -116,6 +116,7 @@ class MountedDataTest {
     }
 
     @Override
+    @SuppressWarnings("deprecation")
     public void approach(RunContext run) {}
 
     @Override

@@ -25,6 +25,8 @@ final class Disaster {
     STOPPED,
     /** Its etcd runs; the operator gives access to the host. */
     RUNS,
+    /** Its etcd is stopped; the operator calls it lost, and has the way to its host. */
+    STOPPED_AND_CALLED_LOST,
     /** It runs, but nobody here reaches it; the operator calls it lost, a witness knows better. */
     CUT_OFF,
     /** It runs, and the operator believes that it is lost. */
@@ -36,7 +38,7 @@ final class Disaster {
     List<Fate> all = List.of(Fate.values());
     for (Machine other : others) {
       boolean usual = random.nextInt(4) != 0;
-      fates.put(other.name(), all.get(random.nextInt(usual ? 4 : all.size())));
+      fates.put(other.name(), all.get(random.nextInt(usual ? 5 : all.size())));
     }
   }
 
@@ -51,7 +53,7 @@ final class Disaster {
           switch (fate) {
             case LOST -> lose(name);
             case OFF -> machine.on = false;
-            case STOPPED -> world.etcd().stop(machine);
+            case STOPPED, STOPPED_AND_CALLED_LOST -> world.etcd().stop(machine);
             case CUT_OFF -> world.cutOffWith(name, cutOff());
             case RUNS, TAKEN_FOR_LOST -> {}
           }
@@ -79,6 +81,7 @@ final class Disaster {
           switch (fate) {
             case LOST, TAKEN_FOR_LOST, CUT_OFF -> restorer.lost(name);
             case STOPPED, RUNS -> restorer.memberHost(name, world.host(name));
+            case STOPPED_AND_CALLED_LOST -> restorer.lostHost(name, world.host(name));
             case OFF -> {}
           }
         });

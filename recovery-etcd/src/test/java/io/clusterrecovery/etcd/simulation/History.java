@@ -53,11 +53,14 @@ final class History {
     Disaster disaster = new Disaster(world, founders.subList(1, size), random);
     disaster.strike();
     world.scheduler().pass(Duration.ofSeconds(random.nextInt(10)));
-    Operator operator = new Operator(world, disaster, snapshot, newMembers(disaster), folder);
+    Trouble trouble = new Trouble(world, disaster, random);
+    ModelPlatform platform =
+        new ModelPlatform(world, new Comeback(world, disaster, trouble, random));
+    Operator operator =
+        new Operator(world, disaster, platform, snapshot, newMembers(disaster), folder);
     boolean killed = random.nextInt(2) == 0;
     Program first =
         killed ? new Program("first", 1 + random.nextInt(MOST_STEPS)) : new Program("first");
-    Trouble trouble = new Trouble(world, disaster, random);
     trouble.begin();
     Ended ended = operator.run(first);
     trouble.end();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.etcd.WalBytes;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +54,18 @@ final class HostScripts {
     if (script.contains("cd " + FOLDER.substring(0, FOLDER.length() - 1))) {
       return printed(markers());
     }
+    if (script.contains("restored-revision; do")) {
+      return printed(contents("/restore.json"));
+    }
+    if (script.contains("echo nolog")) {
+      return printed(machine.data == null ? "none" : "log " + logHead());
+    }
+    if (script.contains("/proc/1/fd")) {
+      return printed((machine.runs ? "log data host etcd " + logHead() + "\n" : "") + "looked\n");
+    }
+    if (script.equals("true")) {
+      return printed("");
+    }
     if (script.contains("/restore.json; do")) {
       return printed(contents("/restore.json"));
     }
@@ -83,6 +96,14 @@ final class HostScripts {
       return printed(identity(words.subList(4, words.size())));
     }
     throw new IllegalStateException("the model does not know this script: " + words);
+  }
+
+  /** The beginning of etcd's log, whose record of type 1 names member and cluster. */
+  private String logHead() {
+    byte[] ids =
+        WalBytes.numbers(
+            Long.parseLong(machine.data.member(), 16), Long.parseLong(machine.data.cluster(), 16));
+    return Base64.getEncoder().encodeToString(WalBytes.file(WalBytes.record(1, ids)));
   }
 
   /** What reads the database of etcd, by blocks or by pages. */

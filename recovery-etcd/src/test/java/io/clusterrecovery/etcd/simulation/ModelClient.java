@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.simulation;
 
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.client.EtcdFailures;
 import io.clusterrecovery.etcd.simulation.World.Ends;
 import java.io.IOException;
@@ -41,7 +42,10 @@ final class ModelClient implements EtcdClient {
         at -> {
           Data data = at.data;
           boolean votes = data.agreed().member(data.member()).map(EtcdMember::votes).orElse(true);
-          boolean blind = world.lacks(Rule.SIGNS_OF_LIFE) && data.life() == 1;
+          boolean deceives =
+              world.lacks(Rule.SIGNS_OF_LIFE)
+                  || (world.lacks(Rule.LAST_QUESTION) && world.backSinceTheLook);
+          boolean blind = deceives && data.life() == 1;
           return new EndpointStatus(
               data.cluster(),
               data.member(),

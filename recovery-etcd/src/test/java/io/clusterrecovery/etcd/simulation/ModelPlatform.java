@@ -12,11 +12,14 @@ import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.MemberStarter;
+import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** How etcd runs on hosts of the model: a platform of one's own, as any caller can write it. */
 final class ModelPlatform implements RestoreMethod, MemberStarter {
@@ -24,9 +27,11 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
   static final String DATA = "/var/lib/etcd";
 
   private final World world;
+  private final Comeback comeback;
 
-  ModelPlatform(World world) {
+  ModelPlatform(World world, Comeback comeback) {
     this.world = world;
+    this.comeback = comeback;
   }
 
   private static String folder(RunId run) {
@@ -49,7 +54,11 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
     String snapshot = folder + "/snapshot.db";
     Runnable beside =
         () -> {
+          pause(order.host(), "begin the upload", comeback::uploadStarts);
+          approach(order.gate(), run);
           order.host().upload(Upload.of(order.snapshot().file(), snapshot), sent -> {});
+          approach(order.gate(), run);
+          pause(order.host(), "start the restore tool", comeback::toolStarts);
           on(
               order.host(),
               "restore beside",
@@ -86,6 +95,17 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
   @Override
   public boolean restoresOwnData() {
     return true;
+  }
+
+  /** A platform that was written for an earlier release calls this before and after the upload. */
+  @SuppressWarnings("deprecation")
+  private static void approach(Gate gate, RunContext run) {
+    gate.approach(run);
+  }
+
+  /** Starts something on a host, and waits as long as that takes. */
+  private void pause(RemoteHost host, String what, Supplier<Duration> starts) {
+    world.scheduler().pause(on(host, what, at -> starts.get()));
   }
 
   private static void requireRoom(Machine at, RemoteHost host) {
@@ -132,6 +152,11 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
       }
 
       @Override
+      public Optional<String> restoredDirectory() {
+        return Optional.of(DATA);
+      }
+
+      @Override
       public boolean raisesRevisions() {
         return true;
       }
@@ -139,8 +164,11 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
       @Override
       public void carryOut(RunContext acting) {
         if (!inPlace) {
+          if (world.lacks(Rule.FRESH_PROOF)) {
+            gate.pass(acting);
+          }
           acting.change(make, beside);
-          if (!world.lacks(Rule.GATE)) {
+          if (!world.lacks(Rule.GATE) && !world.lacks(Rule.FRESH_PROOF)) {
             gate.pass(acting);
           }
         }
@@ -190,15 +218,17 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
     return acting ->
         acting.change(
             fence,
-            () ->
-                on(
-                    other,
-                    "fence",
-                    at -> {
-                      at.fenced = !world.lacks(Rule.FENCE);
-                      world.etcd().stop(at);
-                      return true;
-                    }));
+            () -> {
+              on(
+                  other,
+                  "fence",
+                  at -> {
+                    at.fenced = !world.lacks(Rule.FENCE);
+                    world.etcd().stop(at);
+                    return true;
+                  });
+              pause(other, "wait for the stop", comeback::fenceStarts);
+            });
   }
 
   // ---- MemberStarter ----------------------------------------------------------------------------

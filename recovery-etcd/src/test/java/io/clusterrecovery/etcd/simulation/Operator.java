@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 final class Operator {
   private final World world;
   private final Disaster disaster;
+  private final ModelPlatform platform;
   private final Optional<Path> snapshot;
   private final List<String> newMembers;
   private final Path folder;
@@ -39,11 +40,13 @@ final class Operator {
   Operator(
       World world,
       Disaster disaster,
+      ModelPlatform platform,
       Optional<Path> snapshot,
       List<String> newMembers,
       Path folder) {
     this.world = world;
     this.disaster = disaster;
+    this.platform = platform;
     this.snapshot = snapshot;
     this.newMembers = newMembers;
     this.folder = folder;
@@ -145,7 +148,7 @@ final class Operator {
             .member("a", world.machine("a").peerUrl())
             .withoutSafetySnapshots()
             .oldMembersWatch(Duration.ofMillis(1))
-            .method(new ModelPlatform(world));
+            .method(platform);
     disaster.describe(restorer);
     snapshot.ifPresentOrElse(restorer::fromSnapshot, restorer::fromOwnData);
     return restorer.build();
@@ -153,7 +156,7 @@ final class Operator {
 
   private MemberExpander expander() {
     MemberExpander.Builder expander =
-        MemberExpander.on(etcd()).starter(new ModelPlatform(world)).hostOf("a", world.host("a"));
+        MemberExpander.on(etcd()).starter(platform).hostOf("a", world.host("a"));
     newMembers.forEach(n -> expander.add(n, world.machine(n).peerUrl(), world.host(n)));
     return expander.build();
   }

@@ -11,6 +11,10 @@ enum Rule {
   WITNESS,
   /** Right before the first destructive change, the proof is made again and others are fenced. */
   GATE,
+  /** That proof is made after the upload and the restore tool, and no earlier one counts. */
+  FRESH_PROOF,
+  /** After the fences, the survivor is asked whether it has a leader. */
+  LAST_QUESTION,
   /** A fenced host does not start etcd after a reboot. */
   FENCE,
   /** A new member learns before it votes. */

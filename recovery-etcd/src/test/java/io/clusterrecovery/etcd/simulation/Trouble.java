@@ -35,7 +35,7 @@ final class Trouble {
       Duration lasts = Duration.ofSeconds(1 + random.nextInt(MOST_SECONDS));
       world
           .scheduler()
-          .in(Duration.ofMillis(random.nextInt(20_000)), () -> happen(kind, machine, lasts));
+          .in(Duration.ofMillis(random.nextInt(40_000)), () -> happen(kind, machine, lasts));
     }
     clientWrites();
   }
@@ -57,13 +57,20 @@ final class Trouble {
     world.etcd().settle();
   }
 
-  private boolean isKeptOff(Machine machine) {
+  boolean isEnded() {
+    return ended;
+  }
+
+  boolean isKeptOff(Machine machine) {
     return machine.gone || disaster.fates().get(machine.name()) == Fate.OFF;
   }
 
   /** Nobody could know that a member lives which was called lost, and is just not to be seen. */
   private boolean isLeftAlone(Machine machine) {
-    return isKeptOff(machine) || disaster.fates().get(machine.name()) == Fate.TAKEN_FOR_LOST;
+    Fate fate = disaster.fates().get(machine.name());
+    return isKeptOff(machine)
+        || fate == Fate.TAKEN_FOR_LOST
+        || fate == Fate.STOPPED_AND_CALLED_LOST;
   }
 
   private void happen(int kind, Machine machine, Duration lasts) {

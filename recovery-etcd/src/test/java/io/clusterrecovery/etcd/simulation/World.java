@@ -44,6 +44,10 @@ final class World {
   private final Scheduler scheduler = new Scheduler(this::check);
   private final ModelEtcd etcd =
       new ModelEtcd(machines.values(), this::connected, scheduler::elapsed);
+
+  /** Whether lost members have returned after the SDK's last look at all members. */
+  boolean backSinceTheLook;
+
   private final Faults faults;
   private final Set<Rule> without;
 

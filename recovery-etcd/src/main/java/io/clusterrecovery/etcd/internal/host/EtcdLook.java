@@ -117,6 +117,12 @@ public record EtcdLook(
         after("starting ", lines));
   }
 
+  /** {@return whether that member runs, and not on the data directory that was asked for} */
+  public boolean showsOutsideData(String memberId) {
+    List<OpenLog> its = logs.stream().filter(log -> log.memberId().equals(memberId)).toList();
+    return !its.isEmpty() && its.stream().noneMatch(OpenLog::inData);
+  }
+
   /** Whether an etcd of any cluster runs in the host's own network. */
   boolean showsAny() {
     return logs.stream().anyMatch(OpenLog::inHostNetwork);

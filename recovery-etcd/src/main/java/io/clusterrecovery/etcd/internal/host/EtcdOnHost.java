@@ -37,6 +37,12 @@ public record EtcdOnHost(Etcd etcd, String why) {
     MAY_RUN,
     /** The member is stopped. */
     DOES_NOT_RUN,
+    /** The member does not run, and the host starts it again and again. */
+    CRASHES,
+    /** The host is not the member's: it is empty, or another machine. */
+    NOT_THERE,
+    /** The host answers, and the SDK cannot log in as root. */
+    NO_LOGIN,
     /** The host was not reached. */
     UNKNOWN,
     /** The caller gave no access to the host. */
@@ -58,12 +64,17 @@ public record EtcdOnHost(Etcd etcd, String why) {
 
   /** Whether the host was reached, and does not prove that the member is stopped. */
   public boolean mayRun() {
-    return etcd == Etcd.RUNS || etcd == Etcd.MAY_RUN;
+    return etcd == Etcd.RUNS || etcd == Etcd.MAY_RUN || etcd == Etcd.NO_LOGIN;
   }
 
   /** Whether the host answered, whatever it shows. */
   public boolean isReached() {
-    return mayRun() || etcd == Etcd.DOES_NOT_RUN;
+    return etcd != Etcd.UNKNOWN && etcd != Etcd.NOT_ASKED;
+  }
+
+  /** Whether the host answered and may be the member's, so that a restore has to fence it. */
+  public boolean hasMember() {
+    return isReached() && etcd != Etcd.NOT_THERE;
   }
 
   /** {@return this as the end of a sentence; empty if nobody was asked} */
@@ -72,9 +83,11 @@ public record EtcdOnHost(Etcd etcd, String why) {
       return "";
     }
     String seen =
-        etcd == Etcd.UNKNOWN
-            ? "could not be checked"
-            : etcd.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        switch (etcd) {
+          case UNKNOWN, NO_LOGIN -> "could not be checked";
+          case NOT_THERE -> "is not there";
+          default -> etcd.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        };
     return ", etcd on its host " + seen + (why.isEmpty() ? "" : " (" + why + ")");
   }
 }

@@ -5,8 +5,10 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.etcd.internal.MemberName;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -16,6 +18,9 @@ import java.util.stream.Collectors;
  * same.
  */
 public final class LossConfirmation {
+  /** The name of facts that a printed plan shows as the words of witnesses. */
+  private static final String TESTIMONY = "testimony";
+
   private LossConfirmation() {}
 
   /**
@@ -45,33 +50,40 @@ public final class LossConfirmation {
     }
     List<MemberEvidence> byName =
         members.stream().sorted(Comparator.comparing(m -> MemberName.given(m.member()))).toList();
+    List<String> mayReturn = new ArrayList<>();
     for (MemberEvidence member : byName) {
       String name = MemberName.given(member.member());
+      member.testimonies().forEach(said -> plan.fact(TESTIMONY, name + ", " + said));
       if (fenced.contains(name)) {
         plan.fact(name + " stays off", "the SDK keeps etcd from starting on its host");
       } else if (unconfirmed.contains(member)) {
         plan.vouched(name + " is off and stays off");
+        mayReturn.add(name);
       } else if (member.isProvenDown()) {
-        confirmed(name, member, plan);
+        Optional<String> reason = staysOff(member);
+        reason.ifPresent(why -> plan.fact(name + " stays off", why));
+        if (reason.isEmpty()) {
+          plan.warn(name + " is off, but can be switched on. Make sure that nobody does that.");
+          mayReturn.add(name);
+        }
       }
+    }
+    if (!mayReturn.isEmpty()) {
+      plan.remains(
+          "Keep the old hosts of %s off the network until you have wiped their etcd data. With that data they can form a second cluster."
+              .formatted(String.join(" and ", mayReturn)));
     }
   }
 
-  private static void confirmed(String name, MemberEvidence member, Plan.Builder plan) {
-    List<Testimony> off =
-        member.testimonies().stream()
-            .filter(Testimony::isOff)
-            .sorted(Comparator.comparing(Testimony::state).reversed())
-            .toList();
-    if (off.isEmpty()) {
-      plan.fact(
-          name + " stays off", "etcd is stopped on its host, and nothing is left to do there");
-    } else if (off.get(0).state() == Testimony.State.GONE) {
-      plan.fact(name + " stays off", off.get(0).toString());
-    } else {
-      plan.fact(
-          name + " may come back", off.get(0) + ". Make sure that nobody switches the machine on.");
+  /** {@return why a member that is confirmed down cannot return; empty if it can} */
+  private static Optional<String> staysOff(MemberEvidence member) {
+    if (member.testimonies().stream().noneMatch(Testimony::isOff)) {
+      return Optional.of("etcd is stopped on its host, and nothing is left to do there");
     }
+    return member.testimonies().stream()
+        .filter(said -> said.state() == Testimony.State.GONE)
+        .map(Testimony::toString)
+        .findFirst();
   }
 
   private static List<MemberEvidence> unconfirmed(List<MemberEvidence> members) {

@@ -86,10 +86,6 @@ public record MemberEvidence(
     }
   }
 
-  public boolean isSilentSurvivor() {
-    return standing == Standing.SURVIVOR && client == ClientAnswer.SILENT;
-  }
-
   boolean answers() {
     return client != ClientAnswer.SILENT
         || peerPort == PeerPort.OPEN
@@ -114,6 +110,7 @@ public record MemberEvidence(
 
   private boolean isShownOff() {
     return host.etcd() == EtcdOnHost.Etcd.DOES_NOT_RUN
+        || host.etcd() == EtcdOnHost.Etcd.CRASHES
         || testimonies.stream().anyMatch(Testimony::isOff);
   }
 
@@ -127,7 +124,7 @@ public record MemberEvidence(
 
   /** Whether nothing of it answers, and its host was reached and does not show how etcd is. */
   boolean isUnclear() {
-    return !answers() && host.etcd() == EtcdOnHost.Etcd.MAY_RUN;
+    return !answers() && host.mayRun();
   }
 
   /** Whether it may run where it can be stopped, and nobody called it lost. */

@@ -46,7 +46,19 @@ public final class PeerPorts {
    * @throws RefusedException if the host cannot ask: then nothing is known of the members
    */
   public static Map<URI, PeerPort> ask(RemoteHost from, List<EtcdMember> members) {
-    List<URI> urls = members.stream().flatMap(m -> m.peerUrls().stream()).toList();
+    return askAt(from, members.stream().flatMap(m -> m.peerUrls().stream()).toList());
+  }
+
+  /** {@return whether another port accepts connections where a member has its peer port} */
+  static boolean isOpenAtHostOf(EtcdMember member, int port, RemoteHost from) {
+    List<URI> urls =
+        member.peerUrls().stream()
+            .map(url -> URI.create(url.toString().replaceFirst("(:\\d+)?/?$", ":" + port)))
+            .toList();
+    return askAt(from, urls).containsValue(PeerPort.OPEN);
+  }
+
+  private static Map<URI, PeerPort> askAt(RemoteHost from, List<URI> urls) {
     if (urls.isEmpty()) {
       return Map.of();
     }

@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +87,7 @@ public final class QuorumDecision {
     }
     List<MemberEvidence> unclear = others(m -> m.member().votes() && m.isUnclear());
     return endsQuorum(lostVoters() + unclear.size())
-        ? unclear.stream().map(QuorumDecision::unclear).toList()
+        ? unclear.stream().map(this::unclear).toList()
         : List.of(tooFewLost());
   }
 
@@ -204,7 +205,16 @@ public final class QuorumDecision {
             + "\").");
   }
 
-  private static Refusal unclear(MemberEvidence m) {
+  private Refusal unclear(MemberEvidence m) {
+    if (m.host().etcd() == EtcdOnHost.Etcd.NO_LOGIN) {
+      return new Refusal(
+          Code.QUORUM_UNKNOWN,
+          "The host of a lost member answers, and the SDK cannot log in: " + m.seen() + ".",
+          "Correct the login, or switch that host off, then plan again. If you know that it is"
+              + " another machine, confirm it with acceptUncheckedHost(\""
+              + callName(m.member())
+              + "\").");
+    }
     return new Refusal(
         Code.QUORUM_UNKNOWN,
         "The host of a member answers, but nothing proves that etcd is stopped there: "

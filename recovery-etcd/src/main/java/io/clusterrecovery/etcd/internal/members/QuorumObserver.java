@@ -36,6 +36,7 @@ import java.util.function.Supplier;
  *
  * @param vouchedLost the members that the caller vouches are off
  * @param memberHosts the hosts of other members, by the members' names
+ * @param lostHosts the hosts of members that the caller calls lost, likewise
  * @param witnesses are asked about the hosts of other members
  */
 public record QuorumObserver(
@@ -45,6 +46,7 @@ public record QuorumObserver(
     URI survivorUrl,
     Set<String> vouchedLost,
     Map<String, RemoteHost> memberHosts,
+    Map<String, LostHost> lostHosts,
     Witnesses witnesses,
     RestoreMethod method) {
 
@@ -59,40 +61,41 @@ public record QuorumObserver(
    */
   public QuorumObservation observe(
       List<EtcdMember> snapshotted, List<EtcdMember> remembered, Supplier<SurvivorData> own) {
-    return observe(snapshotted, own, () -> silent(snapshotted, remembered, own));
+    Optional<Survivor> survivorsEtcd = askSurvivor();
+    if (survivorsEtcd.isEmpty()) {
+      return silent(snapshotted, remembered, own);
+    }
+    List<EtcdMember> current = survivorNamed(own.get().corrected(survivorsEtcd.get().listed()));
+    return observation(
+        StoredMembers.withFormer(current, snapshotted), () -> survivorsEtcd, Source.ETCD);
   }
 
   /**
-   * Looks again where the survivor's etcd was silent before: the others are not kept waiting for
-   * it, and are asked once more only if it answers after all.
-   *
-   * @param known the members that were seen before
+   * Looks at the members of an earlier look, all at the same time: the others do not wait for a
+   * survivor that is silent. If the survivor lists a further member, looks once more.
    */
-  public QuorumObservation observeBesideASilentOne(
-      List<EtcdMember> snapshotted, List<EtcdMember> known, Supplier<SurvivorData> own) {
-    CompletableFuture<QuorumObservation> beside =
-        Concurrently.start(
-            () ->
-                observation(
-                    StoredMembers.withFormer(known, snapshotted),
-                    Optional.empty(),
-                    Source.THIS_RUN));
-    return observe(snapshotted, own, () -> Concurrently.join(beside));
+  public QuorumObservation observeAgain(QuorumObservation earlier, SurvivorData own) {
+    List<EtcdMember> known = earlier.members().stream().map(MemberEvidence::member).toList();
+    CompletableFuture<Optional<Survivor>> asked = Concurrently.start(this::askSurvivor);
+    QuorumObservation seen = observation(known, () -> Concurrently.join(asked), earlier.source());
+    List<String> ids = known.stream().map(EtcdMember::id).toList();
+    boolean sameMembers =
+        Concurrently.join(asked).stream()
+            .flatMap(etcd -> etcd.listed().stream())
+            .allMatch(member -> ids.contains(member.id()));
+    return sameMembers ? seen : observe(known, known, () -> own);
   }
 
-  /** {@return whether the survivor's etcd says at this moment that it has no leader} */
-  public boolean hasNoLeader() {
+  /** {@return the status of the survivor's etcd at this moment; empty if it does not answer} */
+  public Optional<EndpointStatus> survivorStatus() {
     try (EtcdClient client = cluster.connect(cluster.first())) {
-      return !client.status().seesLeader();
+      return Optional.of(client.status());
     } catch (EtcdCallException e) {
-      return false;
+      return Optional.empty();
     }
   }
 
-  private QuorumObservation observe(
-      List<EtcdMember> snapshotted,
-      Supplier<SurvivorData> own,
-      Supplier<QuorumObservation> ifSilent) {
+  private Optional<Survivor> askSurvivor() {
     URI endpoint = cluster.first();
     try (EtcdClient client = cluster.connect(endpoint)) {
       List<EtcdMember> listed = client.members();
@@ -100,9 +103,7 @@ public record QuorumObserver(
       CompletableFuture<EndpointAnswer> answer =
           Concurrently.start(
               () -> ask(endpoint, status.memberId(), new LongAccumulator(Math::max, 0)));
-      List<EtcdMember> current = survivorNamed(own.get().corrected(listed));
-      List<EtcdMember> all = StoredMembers.withFormer(current, snapshotted);
-      return observation(all, Optional.of(new Survivor(status, answer)), Source.ETCD);
+      return Optional.of(new Survivor(listed, status, answer));
     } catch (EtcdCallException e) {
       if (e.kind() == EtcdCallException.Kind.ACCESS_DENIED) {
         throw new RefusedException(
@@ -112,7 +113,7 @@ public record QuorumObserver(
                 "Check the certificates given with tls(ca, cert, key)."),
             e);
       }
-      return ifSilent.get();
+      return Optional.empty();
     }
   }
 
@@ -120,13 +121,13 @@ public record QuorumObserver(
       List<EtcdMember> snapshotted, List<EtcdMember> remembered, Supplier<SurvivorData> own) {
     if (!remembered.isEmpty()) {
       return observation(
-          StoredMembers.withFormer(remembered, snapshotted), Optional.empty(), Source.THIS_RUN);
+          StoredMembers.withFormer(remembered, snapshotted), Optional::empty, Source.THIS_RUN);
     }
     List<EtcdMember> owned = survivorNamed(own.get().members());
     return owned.isEmpty()
-        ? observation(survivorNamed(snapshotted), Optional.empty(), Source.SNAPSHOT)
+        ? observation(survivorNamed(snapshotted), Optional::empty, Source.SNAPSHOT)
         : observation(
-            StoredMembers.withFormer(owned, snapshotted), Optional.empty(), Source.OWN_DATA);
+            StoredMembers.withFormer(owned, snapshotted), Optional::empty, Source.OWN_DATA);
   }
 
   /**
@@ -150,18 +151,17 @@ public record QuorumObserver(
   /**
    * What the survivor's own etcd says. Its read takes longest, so it is asked before the others.
    */
-  private record Survivor(EndpointStatus status, CompletableFuture<EndpointAnswer> answer) {}
+  private record Survivor(
+      List<EtcdMember> listed, EndpointStatus status, CompletableFuture<EndpointAnswer> answer) {}
 
   private QuorumObservation observation(
-      List<EtcdMember> members, Optional<Survivor> survivorsEtcd, Source source) {
-    Optional<EndpointStatus> status = survivorsEtcd.map(Survivor::status);
+      List<EtcdMember> members, Supplier<Optional<Survivor>> survivorsEtcd, Source source) {
     List<EtcdMember> others = members.stream().filter(m -> !isSurvivor(m)).toList();
-    LongAccumulator highest =
-        new LongAccumulator(Math::max, status.map(EndpointStatus::revision).orElse(0L));
+    LongAccumulator highest = new LongAccumulator(Math::max, 0);
     CompletableFuture<Map<URI, PeerPort>> ports =
         Concurrently.start(() -> PeerPorts.ask(survivor, others));
     CompletableFuture<List<EtcdOnHost>> hosts =
-        Concurrently.start(() -> Concurrently.map(members, this::onItsHost));
+        Concurrently.start(() -> Concurrently.map(members, member -> onItsHost(member, members)));
     CompletableFuture<List<List<Testimony>>> outside =
         Concurrently.start(() -> Concurrently.map(members, this::fromOutside));
     List<ClientAnswer> answers =
@@ -174,26 +174,35 @@ public record QuorumObserver(
     for (int i = 0; i < members.size(); i++) {
       evidence.add(evidence(members.get(i), answers.get(i), asked, sights.get(i), said.get(i)));
     }
+    Optional<EndpointStatus> status = survivorsEtcd.get().map(Survivor::status);
+    status.ifPresent(own -> highest.accumulate(own.revision()));
     return new QuorumObservation(evidence, status, source, highest.get());
   }
 
   private List<EndpointAnswer> answers(
-      EtcdMember member, Optional<Survivor> survivorsEtcd, LongAccumulator highest) {
+      EtcdMember member, Supplier<Optional<Survivor>> survivorsEtcd, LongAccumulator highest) {
     if (!isSurvivor(member)) {
       return member.clientUrls().stream().map(url -> ask(url, member.id(), highest)).toList();
     }
-    return survivorsEtcd.stream()
+    return survivorsEtcd.get().stream()
         .map(own -> Concurrently.join(own.answer()).answer())
         .map(answer -> new EndpointAnswer(member.id(), answer))
         .toList();
   }
 
-  private EtcdOnHost onItsHost(EtcdMember member) {
-    return memberHosts.entrySet().stream()
-        .filter(entry -> MemberName.means(entry.getKey(), member))
-        .findFirst()
-        .map(entry -> EtcdOnHost.of(method, entry.getValue(), member))
+  private EtcdOnHost onItsHost(EtcdMember member, List<EtcdMember> all) {
+    LostHostObserver lost = new LostHostObserver(method, survivor, all);
+    return given(memberHosts, member)
+        .map(host -> EtcdOnHost.of(method, host, member))
+        .or(() -> given(lostHosts, member).map(host -> lost.observe(host, member)))
         .orElse(EtcdOnHost.NOT_GIVEN);
+  }
+
+  private static <H> Optional<H> given(Map<String, H> hosts, EtcdMember member) {
+    return hosts.entrySet().stream()
+        .filter(entry -> MemberName.means(entry.getKey(), member))
+        .map(Map.Entry::getValue)
+        .findFirst();
   }
 
   private List<Testimony> fromOutside(EtcdMember member) {

@@ -10,7 +10,6 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.Snapshot;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 
 /**
  * Brings a snapshot to the host, and what restores it where the caller brings that along; restores
@@ -34,12 +32,6 @@ import java.util.function.Consumer;
  */
 public final class SnapshotStaging {
   private static final Duration LIMIT = Duration.ofMinutes(15);
-
-  /**
-   * The next proof that quorum is lost takes some seconds. It begins this long before the copy is
-   * there, so that the restore does not wait for the proof.
-   */
-  private static final Duration AHEAD = Duration.ofSeconds(6);
 
   private final Order order;
   private final RestorePaths paths;
@@ -95,15 +87,8 @@ public final class SnapshotStaging {
     plan.fact(
         "hash check",
         "the SDK compares the SHA-256 of the copy on the host; the restore tool does not check again");
-    if (!raisesRevisions()) {
-      plan.note(
-          (brought.isPresent()
-                  ? "The SDK checks on the host whether the uploaded restore tool can raise revisions."
-                      + " If not, "
-                  : "The restore tool cannot raise revisions, so ")
-              + "watchers may have seen newer ones: "
-              + WatcherAdvice.ELSEWHERE
-              + ". The SDK restarts the control plane of this host.");
+    if (brought.isPresent()) {
+      plan.note("The SDK checks on the host whether the uploaded restore tool can bump revisions.");
     }
   }
 
@@ -129,30 +114,11 @@ public final class SnapshotStaging {
     return all;
   }
 
-  /**
-   * A tool that does not work on that host is found out before the snapshot is copied.
-   *
-   * @param meanwhile runs while the tool works, before the last proof that quorum is lost
-   */
-  public void restore(RunContext run, Runnable meanwhile) {
+  /** A tool that does not work on that host is found out before the snapshot is copied. */
+  public void restore(RunContext run) {
     RestoreTool tool = brought.map(its -> install(its, run)).orElseGet(facts::tool);
-    order.gate().approach(run);
-    Duration begun = run.clock().elapsed();
-    run.change(
-        upload(),
-        () ->
-            upload(
-                order.snapshot(),
-                host,
-                paths.snapshot(),
-                run,
-                sent -> {
-                  if (isNearEnd(sent, run.clock().elapsed().minus(begun))) {
-                    order.gate().approach(run);
-                  }
-                }));
-    order.gate().approach(run);
-    run.change(restoreAside(), () -> restore(tool, run, meanwhile));
+    run.change(upload(), () -> upload(order.snapshot(), host, paths.snapshot(), run));
+    run.change(restoreAside(), () -> restore(tool, run));
     brought.ifPresent(its -> its.remove(host));
   }
 
@@ -169,39 +135,12 @@ public final class SnapshotStaging {
   private RestoreTool install(UploadedTool its, RunContext run) {
     AtomicReference<RestoreTool> installed = new AtomicReference<>();
     run.change(uploadTool(), () -> installed.set(its.install(host, run)));
-    RestoreTool tool = Objects.requireNonNull(installed.get());
-    if (!tool.raisesRevisions()) {
-      run.line(
-          "The uploaded restore tool cannot raise revisions: " + WatcherAdvice.ELSEWHERE + ".");
-    }
-    return tool;
-  }
-
-  /** {@return whether a transfer that goes on like this ends soon} */
-  static boolean isNearEnd(TransferProgress sent, Duration took) {
-    return sent.bytes() > 0
-        && took.toMillis() * (double) (sent.total() - sent.bytes()) / sent.bytes()
-            < AHEAD.toMillis();
+    return Objects.requireNonNull(installed.get());
   }
 
   /** Copies a snapshot to a host; the copy is proven to be what was inspected. */
   public static void upload(Snapshot snapshot, RemoteHost host, String to, RunContext run) {
-    upload(snapshot, host, to, run, sent -> {});
-  }
-
-  private static void upload(
-      Snapshot snapshot,
-      RemoteHost host,
-      String to,
-      RunContext run,
-      Consumer<TransferProgress> watching) {
-    RemoteFile copy =
-        host.upload(
-            Upload.of(snapshot.file(), to),
-            sent -> {
-              run.transferred(sent);
-              watching.accept(sent);
-            });
+    RemoteFile copy = host.upload(Upload.of(snapshot.file(), to), run::transferred);
     if (!copy.sha256().equals(snapshot.sha256())) {
       throw run.failure(
           Code.DIGEST_MISMATCH,
@@ -212,7 +151,7 @@ public final class SnapshotStaging {
     }
   }
 
-  private void restore(RestoreTool tool, RunContext run, Runnable meanwhile) {
+  private void restore(RestoreTool tool, RunContext run) {
     String name = RestoreCommand.jobName(run.runId());
     Optional<DetachedCommand> earlier = host.find(name);
     if (earlier.isEmpty() || failed(earlier.get())) {
@@ -221,7 +160,6 @@ public final class SnapshotStaging {
     }
     DetachedCommand job = host.start(name, RestoreCommand.of(order, tool, paths).limit(LIMIT));
     RestoredRevision.write(host, run.runId(), RestoredRevision.of(order, tool));
-    meanwhile.run();
     CommandResult result = job.follow(0, run.within(LIMIT), line -> run.line(line.text()));
     if (!result.succeeded()) {
       throw run.failure(

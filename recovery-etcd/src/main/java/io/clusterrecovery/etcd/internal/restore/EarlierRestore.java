@@ -65,7 +65,7 @@ record EarlierRestore(RestoreRecord record, QuorumObservation seen, EtcdMember m
   RestoreResult result(RestoreSettings settings, RunContext run) {
     return serves()
         ? RestoreVerification.readBack(settings, record, run)
-        : RestoreVerification.result(record, seen.status().orElseThrow(), member);
+        : RestoreVerification.result(record, seen.status().orElseThrow(), member, run);
   }
 
   private boolean serves() {

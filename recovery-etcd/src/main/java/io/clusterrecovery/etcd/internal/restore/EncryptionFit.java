@@ -36,7 +36,7 @@ final class EncryptionFit {
     if (seen instanceof HostEncryption.Read read) {
       plan.fact("survivor's encryption", read.file() + " lists " + names(read.config()));
     } else if (seen instanceof HostEncryption.NoApiServer) {
-      plan.note(
+      plan.warn(
           "The survivor has no API server, so the SDK did not check whether it has the encryption keys"
               + " of the snapshot: "
               + used);

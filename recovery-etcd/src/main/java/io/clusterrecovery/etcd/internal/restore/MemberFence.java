@@ -10,9 +10,9 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -46,28 +46,28 @@ public record MemberFence(
       RestoreGate gate,
       RunContext run,
       Plan.Builder plan) {
-    boolean lost = gate.refusals(seen.members()).isEmpty();
-    List<String> unreached = new ArrayList<>();
-    Set<String> fenced = new HashSet<>();
-    settings
-        .memberHosts()
-        .forEach(
-            (name, host) -> {
-              Optional<MemberEvidence> member = seen.named(name);
-              if (member.filter(m -> m.host().etcd() == EtcdOnHost.Etcd.UNKNOWN).isPresent()) {
-                unreached.add(name + " on " + host.name());
-              } else if (lost && member.isPresent()) {
-                MemberFence fence = prepare(settings.method(), host, member.get(), run);
-                gate.fence(fence::carryOut, fence.plan(), plan);
-                if (changes(fence.plan())) {
-                  fenced.add(MemberName.given(fence.member()));
-                }
-              }
-            });
+    List<String> unreached =
+        settings.memberHosts().entrySet().stream()
+            .filter(
+                given -> seen.named(given.getKey()).filter(m -> !m.host().isReached()).isPresent())
+            .map(given -> given.getKey() + " on " + given.getValue().name())
+            .toList();
     if (!unreached.isEmpty()) {
-      plan.note(
+      plan.warn(
           "Not fenced, so etcd may start again there, because the host does not answer: "
-              + String.join(", ", unreached));
+              + String.join(", ", unreached)
+              + ".");
+    }
+    Set<String> fenced = new HashSet<>();
+    for (Map.Entry<String, RemoteHost> given : settings.otherHosts().entrySet()) {
+      Optional<MemberEvidence> member = seen.named(given.getKey());
+      if (gate.isOpen() && member.filter(m -> m.host().hasMember()).isPresent()) {
+        MemberFence fence = prepare(settings.method(), given.getValue(), member.get(), run);
+        gate.addFence(fence::carryOut, fence.plan(), plan);
+        if (changes(fence.plan())) {
+          fenced.add(MemberName.given(fence.member()));
+        }
+      }
     }
     return fenced;
   }
@@ -78,7 +78,8 @@ public record MemberFence(
     Plan.Builder plan = Plan.of("fence", host.name());
     Consumer<RunContext> stopping = method.prepareFence(host, run, plan);
     Plan prepared = plan.build();
-    if (seen.host().mayRun() && !changes(prepared) && prepared.refusals().isEmpty()) {
+    boolean mayStart = seen.host().mayRun() || seen.host().etcd() == EtcdOnHost.Etcd.CRASHES;
+    if (mayStart && !changes(prepared) && prepared.refusals().isEmpty()) {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
           "%s may still run%s, and %s cannot stop it there."

@@ -23,6 +23,7 @@ final class OwnDataTrial {
         }
 
         @Override
+        @SuppressWarnings("deprecation")
         public void approach(RunContext run) {}
 
         @Override

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
@@ -10,6 +11,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SafetySnapshot;
+import io.clusterrecovery.etcd.internal.ChangesWithTasks;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
@@ -18,42 +20,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Carries a restore out. */
-final class RestoreExecution {
-  private final RestoreSettings settings;
-  private final RestoreSource source;
-  private final RestoreCheckpoint memory;
-  private final SafetySnapshots safety;
-  private final Restoration restoration;
-  private final Consumer<RunContext> restart;
-  private final RunContext run;
+/**
+ * Carries a restore out.
+ *
+ * @param restart restarts the programs that cache etcd's data
+ * @param inRecovery whether the restore fails if members of the old cluster still run
+ */
+record RestoreExecution(
+    RestoreSettings settings,
+    RestoreSource source,
+    RestoreCheckpoint memory,
+    SafetySnapshots safety,
+    RestoreGate gate,
+    Restoration restoration,
+    RestoreRevisions revisions,
+    Consumer<RunContext> restart,
+    boolean inRecovery) {
 
-  RestoreExecution(
-      RestoreSettings settings,
-      RestoreSource source,
-      RestoreCheckpoint memory,
-      SafetySnapshots safety,
-      Restoration restoration,
-      Consumer<RunContext> restart,
-      RunContext run) {
-    this.settings = settings;
-    this.source = source;
-    this.memory = memory;
-    this.safety = safety;
-    this.restoration = restoration;
-    this.restart = restart;
-    this.run = run;
-  }
+  private static final String ROLL_BACK =
+      "Roll this run back: that removes its copies, and starts again what it has stopped.";
 
-  RestoreResult result() {
+  RestoreResult execute(RunContext run) {
     memory.keep(run);
     SafetySnapshot before = safety.before(run);
     RestoreMarker.begin(settings.survivor(), run.runId());
-    VerifiedEtcd verified = restored();
+    VerifiedEtcd verified = restoreAndVerify(run);
+    revisions.resolveIfBumped(verified, run);
     restart.accept(run);
     SafetySnapshot after = safety.after(run);
-    List<String> asking = oldMembersAsking(verified.answered().plus(settings.oldMembersWatch()));
-    remember(verified);
+    List<String> asking = watchOldMembers(verified, run);
+    RunningOldMembers.record(asking, inRecovery, run);
+    remember(verified, run);
+    if (inRecovery && !asking.isEmpty()) {
+      throw RunningOldMembers.failure(asking, run);
+    }
     return new RestoreResult(
         run.runId(),
         verified.clusterId(),
@@ -63,44 +63,46 @@ final class RestoreExecution {
         asking,
         before,
         after,
-        run.changed());
+        ChangesWithTasks.of(run));
   }
 
-  /** Whoever took part before, as this run or the snapshot names them. */
-  private List<String> oldMembersAsking(Duration watchEnd) {
+  /** Old members are those that this run or the snapshot names. */
+  private List<String> watchOldMembers(VerifiedEtcd verified, RunContext run) {
     List<EtcdMember> old = new ArrayList<>(RestoreCheckpoint.of(run).orElse(memory).members());
     old.addAll(source.members());
-    List<String> asking =
-        new OldMembers(old, settings.memberHosts()).asking(restoration, watchEnd, run);
-    if (!asking.isEmpty()) {
-      run.line(
-          "These members of the old cluster still run, stop them: "
-              + String.join("; ", asking)
-              + ".");
-    }
-    return asking;
+    Duration end = verified.answered().plus(settings.oldMembersWatch());
+    return new OldMembers(old, settings.otherHosts()).asking(restoration, end, run);
   }
 
-  private VerifiedEtcd restored() {
+  private VerifiedEtcd restoreAndVerify(RunContext run) {
     try {
       restoration.carryOut(run);
-      VerifiedEtcd first = RestoreVerification.verify(settings, run);
-      return restoration.settle(run) ? RestoreVerification.verify(settings, run) : first;
+      RestoreVerification.Expected expected =
+          new RestoreVerification.Expected(
+              restoration.restoredDirectory(), revisions.lowest(settings.survivor(), run.runId()));
+      VerifiedEtcd first = RestoreVerification.verify(settings, expected, run);
+      return restoration.settle(run) ? RestoreVerification.verify(settings, expected, run) : first;
     } catch (RecoveryException e) {
-      throw e instanceof RefusedException && run.changed().isEmpty() ? e : told(e);
+      if (!gate.isPassed() && !restoration.inPlace()) {
+        // The old cluster is still the only one: nobody must be told to wipe its members.
+        run.remaining().forEach(run::resolved);
+      }
+      throw e instanceof RefusedException && run.changed().isEmpty() ? e : withDataState(e, run);
     }
   }
 
-  private RecoveryException told(RecoveryException e) {
+  private RecoveryException withDataState(RecoveryException e, RunContext run) {
     String found = FailureText.of(e) + ". " + state();
+    String next =
+        e.next() + " " + (e.code() == Code.QUORUM_IS_THERE ? ROLL_BACK : UnfinishedRestore.NEXT);
     if (e instanceof TimedOutException t) {
       return new TimedOutException(
-          t.waitingFor(), t.limit(), found, run.changed(), t.unknown(), next(e), e);
+          t.waitingFor(), t.limit(), found, run.changed(), t.unknown(), next, e);
     }
-    return run.failure(e.code(), found, next(e), e);
+    return run.failure(e.code(), found, next, e);
   }
 
-  /** Whoever reads of a failure must know which data is in place. */
+  /** The reader of a failure must know which data is in place. */
   private String state() {
     try {
       return restoration.state();
@@ -109,15 +111,11 @@ final class RestoreExecution {
     }
   }
 
-  private static String next(RecoveryException e) {
-    return e.next() + " " + UnfinishedRestore.NEXT;
-  }
-
   /**
    * The copy of the snapshot holds secrets of the cluster, and is not needed any more; it goes
    * first, since nobody comes back once the record is there.
    */
-  private void remember(VerifiedEtcd verified) {
+  private void remember(VerifiedEtcd verified, RunContext run) {
     String copy = RunFolder.of(run.runId()) + "/snapshot.db";
     HostFile.must(settings.survivor(), Command.of("rm", "-f", "--", copy).asRoot());
     new RestoreRecord(

@@ -15,16 +15,15 @@ import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.RestoreMethod.Restart;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.Concurrently;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.members.LossConfirmation;
-import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,13 +41,21 @@ public final class RestorePlanner {
 
   private final RestoreSettings settings;
   private final Pause pause;
+  private final boolean inRecovery;
   private final RunContext run;
   private final Plan.Builder plan;
   private final QuorumObserver observer;
 
-  public RestorePlanner(RestoreSettings settings, Pause pause, String operation, RunContext run) {
+  /**
+   * Makes a planner.
+   *
+   * @param inRecovery whether the restore fails if members of the old cluster still run
+   */
+  public RestorePlanner(
+      RestoreSettings settings, Pause pause, boolean inRecovery, String operation, RunContext run) {
     this.settings = settings;
     this.pause = pause;
+    this.inRecovery = inRecovery;
     this.run = run;
     this.plan = Plan.of(operation, settings.memberName() + " on " + settings.survivor().name());
     this.observer = settings.observer();
@@ -69,7 +76,6 @@ public final class RestorePlanner {
     if (records.isEmpty()) {
       comparison.begin();
     }
-    Duration lookBegun = run.clock().elapsed();
     QuorumObservation seen = observation(source, own);
     if (seen == null) {
       return refused();
@@ -77,9 +83,9 @@ public final class RestorePlanner {
     Optional<EarlierRestore> earlier =
         earlierRestore(records, source, seen).or(() -> endedRestore(records, source, seen, own));
     if (earlier.isPresent()) {
-      return satisfied(earlier.get());
+      return satisfied(earlier.get(), source);
     }
-    return restore(source, seen, lookBegun, Concurrently.join(own), comparison);
+    return restore(source, seen, Concurrently.join(own), comparison);
   }
 
   private @Nullable RestoreSource source() {
@@ -114,11 +120,8 @@ public final class RestorePlanner {
   }
 
   private Prepared<RestoreResult> restore(
-      RestoreSource source,
-      QuorumObservation seen,
-      Duration lookBegun,
-      SurvivorData own,
-      Comparison comparison) {
+      RestoreSource source, QuorumObservation seen, SurvivorData own, Comparison comparison) {
+
     boolean votersKnown = RestoreRules.votersKnown(seen, source, own);
     describe(seen, votersKnown);
     if (!votersKnown) {
@@ -131,11 +134,14 @@ public final class RestorePlanner {
     RestoreCheckpoint.of(run).map(m -> m.refusals(source)).stream()
         .flatMap(List::stream)
         .forEach(plan::refuse);
-    RestoreGate gate = gate(source, seen, lookBegun, own, votersKnown);
+    RestoreGate gate = gate(seen, own, votersKnown);
     Set<String> fenced = MemberFence.addAll(settings, seen, gate, run, plan);
-    boolean waiting = isKubernetes(source, own) && isHolding(gate, seen);
+    boolean waiting = isKubernetes(source, own) && isHolding(gate);
     Plan.Builder looked = Plan.of(settings.method().toString(), settings.survivor().name());
-    Restoration restoration = restoration(source, seen, own, gate, looked);
+    RestoreRevisions revisions =
+        RestoreRevisions.of(settings, source, seen, own, isKubernetes(source, own), run);
+    Restoration restoration = restoration(source, seen, revisions, gate, looked);
+    revisions.describe(restoration, plan);
     Consumer<RunContext> restart =
         settings
             .method()
@@ -143,10 +149,12 @@ public final class RestorePlanner {
                 new Restart(settings.survivor(), restoration.raisesRevisions(), waiting),
                 run,
                 looked);
-    if (!restoration.inPlace() && gate.refusals(seen.members()).isEmpty()) {
+    if (!restoration.inPlace() && gate.isOpen()) {
       LossConfirmation.tell(seen.members(), fenced, plan);
     }
-    new RestoreRefusals(settings, run).of(source, seen, restoration, gate).forEach(plan::refuse);
+    new RestoreRefusals(settings, run)
+        .of(source, seen, own, restoration, gate)
+        .forEach(plan::refuse);
     if (!restoration.inPlace()) {
       boolean uploaded = source.size() > 0;
       long size = uploaded ? source.size() : own.size();
@@ -164,18 +172,16 @@ public final class RestorePlanner {
         new SafetySnapshots(settings, seen.status().isPresent() && !restoration.inPlace());
     safety.describe(Math.max(source.size(), own.size()), plan);
     plan.addAll(looked.build());
-    return new Prepared<>(
-        plan.build(),
-        acting ->
-            new RestoreExecution(
-                    settings, source, memory, safety, restoration, restart, acting.at("etcd"))
-                .result());
+    RestoreExecution execution =
+        new RestoreExecution(
+            settings, source, memory, safety, gate, restoration, revisions, restart, inRecovery);
+    return new Prepared<>(plan.build(), acting -> execution.execute(acting.at("etcd")));
   }
 
   private Restoration restoration(
       RestoreSource source,
       QuorumObservation seen,
-      SurvivorData own,
+      RestoreRevisions revisions,
       Gate gate,
       Plan.Builder looked) {
     if (source instanceof RestoreSource.FromSnapshot from) {
@@ -186,7 +192,7 @@ public final class RestorePlanner {
               settings.memberName(),
               settings.peerUrl(),
               run.once("token", () -> "recovery-" + UUID.randomUUID()),
-              raise(from.snapshot(), seen, own).bump(),
+              revisions.bump(),
               gate);
       return settings.method().prepare(order, run, looked);
     }
@@ -209,16 +215,16 @@ public final class RestorePlanner {
   }
 
   /** The gate stops them, once quorum is proven lost. */
-  private boolean isHolding(RestoreGate gate, QuorumObservation seen) {
+  private boolean isHolding(RestoreGate gate) {
     if (!pause.applies(settings.method(), settings.survivor(), run)) {
       Pause.warn(settings.method(), plan);
       return false;
     }
-    if (gate.refusals(seen.members()).isEmpty()) {
+    if (gate.isOpen()) {
       Plan.Builder held = Plan.of("hold controllers", settings.survivor().name());
       ControllerHold hold = ControllerHold.of(settings.survivor(), run, this::lost);
       hold.describe(held);
-      gate.fence(hold::carryOut, held.build(), plan);
+      gate.addFence(hold::carryOut, held.build(), plan);
     }
     return true;
   }
@@ -237,35 +243,11 @@ public final class RestorePlanner {
     plan.fact("quorum", QuorumDecision.proof(seen.members(), votersKnown));
   }
 
-  /** A resumed run may no longer see what the first one saw. */
-  private RevisionRaise raise(Snapshot snapshot, QuorumObservation seen, SurvivorData own) {
-    long seenHere = Math.max(seen.highestRevision(), own.revision());
-    RevisionRaise now = RevisionRaise.of(snapshot, seenHere, settings.lastKnownRevision());
-    String highest = run.once("highestRevision", () -> Long.toString(now.highest()));
-    RevisionRaise raise = new RevisionRaise(now.snapshot(), Long.parseLong(highest));
-    raise.describe(plan);
-    return raise;
-  }
-
-  private RestoreGate gate(
-      RestoreSource source,
-      QuorumObservation seen,
-      Duration lookBegun,
-      SurvivorData own,
-      boolean votersKnown) {
-    List<EtcdMember> known = seen.members().stream().map(MemberEvidence::member).toList();
-    boolean silent = seen.status().isEmpty();
-    RestoreGate gate =
-        new RestoreGate(
-            () ->
-                silent
-                    ? observer.observeBesideASilentOne(source.members(), known, () -> own).members()
-                    : observer.observe(source.members(), known, () -> own).members(),
-            observer::hasNoLeader,
-            votersKnown,
-            settings.witnessRequired());
-    gate.seen(seen.members(), lookBegun);
-    return gate;
+  private RestoreGate gate(QuorumObservation seen, SurvivorData own, boolean votersKnown) {
+    return new RestoreGate(
+        new GateRules(seen, votersKnown, settings.witnessRequired()),
+        () -> observer.observeAgain(seen, own),
+        observer::survivorStatus);
   }
 
   private Optional<EarlierRestore> earlierRestore(
@@ -291,9 +273,17 @@ public final class RestorePlanner {
                     run));
   }
 
-  private Prepared<RestoreResult> satisfied(EarlierRestore earlier) {
+  private Prepared<RestoreResult> satisfied(EarlierRestore earlier, RestoreSource source) {
     earlier.describe(plan);
-    return new Prepared<>(plan.build(), acting -> earlier.result(settings, acting));
+    RunningOldMembers.refusal(
+            settings, StoredMembers.withFormer(remembered(), source.members()), run)
+        .ifPresent(plan::refuse);
+    return new Prepared<>(
+        plan.build(),
+        acting -> {
+          RunningOldMembers.markStopped(acting);
+          return earlier.result(settings, acting);
+        });
   }
 
   private Prepared<RestoreResult> refused() {

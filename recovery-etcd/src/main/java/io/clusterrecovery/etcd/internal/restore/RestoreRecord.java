@@ -37,6 +37,17 @@ record RestoreRecord(
 
   private static final String NAME = "restore.json";
 
+  /** Argument: the folder of a run that is left out. */
+  private static final String REVISIONS =
+      """
+      for run in /var/lib/cluster-recovery/*; do
+        [ "$run" != "$1" ] || continue
+        for name in restore.json restore-undone.json restored-revision; do
+          [ ! -f "$run/$name" ] || { cat "$run/$name" && echo; } || exit 1
+        done
+      done
+      """;
+
   /** Every record on the host, whichever run wrote it. */
   static List<RestoreRecord> readAll(RemoteHost host) {
     String script =
@@ -45,6 +56,28 @@ record RestoreRecord(
             + "; do [ -f \"$f\" ] && cat \"$f\" && echo; done; true";
     CommandResult result = host.run(Command.of("sh", "-c", script).asRoot());
     return result.out().lines().flatMap(line -> parse(line).stream()).toList();
+  }
+
+  /**
+   * {@return the highest revision that a restore by another run has recorded on the host; 0 if
+   * there is none} Restores that were rolled back or never verified count too: clients may have
+   * seen them.
+   */
+  static long highestRevision(RemoteHost host, RunId except) {
+    Command script = Command.of("sh", "-c", REVISIONS, "sh", RunFolder.of(except)).asRoot();
+    return highestRevision(HostFile.must(host, script).out());
+  }
+
+  static long highestRevision(String printed) {
+    return printed
+        .lines()
+        .mapToLong(
+            line ->
+                line.matches("\\d{1,18}")
+                    ? Long.parseLong(line)
+                    : parse(line).map(RestoreRecord::revision).orElse(0L))
+        .max()
+        .orElse(0);
   }
 
   void writeTo(RemoteHost host) {
@@ -70,7 +103,7 @@ record RestoreRecord(
 
   private static Optional<RestoreRecord> parse(String line) {
     try {
-      return Optional.of(JSON.readValue(line, RestoreRecord.class));
+      return Optional.ofNullable(JSON.readValue(line, RestoreRecord.class));
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }

@@ -3,7 +3,9 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.internal.host.EtcdLook;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,13 +19,21 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
 
   /** {@return why the restore is refused; if an unfinished restore is the cause, that alone} */
   List<Refusal> of(
-      RestoreSource source, QuorumObservation seen, Restoration restoration, RestoreGate gate) {
-    List<Refusal> refusals = each(source, seen, restoration, gate);
+      RestoreSource source,
+      QuorumObservation seen,
+      SurvivorData own,
+      Restoration restoration,
+      RestoreGate gate) {
+    List<Refusal> refusals = each(source, seen, own, restoration, gate);
     return unfinished(refusals, seen).map(List::of).orElse(refusals);
   }
 
   private List<Refusal> each(
-      RestoreSource source, QuorumObservation seen, Restoration restoration, RestoreGate gate) {
+      RestoreSource source,
+      QuorumObservation seen,
+      SurvivorData own,
+      Restoration restoration,
+      RestoreGate gate) {
     List<Refusal> refusals = new ArrayList<>();
     if (source instanceof RestoreSource.FromSnapshot from) {
       refusals.addAll(
@@ -45,12 +55,13 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
             seen, settings.memberName(), settings.peerUrl(), settings.newPeerUrl()));
     if (source instanceof RestoreSource.Survivor) {
       RestoreRules.learnersData(seen, settings.memberName()).ifPresent(refusals::add);
+      runsOnOtherData(seen, own).ifPresent(refusals::add);
     }
     refusals.addAll(RestoreRules.unknownNames(seen, settings.lost(), "lost(…)"));
     refusals.addAll(
         RestoreRules.unknownNames(seen, settings.memberHosts().keySet(), "memberHost(…)"));
     if (seen.named(settings.memberName()).isPresent()) {
-      refusals.addAll(gate.refusals(seen.members()));
+      refusals.addAll(gate.refusals());
     }
     if (restoration.serving() && seen.status().isEmpty()) {
       refusals.add(RestoreRules.endpointSilent(settings.survivor().name(), settings.etcd()));
@@ -58,6 +69,17 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
       refusals.addAll(RestoreRules.sourceRefusals(seen, settings.snapshotsMembers()));
     }
     return refusals;
+  }
+
+  /** Somebody has changed etcd's settings, and etcd still runs with the old ones. */
+  private Optional<Refusal> runsOnOtherData(QuorumObservation seen, SurvivorData own) {
+    if (seen.status().isEmpty() || !(own instanceof SurvivorData.Read read)) {
+      return Optional.empty();
+    }
+    EtcdLook look = EtcdLook.at(settings.survivor(), Optional.of(read.directory()));
+    return look.showsOutsideData(seen.status().get().memberId())
+        ? Optional.of(RestoreRules.otherDirectory(settings.survivor().name(), read.directory()))
+        : Optional.empty();
   }
 
   private Optional<Refusal> unfinished(List<Refusal> refusals, QuorumObservation seen) {

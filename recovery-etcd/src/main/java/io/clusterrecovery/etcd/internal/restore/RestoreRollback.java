@@ -13,15 +13,16 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod.Undo;
 import io.clusterrecovery.etcd.RollbackResult;
+import io.clusterrecovery.etcd.internal.ChangesWithTasks;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
-import io.clusterrecovery.etcd.internal.platform.WatcherAdvice;
 import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,14 +73,12 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     RunId undone = trace.run();
     Undo undo = settings.method().prepareUndo(settings.survivor(), undone, run, plan);
     List<Consumer<RunContext>> unfences =
-        settings.memberHosts().values().stream()
+        fencedHosts(undone).stream()
             .map(host -> settings.method().prepareUnfence(host, run, plan))
             .toList();
     if (undo.stage() == Undo.Stage.RESTORED) {
-      plan.note(
-          "The rollback also takes revisions back, so watchers may have seen newer ones: "
-              + WatcherAdvice.ELSEWHERE
-              + ".");
+      plan.warn("The rollback takes revisions back, so watchers may keep objects that are gone.");
+      plan.remains(RestoreRevisions.restartWatchers(true));
     }
     refusals(trace, undo).forEach(plan::refuse);
     return new Prepared<>(
@@ -91,8 +90,22 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
           unfences.forEach(unfence -> unfence.accept(acting));
           ControllerRelease.quietly(settings.survivor()).ifPresent(Runnable::run);
           RestoreMarker.undone(settings.survivor(), undone);
-          return new RollbackResult(undone, acting.changed());
+          return new RollbackResult(undone, ChangesWithTasks.of(acting));
         });
+  }
+
+  /** {@return the hosts that this restore may have fenced} */
+  private List<RemoteHost> fencedHosts(RunId undone) {
+    List<RemoteHost> hosts = new ArrayList<>(settings.memberHosts().values());
+    settings
+        .lostHosts()
+        .forEach(
+            (name, lost) -> {
+              if (!settings.memberHosts().containsKey(name) && lost.hasRecordOf(undone)) {
+                hosts.add(lost.host());
+              }
+            });
+    return hosts;
   }
 
   /** Asked once more right before the first change: somebody may just have joined. */

@@ -148,6 +148,15 @@ final class RestoreRules {
             + " firewall.");
   }
 
+  static Refusal otherDirectory(String host, String configured) {
+    return new Refusal(
+        Code.ETCD_CONFIG_UNSUPPORTED,
+        "etcd's settings on %s name the data directory %s, but the running etcd uses another one. The restore would keep the wrong data."
+            .formatted(host, configured),
+        "Put the directory of the running etcd back into its settings, then plan again. 'ls -l"
+            + " /proc/PID/fd' shows its files.");
+  }
+
   private static Optional<Refusal> notTheOneAsked(QuorumObservation seen, EtcdMember survivor) {
     return seen.status()
         .filter(status -> !status.memberId().equals(survivor.id()))

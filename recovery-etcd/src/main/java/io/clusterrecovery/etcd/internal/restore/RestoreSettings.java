@@ -4,6 +4,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
 import java.net.URI;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * @param newPeerUrl whether the survivor may get a peer URL that the cluster does not know
  * @param lost the members that the caller vouches are off
  * @param memberHosts the hosts of other members, by the members' names
+ * @param lostHosts the hosts of lost members, as far as they were given, likewise
  * @param witnesses who tells from outside whether other members' hosts are on
  * @param witnessRequired whether the caller's word alone is not enough
  * @param namingLoss whether the plan names what would be lost
@@ -45,6 +47,7 @@ public record RestoreSettings(
     RestoreMethod method,
     Set<String> lost,
     Map<String, RemoteHost> memberHosts,
+    Map<String, LostHost> lostHosts,
     Witnesses witnesses,
     boolean witnessRequired,
     boolean withoutChecksum,
@@ -61,6 +64,7 @@ public record RestoreSettings(
   public RestoreSettings {
     lost = Collections.unmodifiableSet(new LinkedHashSet<>(lost));
     memberHosts = Collections.unmodifiableMap(new LinkedHashMap<>(memberHosts));
+    lostHosts = Collections.unmodifiableMap(new LinkedHashMap<>(lostHosts));
     if (lost.contains(memberName)) {
       throw new IllegalArgumentException(
           "'%s' is the survivor, so it cannot be lost: lost(…) is for the other members"
@@ -82,25 +86,37 @@ public record RestoreSettings(
         peerUrl,
         lost,
         memberHosts,
+        lostHosts,
         witnesses,
         method);
   }
 
-  /** Every host that a restore may change. */
+  /** {@return the hosts of all other members, lost or not, by the members' names} */
+  Map<String, RemoteHost> otherHosts() {
+    Map<String, RemoteHost> all = new LinkedHashMap<>(memberHosts);
+    lostHosts.forEach((name, given) -> all.putIfAbsent(name, given.host()));
+    return all;
+  }
+
+  /** The hosts to lock. Those of lost members are left out: they may be other machines by now. */
   public List<RemoteHost> hosts() {
     return Stream.concat(Stream.of(survivor), memberHosts.values().stream()).toList();
   }
 
   /** What the caller forced, by the names of the setters. */
   List<String> forced() {
-    return Stream.of(
+    Stream<String> unchecked =
+        lostHosts.entrySet().stream()
+            .filter(given -> given.getValue().uncheckedAccepted())
+            .map(given -> "acceptUncheckedHost(\"%s\")".formatted(given.getKey()));
+    Stream<String> others =
+        Stream.of(
             withoutChecksum ? "acceptSnapshotWithoutChecksum()" : "",
             snapshotsMembers ? "acceptMemberListOfSnapshot()" : "",
             disarmingNoSpace ? "disarmNoSpaceAlarm()" : "",
             newPeerUrl ? "acceptNewPeerUrl()" : "",
             withoutSafetySnapshots ? "withoutSafetySnapshots()" : "",
-            acceptedAge.map("acceptSnapshotAge(%s)"::formatted).orElse(""))
-        .filter(setter -> !setter.isEmpty())
-        .toList();
+            acceptedAge.map("acceptSnapshotAge(%s)"::formatted).orElse(""));
+    return Stream.concat(others, unchecked).filter(setter -> !setter.isEmpty()).toList();
   }
 }

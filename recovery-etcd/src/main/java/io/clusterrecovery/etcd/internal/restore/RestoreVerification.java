@@ -7,15 +7,18 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.etcd.internal.ChangesWithTasks;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.serving.ServingFailure;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads a restored cluster back. */
 final class RestoreVerification {
@@ -23,10 +26,21 @@ final class RestoreVerification {
 
   private RestoreVerification() {}
 
-  /** Waits until the restored etcd reads and writes, and proves that it is a cluster of one. */
-  static VerifiedEtcd verify(RestoreSettings settings, RunContext run) {
+  /**
+   * The restored data, as the running etcd must show it.
+   *
+   * @param directory where the data is, if the method tells that
+   * @param revision its revision before anybody has written
+   */
+  record Expected(Optional<String> directory, long revision) {}
+
+  /**
+   * Waits until etcd reads and writes, and proves that it is a cluster of one with the restored
+   * data.
+   */
+  static VerifiedEtcd verify(RestoreSettings settings, Expected expected, RunContext run) {
     Wait wait = Wait.named("restored etcd reads and writes", settings.healthyLimit()).every(PACE);
-    return run.await(wait, () -> look(settings, run));
+    return run.await(wait, () -> look(settings, expected, run));
   }
 
   /**
@@ -48,14 +62,15 @@ final class RestoreVerification {
               .filter(m -> m.name().equals(settings.memberName()))
               .findFirst()
               .orElseThrow(() -> gone(settings, run));
-      return Poll.done(result(earlier, status, member));
+      return Poll.done(result(earlier, status, member, run));
     } catch (EtcdCallException e) {
       return ServingFailure.of(e);
     }
   }
 
   /** What an earlier run restored, as it is now. */
-  static RestoreResult result(RestoreRecord earlier, EndpointStatus status, EtcdMember member) {
+  static RestoreResult result(
+      RestoreRecord earlier, EndpointStatus status, EtcdMember member, RunContext run) {
     return new RestoreResult(
         new RunId(earlier.run()),
         status.clusterId(),
@@ -65,10 +80,11 @@ final class RestoreVerification {
         List.of(),
         SafetySnapshots.none("see the result of the run that restored etcd"),
         SafetySnapshots.none("see the result of the run that restored etcd"),
-        List.of());
+        ChangesWithTasks.of(run));
   }
 
-  private static Poll<VerifiedEtcd> look(RestoreSettings settings, RunContext run) {
+  private static Poll<VerifiedEtcd> look(
+      RestoreSettings settings, Expected expected, RunContext run) {
     try (EtcdClient client = EtcdEndpoints.of(settings.etcd()).connect(endpoint(settings))) {
       List<EtcdMember> members = client.members();
       Duration answered = run.clock().elapsed();
@@ -78,10 +94,20 @@ final class RestoreVerification {
             "The restored cluster should have one member, but it has %s.".formatted(members),
             whatToDoAbout(members, settings.peerUrl()));
       }
+      client.linearizableRead();
+      Optional<HostData> data =
+          expected.directory().map(directory -> HostData.on(settings.survivor(), directory));
+      Optional<String> other = otherData(client.status(), data, expected);
+      if (other.isPresent()) {
+        return Poll.never(
+            Code.VERIFICATION_FAILED,
+            "The running etcd does not have the restored data: %s.".formatted(other.get()),
+            "Stop etcd on the survivor, and correct the data directory in its settings. Check that"
+                + " the endpoint is the survivor's.");
+      }
       if (settings.disarmingNoSpace()) {
         client.disarmNoSpace();
       }
-      client.linearizableRead();
       client.writeTest("io.clusterrecovery/" + run.runId());
       EndpointStatus status = client.status();
       Instant verifiedAt =
@@ -92,6 +118,31 @@ final class RestoreVerification {
     } catch (EtcdCallException e) {
       return ServingFailure.of(e);
     }
+  }
+
+  /**
+   * {@return what shows that the running etcd has other data than the restored}
+   *
+   * @param data what is in the restored directory; empty if the directory is not known
+   */
+  static Optional<String> otherData(
+      EndpointStatus running, Optional<HostData> data, Expected expected) {
+    if (data.isPresent()) {
+      String directory = expected.directory().orElseThrow();
+      if (!(data.get() instanceof HostData.Of restored)) {
+        return Optional.of("etcd answers, but %s has no readable log".formatted(directory));
+      }
+      if (!restored.owner().clusterId().equals(running.clusterId())) {
+        return Optional.of(
+            "its cluster id is %s, and that of %s is %s"
+                .formatted(running.clusterId(), directory, restored.owner().clusterId()));
+      }
+    }
+    return running.revision() < expected.revision()
+        ? Optional.of(
+            "its revision is %d, and that of the restored data is %d"
+                .formatted(running.revision(), expected.revision()))
+        : Optional.empty();
   }
 
   /** The list stays as it is until somebody removes what was added. */

@@ -12,9 +12,10 @@
  *   <li>{@link EndedRestore} waits for one that this run has made, and lets it not be repeated.
  *   <li>{@link RestoreRecord} is what a verified restore has left on the host for that.
  *   <li>{@link RestoreCheckpoint} is what a resumed run has to know of its first part.
- *   <li>{@link RestoreGate} proves that quorum is lost, in the plan and again before etcd is
- *       touched.
+ *   <li>{@link RestoreGate} proves that quorum is lost, directly before etcd is stopped.
+ *   <li>{@link GateRules} are its decisions, and that of the plan.
  *   <li>{@link MemberFence} keeps another member from running beside the restored cluster.
+ *   <li>{@link RestoreRevisions} collects the revisions on record, and warns if they may go back.
  *   <li>{@link RevisionRaise} decides by how much revisions are raised.
  *   <li>{@link RestoreRefusals} collects what speaks against the restore.
  *   <li>{@link RestoreRules} decides whether snapshot, names and members belong together.
@@ -38,6 +39,7 @@
  *   <li>{@link RestoreVerification} reads the restored cluster back.
  *   <li>{@link VerifiedEtcd} is that cluster once it reads and writes.
  *   <li>{@link OldMembers} finds members of the old cluster that still try to join.
+ *   <li>{@link RunningOldMembers} stops a whole recovery for them.
  *   <li>{@link RestoreRollback} puts the old data back.
  *   <li>{@link RollbackRules} decides whether somebody would lose by that.
  * </ol>

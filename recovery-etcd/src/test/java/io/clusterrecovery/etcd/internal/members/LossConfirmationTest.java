@@ -39,6 +39,10 @@ class LossConfirmationTest {
     "VOUCHED_LOST, NOT_ASKED, OFF ON, LOST_MEMBER_ALIVE, LOST_MEMBER_ALIVE",
     // The host itself shows that etcd is stopped, so a machine that is on is no reason to refuse.
     "VOUCHED_LOST, DOES_NOT_RUN, ON, '', ''",
+    "VOUCHED_LOST, CRASHES, ON, '', ''",
+    // An empty host does not show where the member is.
+    "VOUCHED_LOST, NOT_THERE, '', '', LOSS_UNCONFIRMED",
+    "VOUCHED_LOST, NO_LOGIN, OFF, QUORUM_UNKNOWN, QUORUM_UNKNOWN",
     "UNMENTIONED, NOT_ASKED, '', QUORUM_UNKNOWN, QUORUM_UNKNOWN",
     "UNMENTIONED, NOT_ASKED, UNKNOWN, QUORUM_UNKNOWN, QUORUM_UNKNOWN",
     "UNMENTIONED, NOT_ASKED, OFF, '', ''",
@@ -98,10 +102,15 @@ class LossConfirmationTest {
         .containsExactly(
             "warning: Nobody has confirmed that word is off. If it runs, you get two clusters.",
             "fenced stays off: the SDK keeps etcd from starting on its host",
+            "testimony: gone, EC2: gone for good",
             "gone stays off: EC2: gone for good",
-            "off may come back: EC2: off. Make sure that nobody switches the machine on.",
+            "testimony: off, EC2: off",
+            "warning: off is off, but can be switched on. Make sure that nobody does that.",
             "stopped stays off: etcd is stopped on its host, and nothing is left to do there",
-            "you vouch that: word is off and stays off");
+            "testimony: word, EC2: unknown",
+            "you vouch that: word is off and stays off",
+            "remains to do: Keep the old hosts of off and word off the network until you have wiped"
+                + " their etcd data. With that data they can form a second cluster.");
   }
 
   private static String codes(List<Refusal> refusals) {

@@ -98,11 +98,13 @@ public class QuorumDecisionTest {
       boolean survivor = m.standing() == Standing.SURVIVOR;
       boolean vouched = m.standing() == Standing.VOUCHED_LOST;
       boolean runs = m.host().etcd() == EtcdOnHost.Etcd.RUNS;
-      boolean mayRun = m.host().etcd() == EtcdOnHost.Etcd.MAY_RUN;
+      boolean mayRun =
+          Set.of(EtcdOnHost.Etcd.MAY_RUN, EtcdOnHost.Etcd.NO_LOGIN).contains(m.host().etcd());
       boolean answers = m.client() != ClientAnswer.SILENT || m.peerPort() == PeerPort.OPEN;
       boolean lives = answers || runs;
       boolean fenceable = (runs || mayRun) && !vouched;
-      boolean shownDown = m.host().etcd() == EtcdOnHost.Etcd.DOES_NOT_RUN;
+      boolean shownDown =
+          Set.of(EtcdOnHost.Etcd.DOES_NOT_RUN, EtcdOnHost.Etcd.CRASHES).contains(m.host().etcd());
       boolean quorum =
           m.client() != ClientAnswer.SEES_NO_LEADER && m.client() != ClientAnswer.SILENT;
       int votes = m.member().role() == EtcdMember.Role.VOTER ? 1 : 0;

@@ -104,11 +104,11 @@ class EncryptionFitTest {
   }
 
   @Test
-  void tell_noApiServerOnTheHost_isANote() {
+  void tell_noApiServerOnTheHost_isAWarning() {
     Plan plan = told(new HostEncryption.NoApiServer(), new EncryptedBy("aescbc", "v1", "key1", 3));
 
     assertThat(plan.refusals()).isEmpty();
-    assertThat(plan.notes()).singleElement().asString().contains("aescbc:v1:key1");
+    assertThat(plan.warnings()).singleElement().asString().contains("aescbc:v1:key1");
   }
 
   @Test

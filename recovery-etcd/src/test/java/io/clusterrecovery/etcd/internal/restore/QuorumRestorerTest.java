@@ -167,6 +167,42 @@ class QuorumRestorerTest {
   }
 
   @Test
+  void plan_unitWasEditedAndNotLoaded_refuses() {
+    host.prints("systemctl show", unit("inactive") + "NeedDaemonReload=yes\n");
+
+    assertThat(restorer("127.0.0.1").lost("m1", "m2").build().plan().refusals())
+        .singleElement()
+        .asString()
+        .contains("changed on disk", "systemctl daemon-reload");
+  }
+
+  @Test
+  void plan_earlierRestoresOnAnyHost_bumpsAboveTheHighest() {
+    String record = "{\"run\":\"r\",\"revision\":1000000042}\n\n";
+    host.prints("restored-revision; do", record + "2000000007\n");
+    RecordingHost other =
+        new RecordingHost("10.0.0.11")
+            .prints("/proc/1/fd", "looked\n")
+            .prints("restored-revision; do", "3000000001\n");
+
+    assertThat(restorer("127.0.0.1").lost("m1", "m2").build().plan().details())
+        .contains("starts at revision 3000000007");
+    assertThat(restorer("127.0.0.1").lost("m2").memberHost("m1", other).build().plan().details())
+        .contains("starts at revision 4000000001");
+  }
+
+  @Test
+  void plan_toolThatCannotBump_warnsAndLeavesATask() {
+    host.prints("etcd-restored", facts("bump=no")).prints("kube|k3s|rke2", "now 1000\n");
+
+    Plan plan = restorer("127.0.0.1").lost("m1", "m2").build().plan();
+
+    assertThat(plan.warnings())
+        .anyMatch(warning -> warning.contains("not known to bump revisions"));
+    assertThat(plan.remaining()).contains("Restart the programs that watch this etcd.");
+  }
+
+  @Test
   void plan_factsOfTheHostThatCannotBeRead_refuses() {
     host.fails("etcd-restored", 1);
 

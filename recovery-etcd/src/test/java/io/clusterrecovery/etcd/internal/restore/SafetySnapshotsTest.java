@@ -96,6 +96,7 @@ class SafetySnapshotsTest {
         SystemdEtcd.unit("etcd"),
         Set.of(),
         Map.of(),
+        Map.of(),
         new Witnesses(List.of(), Map.of()),
         false,
         false,

@@ -14,9 +14,9 @@ import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
-import io.clusterrecovery.etcd.internal.platform.WatcherAdvice;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
 import java.util.List;
+import java.util.Optional;
 
 /** A restore on a master of OpenShift 4, by the scripts of its release. */
 public final class OpenShift4Restore implements Restoration {
@@ -79,20 +79,19 @@ public final class OpenShift4Restore implements Restoration {
       plan.change(changes.of(move));
     }
     if (order.source() == OpenShift4Source.OWN_DATA && !inPlace) {
-      plan.note(
+      plan.warn(
           "The new cluster keeps the id of the old one. Lost masters that start their old etcd later go on as the old cluster, so keep them off.");
-    }
-    if (!raisesRevisions()) {
-      plan.note(
-          "The script does not raise revisions above all that were seen, so watchers may have seen newer ones: "
-              + WatcherAdvice.ELSEWHERE
-              + ". The SDK restarts the control plane of this host.");
     }
   }
 
   @Override
   public boolean inPlace() {
     return inPlace;
+  }
+
+  @Override
+  public Optional<String> restoredDirectory() {
+    return Optional.of(OpenShift4Files.DATA);
   }
 
   /** A container runs without quorum as well as with it, so its running says nothing. */

@@ -100,7 +100,6 @@ final class OpenShift4Work {
   }
 
   private void save(RunContext run) {
-    order.gate().approach(run);
     new ReleaseScript(host, runId + "-backup", "cluster-backup.sh", order.limit())
         .run(OpenShift4HostScripts.command(OpenShift4HostScripts.SAVE, backupFolder()), run);
     OpenShift4HostScripts.run(host, OpenShift4HostScripts.MARK, backupFolder());
@@ -108,13 +107,11 @@ final class OpenShift4Work {
 
   /** The script takes the last file of each kind by name, each for itself; there is but one. */
   private void upload(Backup backup, RunContext run) {
-    order.gate().approach(run);
     SnapshotStaging.upload(backup.snapshot(), host, backupFolder() + "/snapshot_backup.db", run);
     String files = backupFolder() + "/static_kuberesources_backup.tar.gz";
     host.upload(Upload.of(backup.files(), files).mode("0600"), run::transferred);
     OpenShift4HostScripts.run(host, OpenShift4HostScripts.MARK, backupFolder());
     RestoredRevision.write(host, runId, backup.snapshot().contents().revision());
-    order.gate().approach(run);
   }
 
   private void copyData() {

@@ -23,6 +23,7 @@ import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses.Po
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodScripts;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** A restore on a master of OpenShift 4.1, by its own script. */
@@ -98,11 +99,9 @@ public final class OpenShift41Restore implements Restoration {
           "An earlier run of the script left these manifests; the SDK keeps them aside and does not start them: "
               + String.join(", ", forgotten));
     }
-    plan.note(
+    plan.warn(
         "All containers on %s stop, including workloads. It can take 15 minutes until the API answers again."
             .formatted(host.name()));
-    plan.note(
-        "The script cannot raise revisions, so watchers may have seen newer ones: restart the API servers, controllers and kubelets on all other hosts. On this host, the script restarts them.");
   }
 
   private void describe(OpenShift41Move move, Plan.Builder plan) {
@@ -118,6 +117,11 @@ public final class OpenShift41Restore implements Restoration {
   @Override
   public boolean inPlace() {
     return inPlace;
+  }
+
+  @Override
+  public Optional<String> restoredDirectory() {
+    return Optional.of(OpenShift41Facts.DATA_DIR);
   }
 
   /** A container runs without quorum as well as with it, so its running says nothing. */
@@ -155,12 +159,10 @@ public final class OpenShift41Restore implements Restoration {
   }
 
   private void upload(RunContext run) {
-    order.gate().approach(run);
     String to = runFolder + "/snapshot.db";
     run.change(
         change(OpenShift41Move.UPLOAD),
         () -> SnapshotStaging.upload(order.snapshot(), host, to, run));
-    order.gate().approach(run);
   }
 
   private void runScript(RunContext run) {
@@ -168,7 +170,6 @@ public final class OpenShift41Restore implements Restoration {
       script(OpenShift41HostScripts.NOTE_MANIFESTS, runFolder + "/manifests-before");
       HostFile.must(host, DataDirectoryScripts.noteUnit("kubelet", runFolder + "/unit-was"));
       RestoredRevision.write(host, run.runId(), order.snapshot().contents().revision());
-      order.gate().pass(run);
       String variables = runFolder + "/proxy";
       Secret assignments = proxy.assignments();
       if (assignments.reveal().length > 0) {
@@ -185,6 +186,7 @@ public final class OpenShift41Restore implements Restoration {
                   runFolder + "/snapshot.db",
                   member)
               .asRoot();
+      order.gate().pass(run);
       run.change(change(RUN_SCRIPT), () -> job.start(command));
     }
     RestoreScriptCheck.requireEnded(job.follow(() -> help(run), run), run);

@@ -25,9 +25,9 @@ import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
 import io.clusterrecovery.etcd.internal.platform.RestoreRoom;
-import io.clusterrecovery.etcd.internal.platform.WatcherAdvice;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Makes a survivor whose etcd the kubelet runs a cluster of one, by its own data. */
 public final class StaticPodOwnData implements Restoration {
@@ -81,7 +81,6 @@ public final class StaticPodOwnData implements Restoration {
   private void describe(Plan.Builder plan) {
     plan.fact("data directory", paths.dataDir() + ", owner " + facts.owner());
     plan.fact("image of etcd", etcd.image());
-    plan.note(WatcherAdvice.OWN_DATA);
     if (!inPlace()) {
       order.gate().changes().forEach(plan::change);
       plan.change(changes.manifestsAside()).change(changes.stop()).change(changes.copyAside());
@@ -98,6 +97,11 @@ public final class StaticPodOwnData implements Restoration {
   @Override
   public List<String> logged(List<String> phrases) {
     return pods.logged(etcd, phrases);
+  }
+
+  @Override
+  public Optional<String> restoredDirectory() {
+    return Optional.of(paths.dataDir());
   }
 
   @Override

@@ -89,6 +89,11 @@ public final class StaticPodRestore implements Restoration {
     return pods.logged(etcd, phrases);
   }
 
+  @Override
+  public Optional<String> restoredDirectory() {
+    return Optional.of(paths.dataDir());
+  }
+
   /** A container runs without quorum as well as with it, so its running says nothing. */
   @Override
   public boolean serving() {
@@ -99,7 +104,7 @@ public final class StaticPodRestore implements Restoration {
   public void carryOut(RunContext run) {
     String before = run.once("container-of-etcd", () -> pods.container(etcd));
     if (!inPlace()) {
-      aside.restore(run, () -> {});
+      aside.restore(run);
       order.gate().pass(run);
       run.change(changes.manifestsAside(), pods::moveAside);
       run.change(changes.stop(), () -> pods.stop(paths.unitState(), run));

@@ -1,7 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
 import io.clusterrecovery.Command;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.host.HostFile;
@@ -13,31 +12,21 @@ import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
  * Keeps a unit from starting while its data is copied or moved: an API server that fails without
  * etcd, and that systemd starts again, would start etcd as well. The drop-in is below {@code /run},
  * so after a reboot etcd starts as always, with its old data.
- *
- * <p>The guard is on while a file beside the drop-in exists. systemd tests the condition at each
- * start (systemd.unit(5), "Conditions and Asserts"), so only the drop-in needs a reload.
  */
 record CopyGuard(RemoteHost host, String unit) {
-  /** Arguments: drop-in, unit. Does nothing if systemd has read the drop-in. */
+  /** Argument: the drop-in. Its condition is that it does not exist itself. */
   private static final String INSTALL =
       """
       set -eu
       umask 022
-      if [ ! -e "$1" ]; then
-        mkdir -p -- "$(dirname "$1")"
-        printf '# The SDK replaces the data of this unit. A reboot removes this file.\\n' > "$1.part"
-        printf '[Unit]\\nConditionPathExists=!%s\\n' "$1.on" >> "$1.part"
-        mv -T "$1.part" "$1"
-        systemctl daemon-reload
-      elif ! systemctl show "$2" --property=DropInPaths | grep -qF -- "$1"; then
-        systemctl daemon-reload
-      fi
+      mkdir -p -- "$(dirname "$1")"
+      printf '# The SDK replaces the data of this unit. A reboot removes this file.\\n' > "$1.part"
+      printf '[Unit]\\nConditionPathExists=!%s\\n' "$1" >> "$1.part"
+      mv -T "$1.part" "$1"
+      systemctl daemon-reload
       """;
 
-  /** Arguments: drop-in, unit. */
-  private static final String TURN_ON = INSTALL + ": > \"$1.on\"\n";
-
-  /** Argument: the drop-in. */
+  /** Argument: the drop-in. The guard of an earlier release has a second file. */
   private static final String LIFT =
       """
       if [ -e "$1" ]; then
@@ -46,10 +35,6 @@ record CopyGuard(RemoteHost host, String unit) {
         systemctl daemon-reload || exit 1
       fi
       """;
-
-  /** Argument: the drop-in. An earlier release's drop-in names no second file, and is always on. */
-  private static final String LIFT_IF_OFF =
-      "[ ! -e \"$1.on\" ] && grep -qsF -- \"$1.on\" \"$1\" || exit 0\n" + LIFT;
 
   /**
    * Arguments: drop-in, unit. Without the files the condition holds, so the unit starts before
@@ -70,24 +55,10 @@ record CopyGuard(RemoteHost host, String unit) {
       fi
       """;
 
-  /** Has systemd read the guard, which is off, so that the stop does not wait for a reload. */
-  void install() {
-    script(INSTALL);
-  }
-
-  /** Removes the guard after a failure, unless an earlier attempt has turned it on. */
-  void withdraw(RecoveryException failure) {
-    try {
-      script(LIFT_IF_OFF);
-    } catch (RecoveryException e) {
-      failure.addSuppressed(e);
-    }
-  }
-
   /** Stops an etcd without quorum until it is started or the guard is lifted. */
   void stop(RestorePaths paths, RunContext run) {
     HostFile.must(host, DataDirectoryScripts.noteUnit(unit, paths.unitState()));
-    script(TURN_ON);
+    script(INSTALL);
     SystemdStop.withoutQuorum(unit, host, run);
   }
 

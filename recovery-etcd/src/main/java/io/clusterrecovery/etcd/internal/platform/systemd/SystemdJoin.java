@@ -86,6 +86,9 @@ public final class SystemdJoin implements Start {
       DataMounts.judge(host, dataDir, DataFate.MOVED, plan);
     }
     SystemdJoin join = new SystemdJoin(seen, users, host, paths, oldData, fenced);
+    if (member.stage() == Stage.NEW && !join.dropIn.exists()) {
+      UnloadedEdit.refusal(host, seen).ifPresent(plan::refuse);
+    }
     if (fenced) {
       plan.note(
           "An earlier restore keeps etcd on "

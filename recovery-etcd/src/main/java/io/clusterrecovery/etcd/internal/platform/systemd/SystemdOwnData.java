@@ -18,7 +18,6 @@ import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
 import io.clusterrecovery.etcd.internal.platform.RestoreRoom;
-import io.clusterrecovery.etcd.internal.platform.WatcherAdvice;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +76,9 @@ public final class SystemdOwnData implements Restoration {
 
   private void describe(HostFacts facts, Plan.Builder plan) {
     plan.fact("data directory", paths.dataDir() + ", owner " + facts.owner());
-    plan.note(WatcherAdvice.OWN_DATA);
+    if (!inPlace()) {
+      UnloadedEdit.refusal(host, seen).ifPresent(plan::refuse);
+    }
     if (isToBeCopied()) {
       RestoreRoom.ownDataRefusals(host.name(), facts).forEach(plan::refuse);
       ForceNewCluster.judge(host.name(), program.version(), order.learners(), plan);
@@ -109,6 +110,11 @@ public final class SystemdOwnData implements Restoration {
   @Override
   public boolean inPlace() {
     return swap.isDone();
+  }
+
+  @Override
+  public Optional<String> restoredDirectory() {
+    return Optional.of(paths.dataDir());
   }
 
   @Override

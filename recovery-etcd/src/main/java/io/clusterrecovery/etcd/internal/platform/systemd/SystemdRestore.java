@@ -3,7 +3,6 @@ package io.clusterrecovery.etcd.internal.platform.systemd;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
@@ -62,6 +61,9 @@ public final class SystemdRestore implements Restoration {
     aside.refusals().forEach(plan::refuse);
     DataMounts.judge(host, dataDir, DataFate.MOVED, plan);
     UnitFence.refusal(host, unit).ifPresent(plan::refuse);
+    if (!aside.inPlace()) {
+      UnloadedEdit.refusal(host, seen).ifPresent(plan::refuse);
+    }
     SystemdRestore restore = new SystemdRestore(seen, order, paths, facts, aside);
     restore.describe(plan);
     return restore;
@@ -84,6 +86,11 @@ public final class SystemdRestore implements Restoration {
   }
 
   @Override
+  public Optional<String> restoredDirectory() {
+    return Optional.of(paths.dataDir());
+  }
+
+  @Override
   public boolean serving() {
     return serving;
   }
@@ -92,13 +99,8 @@ public final class SystemdRestore implements Restoration {
   public void carryOut(RunContext run) {
     CopyGuard guard = new CopyGuard(host, unit);
     if (!inPlace()) {
-      try {
-        aside.restore(run, guard::install);
-        order.gate().pass(run);
-      } catch (RecoveryException e) {
-        guard.withdraw(e);
-        throw e;
-      }
+      aside.restore(run);
+      order.gate().pass(run);
       run.change(stopping(), () -> guard.stop(paths, run));
       aside.moveIn(run);
     }

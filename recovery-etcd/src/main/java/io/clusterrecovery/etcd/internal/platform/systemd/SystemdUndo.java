@@ -43,6 +43,9 @@ public final class SystemdUndo {
     Plan.Builder refusing = data.isRestored() ? plan : Plan.of("what cannot have read it", unit);
     CacheUndo users = new CacheUndo(data, caches.holders(false, refusing));
     SystemdUndo undo = new SystemdUndo(unit, users, host, data, !seen.unit().running());
+    if (undo.starts) {
+      UnloadedEdit.refusal(host, seen).ifPresent(plan::refuse);
+    }
     undo.planned().forEach(plan::change);
     return new Undo(
         data.stage(),

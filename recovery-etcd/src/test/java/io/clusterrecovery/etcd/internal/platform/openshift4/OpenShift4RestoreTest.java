@@ -263,6 +263,7 @@ class OpenShift4RestoreTest {
     }
 
     @Override
+    @SuppressWarnings("deprecation")
     public void approach(RunContext run) {}
 
     @Override

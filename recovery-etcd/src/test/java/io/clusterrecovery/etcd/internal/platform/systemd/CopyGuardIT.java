@@ -2,14 +2,11 @@ package io.clusterrecovery.etcd.internal.platform.systemd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdLab;
-import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,75 +58,40 @@ class CopyGuardIT {
   }
 
   @Test
-  void install_letsTheUnitStartUntilTheStop() {
-    guard.install();
+  void stop_keepsTheUnitFromStarting() {
+    stop();
+
+    assertThat(starts()).isFalse();
+  }
+
+  @Test
+  void stop_earlierReleaseLeftAGuardThatIsOff_guardsTheUnit() {
+    writeDropIn(DROP_IN + ".on");
     assertThat(starts()).isTrue();
 
     stop();
-    assertThat(starts()).isFalse();
-  }
-
-  @Test
-  void stop_rebootHasRemovedTheDropIn_guardsTheUnit() {
-    guard.install();
-    host.script("rm -r " + FOLDER + " && systemctl daemon-reload").orThrow();
-
-    stop();
 
     assertThat(starts()).isFalse();
   }
 
   @Test
-  void stop_earlierAttemptEndedBeforeTheReload_guardsTheUnit() {
+  void lift_guardOfAnEarlierReleaseThatIsOn_leavesNothing() {
     writeDropIn(DROP_IN + ".on");
-
-    stop();
-
+    host.run("touch", DROP_IN + ".on").orThrow();
     assertThat(starts()).isFalse();
-  }
 
-  @Test
-  void withdraw_guardIsOff_removesIt() {
-    guard.install();
-
-    withdraw();
+    guard.lift();
 
     assertNoGuard();
-  }
-
-  @Test
-  void withdraw_earlierAttemptStoppedTheUnit_keepsTheGuard() {
-    stop();
-    guard.install();
-
-    withdraw();
-
-    assertThat(starts()).isFalse();
-  }
-
-  @Test
-  void withdraw_guardOfAnEarlierRelease_keepsIt() {
-    writeDropIn(DROP_IN);
-    guard.install();
-
-    withdraw();
-
-    assertThat(starts()).isFalse();
   }
 
   private void stop() {
     guard.stop(RestorePaths.of("/root/data", "/root/run", true), RunContext.builder().build());
   }
 
-  private void withdraw() {
-    RefusedException failure = new RefusedException(List.of(CopyLock.refusal("a")));
-    guard.withdraw(failure);
-    assertThat(failure).hasNoSuppressedExceptions();
-  }
-
   private void writeDropIn(String absent) {
     host.script(
-            "mkdir %s && printf '[Unit]\\nConditionPathExists=!%s\\n' > %s"
+            "mkdir %s && printf '[Unit]\\nConditionPathExists=!%s\\n' > %s && systemctl daemon-reload"
                 .formatted(FOLDER, absent, DROP_IN))
         .orThrow();
   }

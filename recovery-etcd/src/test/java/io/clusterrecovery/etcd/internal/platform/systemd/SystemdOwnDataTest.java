@@ -135,6 +135,7 @@ class SystemdOwnDataTest {
     }
 
     @Override
+    @SuppressWarnings("deprecation")
     public void approach(RunContext run) {}
 
     @Override

@@ -1,0 +1,280 @@
+package io.clusterrecovery.etcd;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.mock;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Report;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.Upload;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.ssh.SshHost;
+import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.machine.Await;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.mockito.stubbing.Answer;
+
+/** The hosts of two "lost" members are on, and their etcds can come back at any moment. */
+// Takes about 120 s: six restores begin, and each looks twice at members that do not answer.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
+class ReturningMembersIT {
+  private static final String STOP = "systemctl kill -s KILL etcd; systemctl stop etcd";
+  private static final String START =
+      "systemctl reset-failed etcd; systemctl start --no-block etcd";
+  private static final String DROP_IN = "/etc/systemd/system/etcd.service.d/edit.conf";
+
+  /** Somebody has begun a restore by hand, into another directory. */
+  private static final String EDIT =
+      """
+      set -e
+      mkdir -p /etc/systemd/system/etcd.service.d
+      echo ETCD_DATA_DIR=/var/lib/by-hand > /etc/etcd/edit.env
+      printf '[Service]\\nEnvironmentFile=/etc/etcd/edit.env\\n' > %s
+      """
+          .formatted(DROP_IN);
+
+  private Path folder = Path.of("unset");
+  private Path snapshot = Path.of("unset");
+  private EtcdLab lab;
+  private SshHost a;
+  private SshHost b;
+  private SshHost c;
+  private long restoredRevision;
+
+  @BeforeAll
+  void boot(@TempDir Path temporary) throws Exception {
+    folder = temporary;
+    lab = EtcdLab.of("a", "b", "c");
+    a = lab.ssh(host("a"));
+    b = lab.ssh(host("b"));
+    c = lab.ssh(host("c"));
+    snapshot = folder.resolve("snapshot.db");
+    etcdctl("put", "/before", "v");
+    etcdctl("snapshot", "save", snapshot.toString());
+    a.upload(Upload.of(snapshot, "/root/s.db"), sent -> {});
+    host("a")
+        .script(
+            "etcdutl snapshot restore /root/s.db --data-dir /var/lib/by-hand --name a"
+                + " --initial-cluster a=$1 --initial-advertise-peer-urls $1"
+                    .replace("$1", "https://etcd-0.lab.test:2380"))
+        .orThrow();
+  }
+
+  @AfterAll
+  void stop() {
+    List.of(a, b, c).forEach(SshHost::close);
+    lab.close();
+  }
+
+  @Test
+  @Order(1)
+  void restore_quorumReturnsWhileTheToolRuns_keepsTheAcknowledgedWrite() throws Exception {
+    stopOthers();
+    RemoteHost slow =
+        before(
+            "chown -R --reference",
+            () -> {
+              startOthers();
+              Await.until("a write", Duration.ofMinutes(1), () -> writes("/acknowledged"));
+            });
+
+    Report report = book(restorer(slow).fromSnapshot(snapshot).build(), "gate").run();
+
+    assertThat(code(report)).isEqualTo(Code.QUORUM_IS_THERE);
+    assertThat(report.failure()).hasMessageContaining("Roll this run back");
+    assertThat(report.remaining()).noneMatch(task -> task.contains("wiped"));
+    assertThat(etcdctl("get", "/acknowledged", "--print-value-only")).isEqualTo("yes");
+    host("a").script("rm /var/lib/cluster-recovery/lock").orThrow();
+    restorer(a).fromSnapshot(snapshot).build().rollback();
+    assertThat(writes("/acknowledged")).isTrue();
+  }
+
+  @Test
+  @Order(2)
+  void plan_ownDataAfterAnEditOfTheDataDirectory_isRefusedBeforeAndAfterTheReload() {
+    stopOthers();
+    QuorumRestorer restorer = restorer(a).fromOwnData().build();
+    host("a").script(EDIT).orThrow();
+    assertThat(restorer.plan().refusals()).singleElement().asString().contains("changed on disk");
+
+    host("a").script("systemctl daemon-reload").orThrow();
+    assertThat(restorer.plan().refusals()).anyMatch(r -> r.found().contains("uses another one"));
+
+    undoEdit();
+  }
+
+  @Test
+  @Order(3)
+  void plan_lostHostThatIsEmptyOrDeniesTheLogin_leavesTheFirstAloneAndRefusesTheSecond() {
+    host("b").script("mv /var/lib/etcd/member /root/member").orThrow();
+    try (SshHost denied =
+        SshHost.at(host("c").address())
+            .user("nobody")
+            .identity(lab.lab.sshKey())
+            .knownHosts(lab.lab.knownHosts())
+            .build()) {
+      QuorumRestorerBuilder restorer =
+          restorer(a).fromSnapshot(snapshot).lostHost("b", b).lostHost("c", denied);
+      assertThat(restorer.build().plan().refusals())
+          .singleElement()
+          .asString()
+          .contains("acceptUncheckedHost(\"c\")");
+
+      Plan plan = restorer.acceptUncheckedHost("c").build().plan();
+
+      assertThat(plan.changes()).extracting(Change::on).containsOnly(a.name());
+      assertThat(plan.forced()).contains("acceptUncheckedHost(\"c\")");
+      assertThat(plan.vouched()).hasSize(2);
+    } finally {
+      host("b").script("mv /root/member /var/lib/etcd/member").orThrow();
+    }
+  }
+
+  @Test
+  @Order(4)
+  void restore_lostHostsWhoseEtcdCrashesOrIsStopped_fencesThemUntilTheRollback() {
+    host("b").script("mv /etc/etcd/pki/peer.key /root/ && " + START).orThrow();
+    QuorumRestorer restorer =
+        restorer(a)
+            .fromSnapshot(snapshot)
+            .lostHost("b", b)
+            .lostHost("c", c)
+            .requireWitness()
+            .build();
+
+    RestoreResult restored = restorer.restore();
+
+    host("b").script("mv /root/peer.key /etc/etcd/pki/").orThrow();
+    restoredRevision = restored.revision();
+    assertThat(restored.remaining()).isEmpty();
+    for (String name : List.of("b", "c")) {
+      assertThat(host(name).script("systemctl start etcd; systemctl is-active etcd").ok())
+          .isFalse();
+    }
+    assertThat(restorer.rollback(restored).remaining())
+        .singleElement()
+        .asString()
+        .startsWith("Restart");
+    Await.until("the old cluster", Duration.ofMinutes(1), () -> writes("/old"));
+  }
+
+  @Test
+  @Order(5)
+  void recovery_oldMembersStartAfterTheStop_stopsUntilTheyAreStopped() throws Exception {
+    stopOthers();
+    RemoteHost late = before("there was no etcd data", this::startOthers);
+    Runbook book = book(restorer(late).fromSnapshot(snapshot).build().pausing(), "old-members");
+
+    Report stopped = book.run();
+    assertThat(code(stopped)).isEqualTo(Code.LOST_MEMBER_ALIVE);
+    assertThat(stopped.remaining()).anyMatch(task -> task.startsWith("Stop these members"));
+    assertThat(code(book.resume())).isEqualTo(Code.LOST_MEMBER_ALIVE);
+
+    List.of("b", "c").forEach(name -> host(name).script(STOP).orThrow());
+    assertThat(book.resume().orThrow().remaining()).singleElement().asString().startsWith("Keep");
+    String header = etcdctl("get", "/before", "-w", "json");
+    assertThat(new ObjectMapper().readTree(header).at("/header/revision").asLong())
+        .as("the revision, after a restore that was rolled back")
+        .isGreaterThan(restoredRevision + 900_000_000);
+  }
+
+  @Test
+  @Order(6)
+  void restore_unitIsEditedAfterThePlan_isNoSuccess() {
+    host("a").script(STOP + "; rm -r /var/lib/etcd/member").orThrow();
+    RemoteHost edited = before("chown -R --reference", () -> host("a").script(EDIT).orThrow());
+    QuorumRestorer restorer =
+        restorer(edited).fromSnapshot(snapshot).acceptMemberListOfSnapshot().build();
+
+    assertThatThrownBy(restorer::restore)
+        .hasMessageContaining("VERIFICATION_FAILED")
+        .hasMessageContaining("does not have the restored data: its cluster id is");
+  }
+
+  private static Code code(Report failed) {
+    return requireNonNull(failed.failure(), "the run succeeded").code();
+  }
+
+  private void undoEdit() {
+    host("a").script("rm " + DROP_IN + " && systemctl daemon-reload").orThrow();
+  }
+
+  /** The survivor, where something happens before the first command with these words. */
+  private RemoteHost before(String words, Runnable happens) {
+    AtomicBoolean happened = new AtomicBoolean();
+    Answer<Object> real = delegatesTo(a);
+    return mock(
+        RemoteHost.class,
+        call -> {
+          if (call.getMethod().getName().equals("run")
+              && RecordingHost.whole(call.getArgument(0)).contains(words)
+              && !happened.getAndSet(true)) {
+            happens.run();
+          }
+          return real.answer(call);
+        });
+  }
+
+  private void stopOthers() {
+    List.of("b", "c").forEach(name -> host(name).script(STOP).orThrow());
+    lab.awaitNoLeader(host("a"));
+  }
+
+  private void startOthers() {
+    List.of("b", "c").forEach(name -> host(name).script(START).orThrow());
+  }
+
+  private boolean writes(String key) {
+    try (EtcdClient client =
+        EtcdEndpoints.of(lab.cluster(host("a"))).connect(lab.lab.etcd().endpoint(host("a")))) {
+      client.linearizableRead();
+      return etcdctl("put", key, "yes").equals("OK");
+    } catch (Exception notYet) {
+      return false;
+    }
+  }
+
+  private String etcdctl(String... arguments) throws Exception {
+    return lab.etcdctl(List.of(host("a")), arguments);
+  }
+
+  private Runbook book(QuorumRestorer restorer, String journal) {
+    Runbook.Builder book = Runbook.named("restore").journal(folder.resolve(journal));
+    book.step("restore quorum", restorer);
+    return book.build();
+  }
+
+  private QuorumRestorerBuilder restorer(RemoteHost survivor) {
+    return QuorumRestorer.on(survivor)
+        .etcd(lab.cluster(host("a")))
+        .member("a", URI.create("https://etcd-0.lab.test:2380"))
+        .lost("b", "c")
+        .withoutSafetySnapshots()
+        .method(SystemdEtcd.unit("etcd"));
+  }
+
+  private LabHost host(String name) {
+    return lab.lab.host(name);
+  }
+}
