@@ -56,9 +56,19 @@ final class CsrSix {
     }
   }
 
-  String[] kubectlArguments() {
+  /**
+   * {@return the arguments of one call for the client requests, and of one for the serving ones}
+   */
+  List<String[]> kubectlCalls() {
+    return List.of(kubectlArguments(CLIENT), kubectlArguments(SERVING));
+  }
+
+  private String[] kubectlArguments(String kind) {
     List<String> arguments = new ArrayList<>(List.of("certificate", "approve"));
-    changes().forEach(change -> arguments.add(name(change)));
+    changes().stream()
+        .filter(change -> change.endsWith(kind))
+        .map(CsrSix::name)
+        .forEach(arguments::add);
     return arguments.toArray(String[]::new);
   }
 

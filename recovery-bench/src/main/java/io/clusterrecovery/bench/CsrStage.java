@@ -11,6 +11,7 @@ import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -73,11 +74,19 @@ final class CsrStage implements AutoCloseable {
     return times.slowestSince(begun);
   }
 
-  /** Six requests are there; their names are given to kubectl. */
-  double byKubectl() {
+  /**
+   * Six requests are there; their names are given to two kubectl at the same time. One alone would
+   * wait for its own rate limit: it makes two calls for each request (kubectl,
+   * pkg/cmd/certificates/certificates.go), and after ten calls only five a second (client-go,
+   * rest.DefaultBurst and DefaultQPS).
+   */
+  double byKubectl() throws Exception {
     CsrSix six = posted();
+    List<String[]> calls = six.kubectlCalls();
     long start = System.nanoTime();
-    kubectl.run(six.kubectlArguments());
+    Future<String> first = runs.submit(() -> kubectl.run(calls.get(0)));
+    kubectl.run(calls.get(1));
+    first.get();
     double took = (System.nanoTime() - start) / 1e9;
     six.delete();
     return took;

@@ -57,7 +57,7 @@ final class Duel {
   private void add(double our, double their) {
     ours.add(our);
     theirs.add(their);
-    ratios.add(figure.goal().ratio(our, their));
+    ratios.add(our / their);
     tell.accept(
         String.format(
             Locale.ROOT,

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param ours the median of our side
  * @param theirs the median of their side, or null where there is none
  * @param unit the unit of both
- * @param ratio the median of the ratios of the rounds, or null where there is no other side
+ * @param ratio the median of ours divided by theirs in each round, or null where there is no other
+ *     side
  * @param goal what it had to reach
  * @param holds whether it did
  * @param rounds how many rounds there were

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 
 /** A process that recovers a control plane once, as its environment describes it. */
 public final class RecoverOnce {
+  static final String REPORT = "report.json";
+
   private RecoverOnce() {}
 
   /** Takes the folder that journal and report go to. */
@@ -26,7 +28,7 @@ public final class RecoverOnce {
               .build()
               .run();
     }
-    Files.writeString(folder.resolve("report.json"), report.toJson());
+    Files.writeString(folder.resolve(REPORT), report.toJson());
     System.out.println(report);
     System.exit(Exit.of(report.outcome()).status());
   }

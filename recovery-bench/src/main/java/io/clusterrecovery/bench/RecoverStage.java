@@ -4,6 +4,7 @@ import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.CloudChecks;
 import io.clusterrecovery.drill.DrillLab;
 import io.clusterrecovery.drill.DrillOptions;
+import io.clusterrecovery.drill.LabCloud;
 import io.clusterrecovery.drill.LabTools;
 import io.clusterrecovery.drill.MemberChecks;
 import io.clusterrecovery.drill.NodeChecks;
@@ -21,6 +22,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import software.amazon.awssdk.services.route53.model.Change;
+import software.amazon.awssdk.services.route53.model.ChangeAction;
+import software.amazon.awssdk.services.route53.model.RRType;
+import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
 /** A fresh lab of three whose two lost masters are gone and whose two new ones are there. */
 final class RecoverStage implements AutoCloseable {
@@ -29,13 +34,23 @@ final class RecoverStage implements AutoCloseable {
 
   private final DrillLab drill;
   private final Path folder;
+  private final Duration ttl;
 
-  private RecoverStage(DrillLab drill, Path folder) {
+  /**
+   * A process that has recovered the lab.
+   *
+   * @param start in seconds since 1970
+   */
+  record Ran(double start, double seconds, String printed) {}
+
+  private RecoverStage(DrillLab drill, Path folder, Duration ttl) {
+    this.ttl = ttl;
     this.drill = drill;
     this.folder = folder;
   }
 
-  static RecoverStage open() throws IOException {
+  /** {@return a lab whose masters' DNS records have that TTL} */
+  static RecoverStage open(Duration ttl) throws IOException {
     Lab lab =
         Lab.builder()
             .hosts("master-0", "master-1", "master-2")
@@ -44,6 +59,7 @@ final class RecoverStage implements AutoCloseable {
             .aws(true)
             .start();
     try {
+      setTtl(lab, ttl);
       Path folder = Files.createDirectory(lab.directory().resolve("recover"));
       DrillLab drill =
           DrillLab.prepare(
@@ -55,11 +71,37 @@ final class RecoverStage implements AutoCloseable {
       drill.lose(line -> {});
       DrillLab.NEW.forEach(lab::create);
       QuietMachine.await(0.6);
-      return new RecoverStage(drill, folder);
+      return new RecoverStage(drill, folder, ttl);
     } catch (IOException | RuntimeException e) {
       lab.close();
       throw e;
     }
+  }
+
+  private static void setTtl(Lab lab, Duration ttl) {
+    try (LabCloud cloud = LabCloud.of(lab.awsEndpoint())) {
+      List<Change> changes =
+          cloud
+              .route53()
+              .listResourceRecordSets(list -> list.hostedZoneId(lab.zoneId()))
+              .resourceRecordSets()
+              .stream()
+              .filter(set -> set.type() == RRType.A && set.name().startsWith("etcd-"))
+              .map(set -> withTtl(set, ttl))
+              .toList();
+      cloud
+          .route53()
+          .changeResourceRecordSets(
+              change ->
+                  change.hostedZoneId(lab.zoneId()).changeBatch(batch -> batch.changes(changes)));
+    }
+  }
+
+  private static Change withTtl(ResourceRecordSet set, Duration ttl) {
+    return Change.builder()
+        .action(ChangeAction.UPSERT)
+        .resourceRecordSet(set.toBuilder().ttl(ttl.toSeconds()).build())
+        .build();
   }
 
   /** {@return where the lab's AWS is} */
@@ -73,10 +115,9 @@ final class RecoverStage implements AutoCloseable {
   }
 
   /**
-   * Runs a process that is told of the lab by its environment, and gives how long it took; the lab
-   * is a healthy one afterwards.
+   * Runs a process that is told of the lab by its environment; the lab is a healthy one afterwards.
    */
-  double recoveredBy(List<String> command) throws IOException, InterruptedException {
+  Ran recoveredBy(List<String> command) throws IOException, InterruptedException {
     Path output = folder.resolve("output");
     ProcessBuilder process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
@@ -84,11 +125,13 @@ final class RecoverStage implements AutoCloseable {
     process
         .environment()
         .merge("PATH", drill.lab().bin().toString(), (old, bin) -> bin + ":" + old);
+    double startedAt = System.currentTimeMillis() / 1e3;
     long start = System.nanoTime();
     Process started = process.start();
     boolean ended = started.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
     double seconds = (System.nanoTime() - start) / 1e9;
     if (!ended || started.exitValue() != 0) {
+      started.descendants().forEach(ProcessHandle::destroyForcibly);
       started.destroyForcibly();
       throw new IllegalStateException(
           "%s %s:\n%s"
@@ -98,7 +141,7 @@ final class RecoverStage implements AutoCloseable {
                   Files.readString(output)));
     }
     requireRecovered();
-    return seconds;
+    return new Ran(startedAt, seconds, Files.readString(output));
   }
 
   private Map<String, String> variables() {
@@ -116,6 +159,7 @@ final class RecoverStage implements AutoCloseable {
     all.put("AWS_ENDPOINT_URL", lab.awsEndpoint().toString());
     all.put("LAB_ZONE", lab.zone());
     all.put("LAB_ZONE_ID", lab.zoneId());
+    all.put("LAB_DNS_TTL", String.valueOf(ttl.toSeconds()));
     all.put("LAB_TG_INTERNAL_ARN", lab.internalTargetGroup());
     all.put("LAB_TG_EXTERNAL_ARN", lab.externalTargetGroup());
     all.put("LAB_SNAPSHOT", drill.snapshot().toString());

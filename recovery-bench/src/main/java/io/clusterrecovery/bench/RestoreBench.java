@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 /**
  * Quorum is restored on a host to which the snapshot has just been copied: the SDK, which has
  * proven the file's digest there, against {@code etcdutl snapshot restore} and a start by hand.
+ * Both sides look at all voters once, right before they stop etcd.
  */
 final class RestoreBench implements Benchmark {
   private static final double SHARE = 1.0;
@@ -28,6 +29,7 @@ final class RestoreBench implements Benchmark {
         Duel duel = new Duel(figure, options.rounds(), tell);
         measured.add(duel.between(stage::ours, () -> stage.byHand(way)));
       }
+      tell.accept(stage.looks());
     }
     return measured;
   }

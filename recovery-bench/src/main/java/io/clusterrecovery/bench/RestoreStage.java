@@ -13,7 +13,9 @@ import io.clusterrecovery.testkit.LabHost;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 /** One of three etcd members is left, with a large database; it is restored again and again. */
@@ -28,18 +30,25 @@ final class RestoreStage implements AutoCloseable {
       cp -a /root/saved /var/lib/etcd && sync && systemctl start --no-block etcd
       """;
 
-  private static final String BY_HAND =
+  private static final String RESTORE_ASIDE =
       """
       . /etc/etcd/etcd.env
       etcdutl snapshot restore %s --data-dir /var/lib/etcd-new \
         --name "$ETCD_NAME" --initial-cluster "$ETCD_NAME=$ETCD_INITIAL_ADVERTISE_PEER_URLS" \
         --initial-cluster-token by-hand ${raise:-} \
         --initial-advertise-peer-urls "$ETCD_INITIAL_ADVERTISE_PEER_URLS" || exit 1
+      """
+          .formatted(PROVEN);
+
+  private static final String SWAP =
+      """
       systemctl stop etcd
       mv /var/lib/etcd /var/lib/etcd-old && mv /var/lib/etcd-new /var/lib/etcd || exit 1
       systemctl start etcd
-      """
-          .formatted(PROVEN);
+      """;
+
+  /** The SDK's default limit for one call to etcd. */
+  private static final String CALL_LIMIT = "5s";
 
   private final Lab lab;
   private final LabHost survivor;
@@ -47,6 +56,8 @@ final class RestoreStage implements AutoCloseable {
   private final SshHost ssh;
   private final Tool etcdctl;
   private final Path snapshot;
+  private final List<Double> ourLooks = new ArrayList<>();
+  private final List<Double> looksByHand = new ArrayList<>();
 
   private RestoreStage(Lab lab) {
     this.lab = lab;
@@ -93,7 +104,9 @@ final class RestoreStage implements AutoCloseable {
   double ours() {
     survivor.script(RESET).orThrow();
     RunSpan span = RunSpan.ofRestore();
-    RunContext.builder().listener(span).build().carryOut(restorer());
+    RunSpan look = RunSpan.ofLastLook();
+    RunContext.builder().listener(span.andThen(look)).build().carryOut(restorer());
+    ourLooks.add(look.seconds());
     return span.seconds();
   }
 
@@ -102,9 +115,36 @@ final class RestoreStage implements AutoCloseable {
     survivor.script(RESET + "rm -f " + PROVEN).orThrow();
     ssh.upload(Upload.of(snapshot, PROVEN), progress -> {});
     long start = System.nanoTime();
-    survivor.script(way.begin() + BY_HAND).orThrow();
+    survivor.script(way.begin() + RESTORE_ASIDE).orThrow();
+    looksByHand.add(lookAtAllVoters());
+    survivor.script(SWAP).orThrow();
     etcdctl.run("get", "any");
     return (System.nanoTime() - start) / 1e9;
+  }
+
+  /** {@return the seconds in which etcdctl tries a read on all voters at the same time} */
+  private double lookAtAllVoters() {
+    Tool all = tools.etcdctl(lab.hosts());
+    long start = System.nanoTime();
+    try {
+      all.run(
+          "endpoint", "health", "--dial-timeout=" + CALL_LIMIT, "--command-timeout=" + CALL_LIMIT);
+    } catch (IllegalStateException e) {
+      if (!String.valueOf(e.getMessage()).contains("unhealthy cluster")) {
+        throw e;
+      }
+      return (System.nanoTime() - start) / 1e9;
+    }
+    throw new IllegalStateException("etcd has quorum, though two of three members are off");
+  }
+
+  /** {@return how much of each side's time was the look at all voters} */
+  String looks() {
+    return String.format(
+        Locale.ROOT,
+        "of that, the look at all voters: ours %.3f s, theirs %.3f s",
+        Duel.median(ourLooks),
+        Duel.median(looksByHand));
   }
 
   private QuorumRestorer restorer() {

@@ -28,6 +28,15 @@ final class RunSpan implements EventListener {
                 && wait.awaited().equals("restored etcd reads and writes"));
   }
 
+  /** From the restore tool's end to the stop of etcd: the last look at all voters. */
+  static RunSpan ofLastLook() {
+    return new RunSpan(
+        e ->
+            e instanceof Event.ChangeFinished change
+                && change.change().what().equals("restore the snapshot aside"),
+        e -> begins(e, "stop etcd"));
+  }
+
   /** From the add of a learner to its vote. */
   static RunSpan ofGrowth() {
     return new RunSpan(

@@ -1,7 +1,6 @@
 package io.clusterrecovery.bench;
 
 import io.clusterrecovery.Master;
-import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.aws.LoadBalancerUpdater;
@@ -14,12 +13,11 @@ import io.clusterrecovery.site.RecoverySite;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.ssh.SshHost;
 import io.kubernetes.client.openapi.ApiClient;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Masters that run etcd and the control plane under systemd, with AWS for names and load balancer.
- * Closing them closes their connections.
+ * The SDK has its default settings. Closing them closes their connections.
  */
 final class SystemdMasters implements AutoCloseable {
   private final LabCloud cloud;
@@ -32,7 +30,6 @@ final class SystemdMasters implements AutoCloseable {
     this.cloud = clients.join();
     LoadBalancerUpdaterBuilder balancer = LoadBalancerUpdater.on(cloud.balancing());
     inputs.targetGroups().forEach(balancer::targetGroup);
-    // Resolvers of these hosts keep no answers, so there is nothing to wait for after the change.
     this.site =
         RecoverySite.on(
                 SitePlatform.of(
@@ -41,7 +38,6 @@ final class SystemdMasters implements AutoCloseable {
             .survivor(inputs.survivor())
             .lost(inputs.lost().toArray(Master[]::new))
             .masters(inputs.masters().toArray(Master[]::new))
-            .order(RecoveryOrder.SIDE_BY_SIDE)
             .hosts(master -> host(master, inputs))
             .etcd(
                 EtcdCluster.at(inputs.endpoint())
@@ -52,10 +48,7 @@ final class SystemdMasters implements AutoCloseable {
             .backupsIn(inputs.backups())
             .peerUrls(inputs.peerUrl(0), inputs.peerUrl(1), inputs.peerUrl(2))
             .dns(
-                DnsUpdater.on(cloud.route53())
-                    .zone(inputs.zoneId())
-                    .oldTtlLimit(Duration.ZERO)
-                    .asPort(),
+                DnsUpdater.on(cloud.route53()).zone(inputs.zoneId()).asPort(),
                 "etcd-0",
                 "etcd-1",
                 "etcd-2")

@@ -48,22 +48,22 @@ final class UploadBench implements Benchmark {
     if (figures.want(WARM)) {
       sides.ours(false).measure();
     }
-    figures.between(WARM, Goal.speed(1.0), sides.ours(false), sides.scp("-c", GCM));
+    figures.between(WARM, Goal.share(1.0), sides.ours(false), sides.scp("-c", GCM));
     if (figures.want(PROCESS)) {
-      figures.between(PROCESS, Goal.speed(1.1), sides.ourProcess(false), sides.scp());
+      figures.between(PROCESS, Goal.share(1 / 1.1), sides.ourProcess(false), sides.scp());
     }
     if (figures.want(SECOND)) {
       // The first round begins with the second upload.
       sides.ours(true).measure();
     }
-    figures.between(SECOND, Goal.speed(20), sides::again, sides.ours(true));
+    figures.between(SECOND, Goal.share(0.05), sides::again, sides.ours(true));
   }
 
   private static void slow(UploadStage stage, Figures figures, double ratio) throws Exception {
     if (figures.want(SLOW) || figures.want(VERIFYING)) {
       try (LabLine line = stage.line(200, Duration.ofMillis(20))) {
         UploadSides sides = new UploadSides(stage, stage.over(line), figures.tell());
-        figures.between(SLOW, Goal.speed(0.92 * ratio), sides.ourProcess(true), sides.scp());
+        figures.between(SLOW, Goal.share(1 / (0.92 * ratio)), sides.ourProcess(true), sides.scp());
         figures.between(VERIFYING, Goal.share(1.05), sides.ours(true), sides.unverified());
       }
     }
@@ -73,7 +73,7 @@ final class UploadBench implements Benchmark {
     if (figures.want(FAST)) {
       try (LabLine line = stage.line(1000, Duration.ofMillis(1))) {
         UploadSides sides = new UploadSides(stage, stage.over(line), figures.tell());
-        figures.between(FAST, Goal.speed(1.1), sides.ourProcess(false), sides.scp());
+        figures.between(FAST, Goal.share(1 / 1.1), sides.ourProcess(false), sides.scp());
       }
     }
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BenchTest {
   private static final Measurement HELD =
-      new Measurement("a, against b", 1, 2.5, "s", 2.5, "≥ 1.20x", true, 5);
+      new Measurement("a, against b", 1, 2.5, "s", 0.4, "≤ 1.20x", true, 5);
   private static final Measurement MISSED =
       new Measurement("alone", 3, null, "s", null, "≤ 2.0", false, 5);
 
@@ -32,7 +32,7 @@ class BenchTest {
     assertThat(run(List.of(HELD), "some")).isEqualTo(Exit.HELD);
     assertThat(printed())
         .contains("figure        ours     theirs   ratio    goal     holds  rounds\n")
-        .contains("a, against b  1.000 s  2.500 s  2.500 x  ≥ 1.20x  yes    5\n");
+        .contains("a, against b  1.000 s  2.500 s  0.400 x  ≤ 1.20x  yes    5\n");
   }
 
   @Test
@@ -45,7 +45,7 @@ class BenchTest {
     assertThat(names)
         .toIterable()
         .containsExactly("figure", "ours", "theirs", "unit", "ratio", "goal", "holds", "rounds");
-    assertThat(all.get(0).get("ratio").doubleValue()).isEqualTo(2.5);
+    assertThat(all.get(0).get("ratio").doubleValue()).isEqualTo(0.4);
     assertThat(all.get(1).get("theirs").isNull()).isTrue();
     assertThat(all.get(1).get("holds").booleanValue()).isFalse();
   }

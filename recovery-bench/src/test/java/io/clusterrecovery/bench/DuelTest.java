@@ -13,15 +13,15 @@ class DuelTest {
 
   @Test
   void between_severalRounds_takesTheMedianOfTheRatiosInsideEach() throws Exception {
-    // The ratios are 2, 1 and 4; that of the medians would be 10 / 4.
-    Measurement speed = duel(Goal.speed(1.9), 3).between(side("o", 4, 5, 4), side("t", 8, 5, 16));
-    assertThat(speed).isEqualTo(new Measurement("figure", 4, 8.0, "s", 2.0, "≥ 1.90x", true, 3));
-    assertThat(told).hasSize(3).first().asString().contains("ours 4.000 s, theirs 8.000 s");
+    // The ratios are 0.5, 1 and 0.2; that of the medians would be 4 / 6.
+    Measurement share = duel(Goal.share(0.55), 3).between(side("o", 3, 5, 4), side("t", 6, 5, 20));
+    assertThat(share).isEqualTo(new Measurement("figure", 4, 6.0, "s", 0.5, "≤ 0.55x", true, 3));
+    assertThat(told).hasSize(3).first().asString().contains("ours 3.000 s, theirs 6.000 s");
   }
 
   @Test
   void between_evenAndOddRounds_changesWhoIsFirst() throws Exception {
-    duel(Goal.speed(1), 4).between(side("o", 1, 1, 1, 1), side("t", 1, 1, 1, 1));
+    duel(Goal.share(1), 4).between(side("o", 1, 1, 1, 1), side("t", 1, 1, 1, 1));
     assertThat(order).hasToString("ottootto");
   }
 
@@ -29,6 +29,12 @@ class DuelTest {
   void between_goalOnTheTime_isMissedAboveIt() throws Exception {
     Measurement share = duel(Goal.share(0.6), 2).between(side("o", 6, 8), side("t", 10, 10));
     assertThat(share).isEqualTo(new Measurement("figure", 7, 10.0, "s", 0.7, "≤ 0.60x", false, 2));
+  }
+
+  @Test
+  void between_noGoal_holdsWithAnyRatio() throws Exception {
+    Measurement shown = duel(Goal.none(), 1).between(side("o", 9), side("t", 3));
+    assertThat(shown).isEqualTo(new Measurement("figure", 9, 3.0, "s", 3.0, "none", true, 1));
   }
 
   @Test
