@@ -94,6 +94,18 @@ class SecondReleaseFilesTest {
   }
 
   @Test
+  void run_runbookPlanThatDiffers_isRefusedAsOfAnotherVersion() throws IOException {
+    RunbookPlan accepted = RunbookPlan.fromJson(text("runbook-plan.json"));
+    world.values.put("b", "other");
+
+    assertThatThrownBy(() -> book("größe", "b").build().run(accepted))
+        .isInstanceOfSatisfying(
+            RefusedException.class,
+            e -> assertThat(e.code()).isEqualTo(Code.PLAN_OF_OTHER_VERSION));
+    assertThat(world.writes).isEmpty();
+  }
+
+  @Test
   void toJson_report_hasEveryLineThatItHad() throws IOException {
     String stored = text("failed-report.json");
 

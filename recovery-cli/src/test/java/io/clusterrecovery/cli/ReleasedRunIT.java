@@ -60,7 +60,7 @@ class ReleasedRunIT {
   }
 
   @Test
-  void resume_releasedRunWithANewMaster_bringsTheControlPlaneBack() throws Exception {
+  void resume_releasedRunWithANewMaster_asksAgainAndRecovers() throws Exception {
     String address = lab.create("master-2").address();
     String[] tonight = {
       "site.yaml", "--lost=master-1", "--snapshot=snapshot.db", "--new=master-2=" + address
@@ -71,6 +71,11 @@ class ReleasedRunIT {
 
     String run = begunAndKilled(tonight);
     assertFieldsAreKept("report", "--json");
+
+    // The released plan did not show the new master's address.
+    assertThat(typed.status("resume", run)).isEqualTo(5);
+    assertThat(typed.out() + typed.err()).contains("PLAN_OF_OTHER_VERSION", address, "--accept");
+    // First to the new plan, then to the release of the controllers.
     answering("yes\nyes\n", () -> typed.recover("resume", run));
 
     assertThat(typed.nodes(survivor))
