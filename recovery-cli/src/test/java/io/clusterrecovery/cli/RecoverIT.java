@@ -77,7 +77,10 @@ class RecoverIT {
     assertThat(typed.out()).startsWith("recommended      master-0");
 
     String[] tonight = {
-      "site.yaml", "--lost=master-1", "--snapshot=snapshot.db", "--new=master-2=" + fresh.address(),
+      "site.yaml",
+      "--lost=master-1",
+      "--snapshot=" + folder.resolve("snapshot.db"),
+      "--new=master-2=" + fresh.address(),
     };
     typed.recover(with(tonight, "plan", "--json"));
     assertThat(RunbookPlan.fromJson(typed.out()).refusals()).isEmpty();
