@@ -16,4 +16,9 @@ public record ApiServerLease(String address, String key, long version) {
     requireNonNull(address, "address");
     requireNonNull(key, "key");
   }
+
+  @Override
+  public String toString() {
+    return Printable.record(this);
+  }
 }

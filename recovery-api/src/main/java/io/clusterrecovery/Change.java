@@ -57,12 +57,12 @@ public record Change(String id, String what, String on, String from, String to, 
     return changed.isEmpty()
         ? "\n  nothing was changed"
         : changed.stream()
-            .map(change -> "\n  changed: " + change.phrase())
+            .map(change -> "\n  changed: " + Printable.line(change.phrase()))
             .collect(Collectors.joining());
   }
 
   @Override
   public String toString() {
-    return "%s: from %s to %s".formatted(phrase(), from, to);
+    return Printable.line("%s: from %s to %s".formatted(phrase(), from, to));
   }
 }

@@ -107,7 +107,7 @@ public record Command(
   @Override
   public String toString() {
     List<String> shown = arguments.stream().map(Command::firstLine).toList();
-    return (user == RunAs.ROOT ? "sudo " : "") + String.join(" ", shown);
+    return Printable.line((user == RunAs.ROOT ? "sudo " : "") + String.join(" ", shown));
   }
 
   /** A script as an argument would fill the screen. */

@@ -30,7 +30,26 @@ public record CommandResult(
     return exitStatus == 0;
   }
 
-  /** {@return the standard output without white space at its ends} */
+  /**
+   * {@return all of the standard output} Use this to parse output: {@link #out()} may lack the
+   * beginning.
+   *
+   * @throws RefusedException with {@link Code#FILE_TOO_LARGE} if a part of the output was not kept
+   */
+  public String wholeOut() {
+    if (dropped > 0) {
+      throw new RefusedException(
+          new Refusal(
+              Code.FILE_TOO_LARGE,
+              "A command on a host printed %d bytes more than the SDK keeps, so its output is incomplete."
+                  .formatted(dropped),
+              "Find out why the command prints so much. For large content, write a file and download it."),
+          null);
+    }
+    return out;
+  }
+
+  /** {@return {@link #out()} without white space at its ends} */
   public String text() {
     return out.strip();
   }
@@ -40,6 +59,11 @@ public record CommandResult(
     String shown = (err.isBlank() ? out : err).strip().replaceAll("\\s*\\R\\s*", " | ");
     String tail = shown.length() <= 300 ? shown : "…" + shown.substring(shown.length() - 300);
     String end = "exit status " + exitStatus + (signal == null ? "" : " (signal " + signal + ")");
-    return end + (tail.isEmpty() ? "" : ": " + tail);
+    return end + (tail.isEmpty() ? "" : ": " + Printable.line(tail));
+  }
+
+  @Override
+  public String toString() {
+    return Printable.record(this);
   }
 }

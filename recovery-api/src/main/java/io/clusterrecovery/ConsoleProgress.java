@@ -27,6 +27,9 @@ public final class ConsoleProgress implements EventListener {
   private final Deque<String> said = new ArrayDeque<>();
   private Instant start = Instant.EPOCH;
 
+  /** The step and the change that are going on, the innermost first. */
+  private final Deque<String> doing = new ArrayDeque<>();
+
   private ConsoleProgress(PrintStream out, LiveLine live) {
     this.out = out;
     this.live = live;
@@ -61,9 +64,9 @@ public final class ConsoleProgress implements EventListener {
     if (event instanceof Event.StepStarted e) {
       said.clear();
       line(e, e.step());
-      live.show(since(e), e.step());
+      begin(e, e.step());
     } else if (event instanceof Event.StepFinished e) {
-      live.hide();
+      end(e.step());
       ended(e);
     } else if (event instanceof Event.Planned e) {
       // Somebody may be asked now, on the same line.
@@ -85,9 +88,9 @@ public final class ConsoleProgress implements EventListener {
     if (event instanceof Event.ChangeStarted e) {
       String change = e.change().phrase();
       line(e, "  " + change);
-      live.show(since(e), change);
+      begin(e, change);
     } else if (event instanceof Event.ChangeFinished e) {
-      live.hide();
+      end(e.change().phrase());
       if (e.outcome() != Outcome.DONE) {
         failed(e, e.change().phrase(), e.outcome());
       }
@@ -103,7 +106,23 @@ public final class ConsoleProgress implements EventListener {
     }
   }
 
+  private void begin(Event event, String work) {
+    doing.push(work);
+    live.show(since(event), work);
+  }
+
+  private void end(String work) {
+    doing.remove(work);
+    live.hide();
+  }
+
+  /** A plan waits outside of any step, and its line must not stay on a prompt. */
   private void waited(Event.WaitFinished event) {
+    if (doing.isEmpty()) {
+      live.hide();
+    } else {
+      live.show(since(event), doing.element());
+    }
     if (event.outcome() != Outcome.DONE) {
       failed(event, "waiting for: " + event.awaited(), event.outcome());
     } else if (event.took().compareTo(WORTH_TELLING) > 0) {
@@ -137,8 +156,8 @@ public final class ConsoleProgress implements EventListener {
   }
 
   private void remember(String text) {
-    said.add(text);
-    if (said.size() > LAST_LINES) {
+    text.lines().map(Printable::lines).forEach(said::add);
+    while (said.size() > LAST_LINES) {
       said.remove();
     }
   }

@@ -57,6 +57,6 @@ public record Decision(Instant at, Kind kind, String what, String by) {
 
   @Override
   public String toString() {
-    return "%s %s %s".formatted(at, by, DecisionText.words(this));
+    return Printable.line("%s %s %s".formatted(at, by, DecisionText.words(this)));
   }
 }

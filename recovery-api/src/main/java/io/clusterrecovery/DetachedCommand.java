@@ -41,5 +41,10 @@ public interface DetachedCommand {
    * @param text the line without its end
    * @param nextByte where the next line begins
    */
-  record OutputLine(String text, long nextByte) {}
+  record OutputLine(String text, long nextByte) {
+    @Override
+    public String toString() {
+      return Printable.record(this);
+    }
+  }
 }

@@ -40,7 +40,12 @@ public sealed interface Event {
   /** A wait continues; sent when the observed state has changed. */
   record WaitProgress(
       Instant at, String step, String awaited, String seen, Duration elapsed, Duration limit)
-      implements Event {}
+      implements Event {
+    @Override
+    public String toString() {
+      return Printable.record(this);
+    }
+  }
 
   /** A wait ended. */
   record WaitFinished(
@@ -52,8 +57,18 @@ public sealed interface Event {
 
   /** A call failed with a temporary error and will be tried again. */
   record Retried(Instant at, String step, String call, int attempt, String failure)
-      implements Event {}
+      implements Event {
+    @Override
+    public String toString() {
+      return Printable.record(this);
+    }
+  }
 
   /** A line of output, or a remark. */
-  record Line(Instant at, String step, String text) implements Event {}
+  record Line(Instant at, String step, String text) implements Event {
+    @Override
+    public String toString() {
+      return Printable.record(this);
+    }
+  }
 }

@@ -18,6 +18,6 @@ public record Fact(String name, String value) {
 
   @Override
   public String toString() {
-    return name + ": " + value;
+    return Printable.line(name + ": " + value);
   }
 }

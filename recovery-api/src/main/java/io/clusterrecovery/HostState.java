@@ -71,7 +71,12 @@ public record HostState(
    * @param from the start of the validity
    * @param until the end of the validity
    */
-  public record CertificateSpan(String path, String subject, Instant from, Instant until) {}
+  public record CertificateSpan(String path, String subject, Instant from, Instant until) {
+    @Override
+    public String toString() {
+      return Printable.record(this);
+    }
+  }
 
   /** What stays as it is when nobody changes it. */
   List<Fact> facts() {
@@ -98,5 +103,10 @@ public record HostState(
                     "%s: %d bytes free at %s"
                         .formatted(host, e.getValue().freeBytes(), e.getKey()));
     return Stream.concat(Stream.of(host + ": clock " + clock), free).toList();
+  }
+
+  @Override
+  public String toString() {
+    return Printable.record(this);
   }
 }

@@ -32,7 +32,7 @@ public final class JournalCopy {
    */
   public static List<RunId> runsOn(RemoteHost host) {
     CommandResult listed = host.run(Command.of("/bin/sh", "-c", LIST).asRoot());
-    return listed.out().lines().map(RunId::new).sorted(newestFirst()).toList();
+    return listed.wholeOut().lines().map(RunId::new).sorted(newestFirst()).toList();
   }
 
   /** An id begins with the time at which its run began. */

@@ -86,7 +86,7 @@ final class LiveLine {
       return;
     }
     Duration since = Clock.system().elapsed().minus(begun);
-    String line = "%8s  %s".formatted(ConsoleProgress.seconds(since), text.replace('\n', ' '));
+    String line = "%8s  %s".formatted(ConsoleProgress.seconds(since), Printable.line(text));
     to.print(TO_THE_START + (line.length() > WIDTH ? line.substring(0, WIDTH - 1) + "…" : line));
     to.flush();
     drawn = true;

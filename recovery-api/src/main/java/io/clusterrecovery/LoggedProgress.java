@@ -35,18 +35,18 @@ public final class LoggedProgress implements EventListener {
   public void on(Event event) {
     String text = text(event).strip();
     if (!text.isEmpty()) {
-      log.atLevel(level(event)).addKeyValue("step", event.step()).log("{}", text);
+      log.atLevel(level(event)).addKeyValue("step", Printable.line(event.step())).log("{}", text);
     }
   }
 
   private static String text(Event event) {
     if (event instanceof Event.Planned e) {
-      return e.plan().details();
+      return Printable.lines(e.plan().details());
     } else if (event instanceof Event.Transfer e) {
       TransferProgress p = e.progress();
-      return p.bytes() < p.total() ? "" : p.file() + " is on " + p.host();
+      return p.bytes() < p.total() ? "" : Printable.line(p.file() + " is on " + p.host());
     }
-    return EventText.of(event);
+    return Printable.line(EventText.of(event).strip());
   }
 
   private static Level level(Event event) {

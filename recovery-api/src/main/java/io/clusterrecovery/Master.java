@@ -81,6 +81,6 @@ public record Master(String name, String address) {
 
   @Override
   public String toString() {
-    return name + " at " + address;
+    return Printable.line(name + " at " + address);
   }
 }

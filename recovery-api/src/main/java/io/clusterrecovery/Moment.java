@@ -55,6 +55,6 @@ public record Moment(
   public String toString() {
     String ended = outcome == null ? "" : " (" + outcome + ")";
     String took = millis == 0 ? "" : ", " + Durations.words(Duration.ofMillis(millis));
-    return "%s %s %s%s%s".formatted(at, kind, what, took, ended);
+    return Printable.line("%s %s %s%s%s".formatted(at, kind, what, took, ended));
   }
 }

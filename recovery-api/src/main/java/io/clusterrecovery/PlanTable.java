@@ -15,7 +15,7 @@ final class PlanTable {
   }
 
   static String warnings(List<String> warnings) {
-    return warnings.stream().map(w -> "WARNING: " + w + "\n").collect(Collectors.joining());
+    return warnings.stream().map(w -> line("WARNING: " + w)).collect(Collectors.joining());
   }
 
   /** {@return the plan without what the plan of the runbook says once for all steps} */
@@ -26,14 +26,15 @@ final class PlanTable {
   private static String table(Plan plan, List<String> notes) {
     StringBuilder text = new StringBuilder();
     text.append(
-        "Plan: %s, %s (fingerprint %s)\n"
-            .formatted(plan.operation(), plan.target(), plan.fingerprint()));
+        line(
+            "Plan: %s, %s (fingerprint %s)"
+                .formatted(plan.operation(), plan.target(), plan.fingerprint())));
     plan.facts().stream()
         .filter(f -> !f.name().equals(Plan.WARNING) && !f.name().equals(Plan.REMAINS))
-        .forEach(f -> text.append("  found   %s: %s\n".formatted(f.name(), f.value())));
-    plan.forced().forEach(f -> text.append("  forced  %s\n".formatted(f)));
-    notes.forEach(n -> text.append("  note    %s\n".formatted(n)));
-    plan.refusals().forEach(r -> text.append("  REFUSED %s\n".formatted(r)));
+        .forEach(f -> text.append(line("  found   " + f)));
+    plan.forced().forEach(f -> text.append(line("  forced  " + f)));
+    notes.forEach(n -> text.append(line("  note    " + n)));
+    plan.refusals().forEach(r -> text.append(line("  REFUSED " + r)));
     text.append(plan.changes().isEmpty() ? "  " + nothing(plan) : table(plan.changes()));
     return text.toString().stripTrailing();
   }
@@ -53,5 +54,9 @@ final class PlanTable {
       rows.add(List.of(c.what(), c.on(), c.from(), c.to(), undo));
     }
     return TextTable.of(rows).lines().map(l -> "  " + l + "\n").collect(Collectors.joining());
+  }
+
+  private static String line(String text) {
+    return Printable.line(text) + "\n";
   }
 }

@@ -44,10 +44,10 @@ public record PreflightReport(
   public String toString() {
     StringBuilder text = new StringBuilder(isClear() ? "No problems found.\n" : "");
     problems.forEach(p -> text.append("  PROBLEM %s\n".formatted(p)));
-    warnings.forEach(w -> text.append("  warning %s\n".formatted(w)));
+    warnings.forEach(w -> text.append("  warning %s\n".formatted(Printable.line(w))));
     for (HostState host : hosts.values()) {
       host.facts().forEach(f -> text.append("  found   %s\n".formatted(f)));
-      host.notes().forEach(n -> text.append("  found   %s\n".formatted(n)));
+      host.notes().forEach(n -> text.append("  found   %s\n".formatted(Printable.line(n))));
     }
     return text.toString().stripTrailing();
   }

@@ -17,4 +17,9 @@ public record PrintedLine(Stream stream, String text, long missed) {
     /** Standard error. */
     ERR
   }
+
+  @Override
+  public String toString() {
+    return Printable.record(this);
+  }
 }

@@ -22,7 +22,9 @@ public record Progress(
       return ended ? "ended before the first step" : "not started";
     }
     String now = ended ? "ended" : doing;
-    return "step %d of %d '%s', %s%s"
-        .formatted(number, of, step, Durations.words(elapsed), now.isEmpty() ? "" : ": " + now);
+    return Printable.line(
+        "step %d of %d '%s', %s%s"
+            .formatted(
+                number, of, step, Durations.words(elapsed), now.isEmpty() ? "" : ": " + now));
   }
 }

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link TimedOutException}: the changes in {@link #changed()} were made, but a wait reached
  *       its limit.
  * </ul>
+ *
+ * <p>The message is {@linkplain Printable escaped}; the accessors have the true text.
  */
 public abstract sealed class RecoveryException extends RuntimeException
     permits RefusedException, StepFailedException, TimedOutException {

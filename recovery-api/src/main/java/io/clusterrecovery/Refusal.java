@@ -19,6 +19,6 @@ public record Refusal(Code code, String found, String next) {
 
   @Override
   public String toString() {
-    return code + ": " + found + " Next: " + next;
+    return Printable.line(code + ": " + found + " Next: " + next);
   }
 }

@@ -30,7 +30,8 @@ public interface RemoteHost extends AutoCloseable {
   }
 
   /**
-   * Runs a command and waits until it ends, with any exit status.
+   * Runs a command and waits until it ends, with any exit status. Of long output only the end is
+   * kept; {@link CommandResult#wholeOut()} refuses such output.
    *
    * @throws RefusedException if the command was not started
    * @throws StepFailedException if the connection broke in the meantime: it is unknown whether the

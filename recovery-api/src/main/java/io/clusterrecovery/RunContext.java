@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -31,15 +33,29 @@ public final class RunContext {
   private final ChangeRecorder changes;
   private final String system;
 
+  /** What {@link #atEnd} was given for the plan or step that this context belongs to. */
+  private final Queue<Runnable> releases;
+
   private RunContext(RunSettings settings, String step, @Nullable ChangeRecorder outer) {
-    this(settings, step, new ChangeRecorder(settings, step, outer), "");
+    this(
+        settings,
+        step,
+        new ChangeRecorder(settings, step, outer),
+        "",
+        new ConcurrentLinkedQueue<>());
   }
 
-  private RunContext(RunSettings settings, String step, ChangeRecorder changes, String system) {
+  private RunContext(
+      RunSettings settings,
+      String step,
+      ChangeRecorder changes,
+      String system,
+      Queue<Runnable> releases) {
     this.settings = settings;
     this.step = step;
     this.changes = changes;
     this.system = system;
+    this.releases = releases;
   }
 
   /** {@return a context for a single operation: the system's clock, no listener, no deadline} */
@@ -82,7 +98,7 @@ public final class RunContext {
 
   /** {@return the step's plan; if the current state cannot be read, the plan contains a refusal} */
   public Plan plan(RecoveryStep<?> step) {
-    Plan plan = named(step).prepare(step).plan();
+    Plan plan = named(step).releasing(own -> own.prepare(step).plan());
     return this.step.isEmpty() ? PlanMaker.named(plan, settings.decisions().by()) : plan;
   }
 
@@ -123,10 +139,10 @@ public final class RunContext {
   private <R> R locked(RecoveryStep<R> step, Function<RunContext, R> act) {
     RunContext own = named(step);
     if (!this.step.isEmpty()) {
-      return act.apply(own);
+      return own.releasing(act);
     }
     try {
-      return own.settings.locks().during(() -> act.apply(own), own::line);
+      return own.settings.locks().during(() -> own.releasing(act), own::line);
     } catch (RecoveryException e) {
       // There is neither a result nor a report that could list them.
       own.remaining().forEach(task -> own.line(Plan.REMAINS + ": " + task));
@@ -166,7 +182,7 @@ public final class RunContext {
    * @param system the name of the system, such as {@code etcd}
    */
   public RunContext at(String system) {
-    return new RunContext(settings, step, changes, requireNonNull(system, "system"));
+    return new RunContext(settings, step, changes, requireNonNull(system, "system"), releases);
   }
 
   /**
@@ -206,6 +222,16 @@ public final class RunContext {
   /** {@return the stored value for this key, if there is one} */
   public Optional<String> remembered(String key) {
     return settings.memory().get(step + "/" + key);
+  }
+
+  /**
+   * Releases something that the step needs from its preparation on, such as a temporary file: when
+   * the step has ended in any way, or when its plan is made, if it is only planned.
+   *
+   * @param release must not throw
+   */
+  public void atEnd(Runnable release) {
+    releases.add(requireNonNull(release, "release"));
   }
 
   /** Reports a line of output, or a remark. */
@@ -279,10 +305,21 @@ public final class RunContext {
   }
 
   RunContext forStep(String name) {
-    return new RunContext(settings, name, changes);
+    return new RunContext(
+        settings, name, new ChangeRecorder(settings, name, changes), "", releases);
   }
 
   /** An operation by itself is known by its own name. */
+  /** Plans or carries out one step, and then runs what the step gave to {@link #atEnd}. */
+  <T> T releasing(Function<RunContext, T> work) {
+    RunContext own = new RunContext(settings, step, changes, system, new ConcurrentLinkedQueue<>());
+    try {
+      return work.apply(own);
+    } finally {
+      own.releases.forEach(Runnable::run);
+    }
+  }
+
   private RunContext named(RecoveryStep<?> operation) {
     return step.isEmpty()
         ? new RunContext(settings.lockingByItself(), operation.operation(), changes)

@@ -29,6 +29,10 @@ record RunbookStep<R>(
 
   /** Runs the step; the result goes to the results. */
   Outcome run(RunContext run, Results results, AcceptedPlan accepted) {
+    return run.releasing(own -> carryOut(own, results, accepted));
+  }
+
+  private Outcome carryOut(RunContext run, Results results, AcceptedPlan accepted) {
     Prepared<R> prepared = run.prepare(built(results));
     accepted.require(ref.name(), prepared.plan());
     requireWithinScope(prepared.plan());

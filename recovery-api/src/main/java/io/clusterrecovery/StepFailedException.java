@@ -28,8 +28,9 @@ public final class StepFailedException extends RecoveryException {
       String next,
       @Nullable Throwable cause) {
     super(
-        "%s: %s Changed so far: %s. Unknown: %s. Next: %s"
-            .formatted(code, found, listed(changed), unknown, next),
+        Printable.line(
+            "%s: %s Changed so far: %s. Unknown: %s. Next: %s"
+                .formatted(code, found, listed(changed), unknown, next)),
         code,
         found,
         changed,

@@ -54,15 +54,16 @@ public final class TimedOutException extends RecoveryException {
       String next,
       @Nullable Throwable cause) {
     super(
-        "%s: waited %s for: %s. Last seen: %s. Changed so far: %s. Unknown: %s. Next: %s"
-            .formatted(
-                Code.WAIT_TIMED_OUT,
-                Durations.words(limit),
-                waitingFor,
-                lastSeen,
-                listed(changed),
-                unknown,
-                next),
+        Printable.line(
+            "%s: waited %s for: %s. Last seen: %s. Changed so far: %s. Unknown: %s. Next: %s"
+                .formatted(
+                    Code.WAIT_TIMED_OUT,
+                    Durations.words(limit),
+                    waitingFor,
+                    lastSeen,
+                    listed(changed),
+                    unknown,
+                    next)),
         Code.WAIT_TIMED_OUT,
         lastSeen,
         changed,

@@ -107,4 +107,15 @@ class ConsoleProgressTest {
   private String printed() {
     return bytes.toString(UTF_8);
   }
+
+  @Test
+  void terminal_waitOfAPlan_leavesNoLineOnThePrompt() {
+    ConsoleProgress console = ConsoleProgress.terminal(out);
+
+    console.on(new Event.WaitStarted(START, "plan", "etcd answers", LIMIT));
+    console.on(
+        new Event.WaitFinished(START, "plan", "etcd answers", Outcome.DONE, Duration.ZERO, LIMIT));
+
+    assertThat(printed()).endsWith("\r\u001b[K");
+  }
 }

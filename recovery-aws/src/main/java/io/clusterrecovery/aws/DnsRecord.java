@@ -1,5 +1,6 @@
 package io.clusterrecovery.aws;
 
+import io.clusterrecovery.Printable;
 import java.util.List;
 
 /**
@@ -18,6 +19,7 @@ public record DnsRecord(String name, String type, long ttl, List<String> values)
 
   @Override
   public String toString() {
-    return "%s %s %s, TTL %d s".formatted(name, type, String.join(" ", values), ttl);
+    return Printable.line(
+        "%s %s %s, TTL %d s".formatted(name, type, String.join(" ", values), ttl));
   }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Printable;
 import java.util.List;
 
 /**
@@ -21,6 +22,7 @@ public record CheckResult(String check, List<String> facts, CheckVerdict verdict
 
   @Override
   public String toString() {
-    return check + " " + verdict + (facts.isEmpty() ? "" : " (" + String.join("; ", facts) + ")");
+    return Printable.line(
+        check + " " + verdict + (facts.isEmpty() ? "" : " (" + String.join("; ", facts) + ")"));
   }
 }

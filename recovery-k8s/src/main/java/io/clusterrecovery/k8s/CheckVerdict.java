@@ -2,6 +2,8 @@ package io.clusterrecovery.k8s;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Printable;
+
 /** The verdict of a check of a restored cluster. */
 public sealed interface CheckVerdict {
 
@@ -17,7 +19,7 @@ public sealed interface CheckVerdict {
 
     @Override
     public String toString() {
-      return "ok: " + found;
+      return Printable.line("ok: " + found);
     }
   }
 
@@ -30,7 +32,7 @@ public sealed interface CheckVerdict {
 
     @Override
     public String toString() {
-      return "fixable: " + found;
+      return Printable.line("fixable: " + found);
     }
   }
 
@@ -48,7 +50,7 @@ public sealed interface CheckVerdict {
 
     @Override
     public String toString() {
-      return "problem: " + found + "; " + next;
+      return Printable.line("problem: " + found + "; " + next);
     }
   }
 
@@ -66,7 +68,7 @@ public sealed interface CheckVerdict {
 
     @Override
     public String toString() {
-      return "unknown: " + found + "; " + next;
+      return Printable.line("unknown: " + found + "; " + next);
     }
   }
 }

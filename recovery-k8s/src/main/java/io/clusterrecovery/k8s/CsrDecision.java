@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s;
 
+import io.clusterrecovery.Printable;
 import java.util.List;
 
 /**
@@ -24,7 +25,7 @@ public sealed interface CsrDecision {
   record Wait(String why) implements CsrDecision {
     @Override
     public String toString() {
-      return "wait: " + why;
+      return Printable.line("wait: " + why);
     }
   }
 
@@ -41,7 +42,7 @@ public sealed interface CsrDecision {
 
     @Override
     public String toString() {
-      return "not approved: " + String.join("; ", why);
+      return Printable.line("not approved: " + String.join("; ", why));
     }
   }
 }

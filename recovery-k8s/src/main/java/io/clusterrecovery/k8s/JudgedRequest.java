@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Printable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +56,8 @@ public record JudgedRequest(
   public String toString() {
     String fate = approval.isEmpty() ? decision.toString() : approval;
     String whose = node.isEmpty() ? "" : " of " + node;
-    return "%s (%s%s, by %s) %s, %s"
-        .formatted(name, kind, whose, requester, state.name().toLowerCase(Locale.ROOT), fate);
+    return Printable.line(
+        "%s (%s%s, by %s) %s, %s"
+            .formatted(name, kind, whose, requester, state.name().toLowerCase(Locale.ROOT), fate));
   }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.time.Instant;
 import java.util.List;
@@ -38,13 +39,14 @@ public record Machine(
 
   @Override
   public String toString() {
-    return "%s/%s %s, node %s%s, %s"
-        .formatted(
-            namespace,
-            PrintableText.text(name),
-            phase.isEmpty() ? "without a phase" : PrintableText.text(phase),
-            node.isEmpty() ? "unknown" : PrintableText.text(node),
-            registered ? "" : " (not registered yet)",
-            internalIps.isEmpty() ? "no address" : String.join(" ", internalIps));
+    return Printable.line(
+        "%s/%s %s, node %s%s, %s"
+            .formatted(
+                namespace,
+                PrintableText.text(name),
+                phase.isEmpty() ? "without a phase" : PrintableText.text(phase),
+                node.isEmpty() ? "unknown" : PrintableText.text(node),
+                registered ? "" : " (not registered yet)",
+                internalIps.isEmpty() ? "no address" : String.join(" ", internalIps)));
   }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Printable;
 import java.time.Instant;
 import java.util.List;
 
@@ -32,7 +33,8 @@ public record ReadyNode(
 
   @Override
   public String toString() {
-    return "%s Ready at %s, %s, heartbeat %s"
-        .formatted(name, String.join(" ", internalIps), kubeletVersion, heartbeat);
+    return Printable.line(
+        "%s Ready at %s, %s, heartbeat %s"
+            .formatted(name, String.join(" ", internalIps), kubeletVersion, heartbeat));
   }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Printable;
 import java.util.Locale;
 
 /**
@@ -32,6 +33,6 @@ public record RuleVerdict(String rule, Result result, String reason) {
 
   @Override
   public String toString() {
-    return rule + " " + result.name().toLowerCase(Locale.ROOT) + ": " + reason;
+    return Printable.line(rule + " " + result.name().toLowerCase(Locale.ROOT) + ": " + reason);
   }
 }

@@ -184,4 +184,11 @@ class KubeAccessTest {
     assertThat(refused).isNotNull();
     return refused;
   }
+
+  @Test
+  void client_tabInPlaceOfBlanks_namesTheLine() throws IOException {
+    Files.writeString(usual, "users:\n- name: a\n\tuser: {token: very-secret}\n");
+
+    assertThat(refused(standard("")).found()).endsWith("line 3 has a tab in place of blanks.");
+  }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.Tunnel;
@@ -86,5 +87,14 @@ class LocalHostTest {
     assertThatThrownBy(() -> other.sudoPassword(password))
         .hasMessageContaining("sudoPassword")
         .hasMessageNotContaining("hidden");
+  }
+
+  @Test
+  void run_moreOutputThanIsKept_isNotTakenForWhole() {
+    CommandResult most = host.run(Command.of("head", "-c", "4194304", "/dev/zero"));
+    CommandResult more = host.run(Command.of("head", "-c", "4194305", "/dev/zero"));
+
+    assertThat(most.wholeOut()).hasSize(4 << 20);
+    assertThatThrownBy(more::wholeOut).hasMessageContaining("FILE_TOO_LARGE");
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.journal;
 
+import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.OwnerOnly;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -52,7 +53,9 @@ final class LockedFile implements JournalSink {
 
   /** {@return the open file, or empty if someone else has it} */
   static Optional<LockedFile> open(Path path) throws IOException {
-    Object inode = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+    BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+    InputLimit.RUN_RECORD.require(attributes.size(), path);
+    Object inode = attributes.fileKey();
     Object key = inode == null ? path.toRealPath() : inode;
     if (!HELD.add(key)) {
       return Optional.empty();

@@ -1,6 +1,7 @@
 package io.clusterrecovery.internal.json;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Printable;
 import java.lang.reflect.Type;
 
 /**
@@ -13,14 +14,19 @@ import java.lang.reflect.Type;
 public final class Json {
   private Json() {}
 
-  /** {@return a value as JSON on one line} */
+  /** {@return a value as JSON on one line, safe on a terminal} */
   public static String write(Object value) {
+    return Printable.line(canonical(value));
+  }
+
+  /** {@return a value as JSON for a fingerprint} This form never changes. */
+  public static String canonical(Object value) {
     return JsonWriter.compact().text(value);
   }
 
-  /** {@return a value as JSON for a person to read} */
+  /** {@return a value as JSON for a person to read, safe on a terminal} */
   public static String writePretty(Object value) {
-    return JsonWriter.indented().text(value);
+    return Printable.lines(JsonWriter.indented().text(value));
   }
 
   /**

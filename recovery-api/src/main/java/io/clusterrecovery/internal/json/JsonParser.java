@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.json;
 
+import io.clusterrecovery.InputLimit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,16 +10,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads JSON (RFC 8259) into maps, lists, texts, whole numbers, truths and nulls. What no journal
  * or plan holds is refused: fractions, a name twice in one object, more than {@value #DEEPEST}
- * levels.
+ * levels, more than {@value #MOST_VALUES} values.
  */
 final class JsonParser {
   private static final int DEEPEST = 64;
+  private static final int MOST_VALUES = 500_000;
   private static final int UNICODE_DIGITS = 4;
   private static final int HEX = 16;
   private static final char END = '\uFFFF';
 
   private final String text;
   private int at;
+  private int values;
 
   private JsonParser(String text) {
     this.text = text;
@@ -30,6 +33,10 @@ final class JsonParser {
    * @throws IllegalArgumentException if it is no JSON
    */
   static @Nullable Object parse(String text) {
+    int longest = InputLimit.RUN_RECORD.bytes();
+    if (text.length() > longest) {
+      throw new IllegalArgumentException("the text is longer than " + longest + " characters");
+    }
     JsonParser parser = new JsonParser(text);
     Object value = parser.value(0);
     if (parser.peek() != END || parser.at < text.length()) {
@@ -41,6 +48,9 @@ final class JsonParser {
   private @Nullable Object value(int depth) {
     if (depth > DEEPEST) {
       throw wrong("nesting deeper than " + DEEPEST + " levels");
+    }
+    if (++values > MOST_VALUES) {
+      throw wrong("a value beyond the limit of " + MOST_VALUES + " values");
     }
     return switch (peek()) {
       case '{' -> object(depth);

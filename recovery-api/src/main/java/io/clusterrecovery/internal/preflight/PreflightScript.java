@@ -117,7 +117,7 @@ public final class PreflightScript {
     Instant sent = ruler();
     CommandResult result = host.run(command());
     Instant received = ruler();
-    return new PreflightAnswer(host.name(), result.out())
+    return new PreflightAnswer(host.name(), result.wholeOut())
         .read(sent, received)
         .orElseThrow(() -> notUnderstood(host, result));
   }

@@ -2,6 +2,7 @@ package io.clusterrecovery.internal.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Report;
@@ -70,7 +71,7 @@ public final class ReportBundle {
     }
     Path journal = report.journal();
     if (journal != null && Files.exists(journal)) {
-      parts.put("journal.txt", masked(JournalLines.of(Files.readAllBytes(journal))));
+      parts.put("journal.txt", masked(JournalLines.of(InputLimit.RUN_RECORD.read(journal))));
     }
     return parts;
   }

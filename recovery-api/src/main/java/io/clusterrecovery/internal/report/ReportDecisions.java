@@ -1,6 +1,7 @@
 package io.clusterrecovery.internal.report;
 
 import io.clusterrecovery.Decision;
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Html;
 import java.time.Instant;
@@ -27,9 +28,9 @@ public final class ReportDecisions {
   public static String text(List<Decision> decisions) {
     StringBuilder text = new StringBuilder();
     for (Person person : persons(decisions)) {
-      text.append("Decisions of %s:\n".formatted(person.name()));
+      text.append("Decisions of %s:\n".formatted(Printable.line(person.name())));
       for (Line line : person.lines()) {
-        String what = line.what().replaceAll(LINE, "$1\n" + INDENT).stripTrailing();
+        String what = Printable.line(line.what()).replaceAll(LINE, "$1\n" + INDENT).stripTrailing();
         text.append("  %s  %s\n".formatted(line.at(), what));
       }
     }

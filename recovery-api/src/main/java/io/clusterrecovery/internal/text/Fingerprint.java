@@ -37,7 +37,7 @@ public final class Fingerprint {
   }
 
   private static String digest(Object content) {
-    byte[] digest = sha256().digest(Json.write(content).getBytes(StandardCharsets.UTF_8));
+    byte[] digest = sha256().digest(Json.canonical(content).getBytes(StandardCharsets.UTF_8));
     return HexFormat.of().formatHex(digest, 0, SHOWN_BYTES);
   }
 

@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.text;
 
+import io.clusterrecovery.Printable;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -8,7 +9,9 @@ import java.util.stream.IntStream;
 public final class TextTable {
   private TextTable() {}
 
-  public static String of(List<List<String>> rows) {
+  public static String of(List<List<String>> cells) {
+    List<List<String>> rows =
+        cells.stream().map(row -> row.stream().map(Printable::line).toList()).toList();
     int[] widths =
         IntStream.range(0, rows.get(0).size())
             .map(column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0))

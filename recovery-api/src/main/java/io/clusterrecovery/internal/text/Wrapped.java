@@ -1,5 +1,7 @@
 package io.clusterrecovery.internal.text;
 
+import io.clusterrecovery.Printable;
+
 /** Text in lines of at most 80 columns, as every terminal has them. */
 public final class Wrapped {
   private static final int WIDTH = 80;
@@ -8,15 +10,17 @@ public final class Wrapped {
 
   /**
    * {@return the text with what stands before it; further lines begin below the text} A word that
-   * is longer than a line stays whole, so that it can be copied.
+   * is longer than a line stays whole, so that it can be copied. Line ends in the text become
+   * blanks; other control characters are escaped.
    *
    * @param before stands on the first line
    */
   public static String of(String before, String text) {
     String indent = " ".repeat(before.length());
-    StringBuilder lines = new StringBuilder(before);
+    StringBuilder lines = new StringBuilder(Printable.line(before));
     int column = before.length();
-    for (String word : text.strip().split("\\s+", -1)) {
+    for (String raw : text.strip().split("\\s+", -1)) {
+      String word = Printable.line(raw);
       boolean first = column == before.length();
       if (!first && column + 1 + word.length() > WIDTH) {
         lines.append('\n').append(indent);

@@ -1,7 +1,7 @@
 package io.clusterrecovery.k8s.internal.access;
 
+import io.clusterrecovery.InputLimit;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ final class ClusterInfo {
     Map<String, Object> info = new LinkedHashMap<>(cluster.map());
     info.keySet().retainAll(SAME);
     if (cluster.has(AUTHORITY) && !cluster.has("certificate-authority-data")) {
-      byte[] file = Files.readAllBytes(Path.of(cluster.text(AUTHORITY)));
+      byte[] file = InputLimit.CREDENTIAL.read(Path.of(cluster.text(AUTHORITY)));
       info.put("certificate-authority-data", Base64.getEncoder().encodeToString(file));
     }
     for (Object each : cluster.parts("extensions")) {

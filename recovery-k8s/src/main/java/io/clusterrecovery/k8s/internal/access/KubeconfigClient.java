@@ -3,11 +3,13 @@ package io.clusterrecovery.k8s.internal.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.InputLimit;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.KubeConfig;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -44,6 +46,9 @@ final class KubeconfigClient {
   ApiClient build(Map<String, String> environment) throws IOException {
     List<Interceptor> impersonation = Impersonation.of(user);
     requireWholeLogin();
+    requireSmall(cluster, "certificate-authority");
+    requireSmall(user, CERTIFICATE);
+    requireSmall(user, KEY);
     @Nullable TokenSource tokens = tokens();
     user.map().keySet().removeAll(List.of("token", "tokenFile", "exec"));
     ApiClient client = ClientBuilder.kubeconfig(config).build();
@@ -99,6 +104,16 @@ final class KubeconfigClient {
       if (login == null || login.get(KubeConfig.CRED_TOKEN_KEY) == null) {
         String name = user.inner("auth-provider").text("name");
         throw new IOException("the auth-provider '" + name + "' is not supported or has no token");
+      }
+    }
+  }
+
+  /** The library reads these files whole. */
+  private static void requireSmall(KubeFields fields, String field) throws IOException {
+    if (fields.has(field) && !fields.has(field + "-data")) {
+      Path file = Path.of(fields.text(field));
+      if (Files.isRegularFile(file)) {
+        InputLimit.CREDENTIAL.require(Files.size(file), file);
       }
     }
   }

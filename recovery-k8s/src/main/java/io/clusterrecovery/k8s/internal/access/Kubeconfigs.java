@@ -1,20 +1,16 @@
 package io.clusterrecovery.k8s.internal.access;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
 import io.kubernetes.client.util.KubeConfig;
-import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * Joins kubeconfig files as kubectl does: of what goes by the same name the first counts, and so
@@ -58,14 +54,14 @@ final class Kubeconfigs {
    * @throws io.clusterrecovery.RefusedException if it is no kubeconfig, or names files
    */
   static KubeConfig embedded(byte[] content, String name) {
-    KubeConfig config;
+    KubeConfig config = KubeconfigYaml.parse(content, name);
     List<Object> entries = new ArrayList<>();
     try {
-      config = read(new ByteArrayInputStream(content));
+
       entries.addAll(config.getClusters());
       entries.addAll(config.getUsers());
-    } catch (IOException | RuntimeException e) {
-      throw noKubeconfig(name);
+    } catch (RuntimeException e) {
+      throw KubeconfigYaml.noKubeconfig(name, "");
     }
     if (entries.stream().anyMatch(entry -> namesFile((Map<?, ?>) entry))) {
       throw AccessSource.unreadable(
@@ -85,22 +81,9 @@ final class Kubeconfigs {
                     .anyMatch(((Map<?, ?>) part.getValue())::containsKey));
   }
 
-  /** As kubectl does it, a mark at the begin tells UTF-16, which PowerShell writes. */
-  private static KubeConfig read(InputStream in) throws IOException {
-    try (Reader reader = new UnicodeReader(in)) {
-      return KubeConfig.loadKubeConfig(reader);
-    }
-  }
-
-  /** What the parser says quotes the file, which holds secrets. */
-  private static RefusedException noKubeconfig(String name) {
-    return AccessSource.unreadable(
-        name + " is not a kubeconfig.", "Use another file, or correct this file.", null);
-  }
-
   private void add(Path file) {
     try {
-      KubeConfig read = read(Files.newInputStream(file));
+      KubeConfig read = KubeconfigYaml.parse(InputLimit.KUBECONFIG.read(file), file.toString());
       add(contexts, read.getContexts(), file);
       add(clusters, read.getClusters(), file);
       add(users, read.getUsers(), file);
@@ -111,8 +94,10 @@ final class Kubeconfigs {
       String found =
           "The kubeconfig %s cannot be read: %s.".formatted(file, FailureText.of(e, file));
       throw AccessSource.unreadable(found, "Correct the path or the permissions of the file.", e);
+    } catch (RefusedException e) {
+      throw e;
     } catch (RuntimeException e) {
-      throw noKubeconfig(file.toString());
+      throw KubeconfigYaml.noKubeconfig(file.toString(), "");
     }
   }
 

@@ -2,6 +2,8 @@ package io.clusterrecovery.k8s.internal.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.InputLimit;
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,6 +26,8 @@ record PluginProcess(List<String> line, Map<String, String> environment, String 
 
   /** How long a process that the plugin has left behind may keep its standard error open. */
   private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+
+  private static final int KEPT_WORDS = 8 << 10;
 
   /**
    * {@return what the plugin prints}
@@ -76,7 +80,12 @@ record PluginProcess(List<String> line, Map<String, String> environment, String 
 
   private static String printed(Process process) {
     try {
-      return new String(process.getInputStream().readAllBytes(), UTF_8);
+      int most = InputLimit.CREDENTIAL.bytes();
+      byte[] printed = process.getInputStream().readNBytes(most + 1);
+      if (printed.length > most) {
+        throw new IOException("it is larger than %d MiB".formatted(most >> 20));
+      }
+      return new String(printed, UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -85,9 +94,10 @@ record PluginProcess(List<String> line, Map<String, String> environment, String 
   private static String repeated(Process process) {
     StringBuilder words = new StringBuilder();
     try (BufferedReader reader = process.errorReader(UTF_8)) {
-      for (String each = reader.readLine(); each != null; each = reader.readLine()) {
-        System.err.println(each);
-        words.append(each).append(' ');
+      char[] part = new char[KEPT_WORDS];
+      for (int count = reader.read(part); count >= 0; count = reader.read(part)) {
+        System.err.print(Printable.lines(new String(part, 0, count)));
+        words.append(part, 0, Math.min(count, KEPT_WORDS - words.length()));
       }
       return words.toString();
     } catch (IOException e) {

@@ -1,8 +1,11 @@
 package io.clusterrecovery.k8s.internal.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.InputLimit;
+import io.clusterrecovery.RefusedException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -26,8 +29,8 @@ final class TokenFile implements TokenSource {
   @Override
   public String token() throws IOException {
     try {
-      last = TokenSource.checked(Files.readString(file), "the file");
-    } catch (IOException e) {
+      last = TokenSource.checked(new String(InputLimit.CREDENTIAL.read(file), UTF_8), "the file");
+    } catch (IOException | RefusedException e) {
       if (last.isEmpty()) {
         throw new IOException("tokenFile " + file + ": " + FailureText.of(e, file), e);
       }

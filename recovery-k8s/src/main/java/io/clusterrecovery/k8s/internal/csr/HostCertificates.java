@@ -130,7 +130,7 @@ final class HostCertificates {
     try {
       CommandResult result = host.run(command);
       if (result.succeeded()) {
-        return result.out();
+        return result.wholeOut();
       }
       problem = result.summary();
     } catch (RecoveryException e) {

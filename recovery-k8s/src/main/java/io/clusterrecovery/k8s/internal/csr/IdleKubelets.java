@@ -171,7 +171,7 @@ final class IdleKubelets {
     try {
       CommandResult result = host.run(RESTART);
       if (result.succeeded()) {
-        started(result.out())
+        started(result.wholeOut())
             .filter(since -> mayBeReady(node))
             .ifPresent(since -> away.put(node, new Away(since, run.clock().elapsed().plus(BACK))));
       } else {

@@ -104,7 +104,7 @@ public final class KubeletHosts {
       CommandResult result =
           host.run(Command.of("sh", "-c", KubeletScript.TEXT).asRoot().limit(LIMIT));
       return result.succeeded()
-          ? KubeletScript.read(result.out(), before)
+          ? KubeletScript.read(result.wholeOut(), before)
           : new Unknown("the check on " + host.name() + " failed: " + result.summary());
     } catch (RecoveryException e) {
       return new Unknown(host.name() + " could not be checked: " + PrintableText.text(e.found()));

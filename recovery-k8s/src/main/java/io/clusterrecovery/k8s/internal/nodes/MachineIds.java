@@ -35,7 +35,7 @@ public record MachineIds(Map<String, String> byNode, List<Refusal> refusals) {
           try {
             CommandResult result = host.run(Command.of("cat", "/etc/machine-id").limit(LIMIT));
             if (result.succeeded()) {
-              ids.put(node, result.out().strip());
+              ids.put(node, result.wholeOut().strip());
             } else {
               String found = "The machine id of %s could not be read: %s.";
               refusals.add(

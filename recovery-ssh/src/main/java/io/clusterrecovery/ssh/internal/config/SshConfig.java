@@ -2,6 +2,8 @@ package io.clusterrecovery.ssh.internal.config;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.InputLimit;
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.ssh.internal.Defaults;
@@ -158,7 +160,7 @@ public final class SshConfig {
       LOG.log(
           Level.WARNING,
           "{0}: a block ''Match {1}'' is ignored: the condition is not supported",
-          file,
+          Printable.line(file.toString()),
           FailureText.of(e));
       return false;
     }
@@ -179,11 +181,11 @@ public final class SshConfig {
             "h", host, "n", alias, "k", first("hostkeyalias").orElse(alias), "p", port, "r", user));
   }
 
-  private static List<String> lines(Path file) {
+  private static Iterable<String> lines(Path file) {
     try {
       // Comments may be in any encoding, and editors of Windows put a mark before the first line.
-      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-      return text.replaceFirst("^\uFEFF", "").lines().toList();
+      String text = new String(InputLimit.SSH_CONFIGURATION.read(file), StandardCharsets.UTF_8);
+      return () -> text.replaceFirst("^\uFEFF", "").lines().iterator();
     } catch (IOException e) {
       throw unreadable(file + " cannot be read: " + FailureText.of(e, file) + ".", e);
     }

@@ -2,15 +2,15 @@ package io.clusterrecovery.ssh.internal.login;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.InputLimit;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.ssh.internal.trust.PublicKey;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A file with a private key, and what opens it. */
@@ -36,13 +36,14 @@ public record KeyFile(Path file, @Nullable Secret passphrase) {
   }
 
   static Optional<PublicKey> publicKeyIn(Path file) {
-    try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
-      return lines
+    try {
+      return new String(InputLimit.CREDENTIAL.read(file), StandardCharsets.ISO_8859_1)
+          .lines()
           .map(l -> l.strip().split("\\s+", 3))
           .filter(words -> words.length > 1)
           .flatMap(words -> PublicKey.parse(words[0], words[1]).stream())
           .findFirst();
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | RefusedException e) {
       return Optional.empty();
     }
   }

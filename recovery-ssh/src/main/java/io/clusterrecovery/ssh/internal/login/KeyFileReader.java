@@ -5,10 +5,11 @@ import com.jcraft.jsch.JSch;
 import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.KeyPair;
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.InputLimit;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.ssh.internal.trust.PublicKey;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -43,7 +44,13 @@ final class KeyFileReader {
   static Read read(KeyFile file) {
     byte[] bytes;
     try {
-      bytes = Files.readAllBytes(file.file());
+      bytes = InputLimit.CREDENTIAL.read(file.file());
+    } catch (RefusedException e) {
+      return unusable(
+          "the file %s is larger than %d MiB, the limit for a key."
+              .formatted(file, InputLimit.CREDENTIAL.bytes() >> 20),
+          NAME_ONE,
+          e);
     } catch (NoSuchFileException e) {
       return unusable("the file " + file + " does not exist.", NAME_ONE, e);
     } catch (IOException e) {

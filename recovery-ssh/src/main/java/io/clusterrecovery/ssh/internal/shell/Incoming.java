@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes what a script gives: a reply, then bytes, which go on to another stream. */
 public final class Incoming extends OutputStream {
-  private static final int LONGEST_HEAD = 64 << 10;
 
   private final OutputStream bytes;
   private final ByteArrayOutputStream head = new ByteArrayOutputStream();
@@ -59,7 +58,7 @@ public final class Incoming extends OutputStream {
       Reply got = complete.get();
       reply = got;
       bytes.write(got.payload().array());
-    } else if (head.size() > LONGEST_HEAD) {
+    } else if (head.size() > Reply.LONGEST_HEAD) {
       throw new IOException("the host sent an unexpected answer");
     }
   }

@@ -37,6 +37,9 @@ public final class Replies extends OutputStream {
       unread.write(reply.payload().array());
       next = Reply.parse(unread.toByteArray());
     }
+    if (unread.size() > Reply.LONGEST_HEAD) {
+      throw new IOException("the host sent an unexpected answer");
+    }
     notifyAll();
   }
 

@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param payload the bytes after the empty line
  */
 public record Reply(Map<String, String> values, Bytes payload) {
+  static final int LONGEST_HEAD = 64 << 10;
+
   private static final byte[] MARK = "@cluster-recovery@\n".getBytes(StandardCharsets.ISO_8859_1);
 
   public String get(String name) {

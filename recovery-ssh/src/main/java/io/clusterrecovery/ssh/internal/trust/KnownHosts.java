@@ -9,6 +9,9 @@ import java.util.Optional;
 /** The lines of known_hosts files, those left out that hold no key. */
 record KnownHosts(List<Line> lines) {
 
+  /** A marker, the hosts, the type and the key; a comment follows. */
+  private static final int MOST_WORDS = 4;
+
   /** What a line says of its key. */
   enum Marker {
     /** That it is the host's. */
@@ -47,7 +50,7 @@ record KnownHosts(List<Line> lines) {
   }
 
   private static Optional<Line> line(String text) {
-    List<String> words = Arrays.asList(text.strip().split("[ \t]+", -1));
+    List<String> words = Arrays.asList(text.strip().split("[ \t]+", MOST_WORDS + 1));
     return switch (words.get(0)) {
       case "@cert-authority" -> line(Marker.CERT_AUTHORITY, words.subList(1, words.size()));
       case "@revoked" -> line(Marker.REVOKED, words.subList(1, words.size()));

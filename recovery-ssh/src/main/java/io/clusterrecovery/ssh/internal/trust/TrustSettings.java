@@ -1,5 +1,6 @@
 package io.clusterrecovery.ssh.internal.trust;
 
+import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.ssh.internal.Defaults;
 import io.clusterrecovery.ssh.internal.trust.KnownHosts.Marker;
 import java.io.IOException;
@@ -25,10 +26,11 @@ public record TrustSettings(
    * @throws IOException if a file is there and cannot be read
    */
   public HostTrust of(String host, int port) throws IOException {
-    KnownHosts all = read();
+
     String bare = (alias == null ? host : alias).toLowerCase(Locale.ROOT);
     boolean otherPort = alias == null && port != Defaults.PORT;
     String name = otherPort ? "[%s]:%d".formatted(bare, port) : bare;
+    KnownHosts all = read(name, bare);
     return new HostTrust(
         all.keys(Marker.NONE, name),
         otherPort ? all.keys(Marker.NONE, bare) : List.of(),
@@ -51,13 +53,18 @@ public record TrustSettings(
     return keys.stream().distinct().toList();
   }
 
-  private KnownHosts read() throws IOException {
-    List<String> lines = new ArrayList<>();
+  /** Keeps only the lines for these names: a file may list a whole fleet. */
+  private KnownHosts read(String name, String bare) throws IOException {
+    List<KnownHosts.Line> lines = new ArrayList<>();
     for (Path file : knownHosts) {
       if (!Files.notExists(file)) {
-        lines.addAll(Files.readAllLines(file, StandardCharsets.ISO_8859_1));
+        new String(InputLimit.KNOWN_HOSTS.read(file), StandardCharsets.ISO_8859_1)
+            .lines()
+            .flatMap(text -> KnownHosts.parse(List.of(text)).lines().stream())
+            .filter(line -> line.isFor(name) || (!bare.equals(name) && line.isFor(bare)))
+            .forEach(lines::add);
       }
     }
-    return KnownHosts.parse(lines);
+    return new KnownHosts(lines);
   }
 }
