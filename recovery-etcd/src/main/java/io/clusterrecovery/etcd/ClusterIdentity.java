@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
+
 /**
  * Identifies the Kubernetes cluster that a database belongs to, by the UID of the namespace {@code
  * kube-system}. That namespace is created once with the cluster, and never again.
@@ -10,8 +12,13 @@ package io.clusterrecovery.etcd;
  */
 public record ClusterIdentity(String prefix, String uid) {
 
+  /** {@return the words of {@link #toString()}, with control characters as they are} */
+  public String phrase() {
+    return "%s (objects below %s)".formatted(uid, prefix);
+  }
+
   @Override
   public String toString() {
-    return "%s (objects below %s)".formatted(uid, prefix);
+    return Printable.line(phrase());
   }
 }

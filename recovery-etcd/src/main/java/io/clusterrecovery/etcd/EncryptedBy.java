@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
+
 /**
  * How some objects in a database are encrypted at rest.
  *
@@ -11,10 +13,15 @@ package io.clusterrecovery.etcd;
  */
 public record EncryptedBy(String provider, String version, String key, long objects) {
 
-  @Override
-  public String toString() {
+  /** {@return the words of {@link #toString()}, with control characters as they are} */
+  public String phrase() {
     return provider.equals("identity")
         ? "identity (%d)".formatted(objects)
         : "%s:%s:%s (%d)".formatted(provider, version, key, objects);
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line(phrase());
   }
 }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
@@ -64,11 +65,16 @@ public record EtcdMember(
     return role == Role.VOTER;
   }
 
-  @Override
-  public String toString() {
+  /** {@return the words of {@link #toString()}, with control characters as they are} */
+  public String phrase() {
     return "%s %s (%s) at %s"
         .formatted(
             votes() ? "voter" : "learner", started() ? name : "that has not started", id, peers());
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line(phrase());
   }
 
   private String peers() {

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Printable;
 import java.time.Instant;
 import java.util.List;
 
@@ -28,7 +29,8 @@ public record IssuedCertificate(
 
   @Override
   public String toString() {
-    return "%s for %s, serial %s, until %s"
-        .formatted(subject, String.join(", ", names), serial, until);
+    return Printable.line(
+        "%s for %s, serial %s, until %s"
+            .formatted(subject, String.join(", ", names), serial, until));
   }
 }

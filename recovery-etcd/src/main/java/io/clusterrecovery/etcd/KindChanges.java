@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,13 +14,18 @@ import java.util.stream.Stream;
  */
 public record KindChanges(String kind, long created, long changed, long deleted) {
 
-  @Override
-  public String toString() {
+  /** {@return the words of {@link #toString()}, with control characters as they are} */
+  public String phrase() {
     String counts =
         Stream.of(shown(created, "created"), shown(changed, "changed"), shown(deleted, "deleted"))
             .filter(count -> !count.isEmpty())
             .collect(Collectors.joining(", "));
     return kind + ": " + (counts.isEmpty() ? "no difference" : counts);
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line(phrase());
   }
 
   private static String shown(long count, String what) {

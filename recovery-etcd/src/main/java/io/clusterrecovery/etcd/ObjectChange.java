@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
+
 /**
  * An object that differs between two databases.
  *
@@ -20,8 +22,13 @@ public record ObjectChange(String kind, String name, What what) {
     DELETED
   }
 
+  /** {@return the words of {@link #toString()}, with control characters as they are} */
+  public String phrase() {
+    return "%s %s %s".formatted(what.name().toLowerCase(java.util.Locale.ROOT), kind, name);
+  }
+
   @Override
   public String toString() {
-    return "%s %s %s".formatted(what.name().toLowerCase(java.util.Locale.ROOT), kind, name);
+    return Printable.line(phrase());
   }
 }

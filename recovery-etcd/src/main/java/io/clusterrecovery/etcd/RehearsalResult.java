@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
 import java.time.Duration;
 
 /**
@@ -17,7 +18,8 @@ public record RehearsalResult(long revision, long keys, Duration took, String to
 
   @Override
   public String toString() {
-    return "etcd serves revision %d with %d keys after %s; restored by %s, served by %s"
-        .formatted(revision, keys, took, tool, server);
+    return Printable.line(
+        "etcd serves revision %d with %d keys after %s; restored by %s, served by %s"
+            .formatted(revision, keys, took, tool, server));
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -14,7 +15,8 @@ public record SafetySnapshot(Optional<Path> file, long revision, String words) {
 
   @Override
   public String toString() {
-    return file.map(path -> "%s, revision %d, of %s".formatted(path, revision, words))
-        .orElse("none: " + words);
+    return Printable.line(
+        file.map(path -> "%s, revision %d, of %s".formatted(path, revision, words))
+            .orElse("none: " + words));
   }
 }

@@ -2,13 +2,15 @@ package io.clusterrecovery.etcd;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.PrivateFolder;
 import io.clusterrecovery.etcd.internal.client.SnapshotSaving;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotComparison;
+import io.clusterrecovery.etcd.internal.snapshot.SnapshotFacts;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.snapshot.UnpackedSnapshots;
 import java.nio.file.Path;
@@ -21,8 +23,8 @@ import java.util.List;
  * <p>Source of the format: bbolt's {@code page.go}, {@code meta.go} and {@code tx_check.go}; etcd
  * appends the SHA-256 of the database to it ({@code etcdutl/snapshot/v3_snapshot.go}).
  *
- * @param file where it is; for a packed snapshot, an unpacked copy that exists until this program
- *     ends
+ * @param file where it is; for a packed snapshot, an unpacked copy that exists until {@link
+ *     #release()}, or until this program ends
  * @param size its length in bytes, trailer included
  * @param sha256 the digest of the whole file, in lower-case hexadecimal
  * @param checksum whether it carries a trailer
@@ -60,9 +62,10 @@ public record Snapshot(
    * @param file a file from {@code snapshot save}, or a copy of {@code member/snap/db} of an etcd
    *     that was stopped: that has no trailer, so only its structure can be checked. The file may
    *     be compressed (gzip, zstd, bzip2, xz, lz4), and it may be a tar or zip archive with one
-   *     snapshot in it
-   * @throws RefusedException if it cannot be read, is empty, cut short, corrupt, no etcd database,
-   *     or was changed while it was read; or if the thread was interrupted
+   *     snapshot in it; {@link #release()} deletes the unpacked copy
+   * @throws RefusedException if it cannot be read, is over a limit for unpacking, is empty, cut
+   *     short, corrupt, no etcd database, or was changed while it was read; or if the thread was
+   *     interrupted
    */
   public static Snapshot inspect(Path file) {
     return SnapshotInspection.of(requireNonNull(file, "file"), hashed -> {}).snapshot();
@@ -125,6 +128,26 @@ public record Snapshot(
     return SnapshotRehearsal.on(host).fromSnapshot(file).build().rehearse();
   }
 
+  /**
+   * Deletes the unpacked copy of a packed snapshot, which contains the cluster's Secrets. If you
+   * inspected the same file several times, the copy goes with the last release. The file that you
+   * gave to {@link #inspect} is never deleted, and a second call does nothing.
+   *
+   * <p>Afterwards the figures stay valid, but {@link #diff} and {@link #rehearse} need a new
+   * inspection.
+   */
+  public void release() {
+    UnpackedSnapshots.release(this);
+  }
+
+  /**
+   * Deletes the unpacked copies that killed processes of this user have left in the temporary
+   * folder. The first inspection in a process does this too.
+   */
+  public static void removeAbandonedCopies() {
+    PrivateFolder.removeAbandoned();
+  }
+
   /** {@return the members of the cluster that the snapshot was taken from} */
   public List<EtcdMember> members() {
     return contents.members();
@@ -132,13 +155,6 @@ public record Snapshot(
 
   @Override
   public String toString() {
-    return "snapshot %s, %d bytes, checksum %s, revision %d, %d keys, members %s"
-        .formatted(
-            UnpackedSnapshots.name(file),
-            size,
-            checksum,
-            contents.revision(),
-            contents.keys(),
-            MemberName.labels(members()));
+    return Printable.line(SnapshotFacts.phrase(this));
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,5 +45,10 @@ public record SnapshotContents(
     members = List.copyOf(members);
     removedMembers = List.copyOf(removedMembers);
     alarms = List.copyOf(alarms);
+  }
+
+  @Override
+  public String toString() {
+    return Printable.record(this);
   }
 }

@@ -98,6 +98,7 @@ public final class SnapshotRehearsal implements RecoveryStep<RehearsalResult> {
     }
     InspectedSnapshot inspected = SnapshotInspection.of(settings.snapshot(), hashed -> {});
     Snapshot snapshot = inspected.snapshot();
+    run.atEnd(snapshot::release);
     RehearsalLook look = RehearsalLook.at(host);
     RehearsalChanges changes = new RehearsalChanges(host.name());
     SnapshotFacts.tell(inspected, plan);

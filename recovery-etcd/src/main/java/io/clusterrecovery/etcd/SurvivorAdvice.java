@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,9 +27,9 @@ public record SurvivorAdvice(
     StringBuilder text = new StringBuilder();
     text.append(
         recommended
-            .map(name -> "Restore from " + name + ".")
+            .map(name -> "Restore from " + Printable.line(name) + ".")
             .orElse("No survivor is recommended."));
-    reasons.forEach(reason -> text.append("\n  ").append(reason));
+    reasons.forEach(reason -> text.append("\n  ").append(Printable.line(reason)));
     options.forEach(option -> text.append("\n  found   ").append(option));
     return text.toString();
   }

@@ -60,6 +60,8 @@ public final class SurvivorChoice {
    */
   public SurvivorAdvice compare() {
     Optional<Snapshot> inspected = Optional.ofNullable(snapshot).map(Snapshot::inspect);
+    // The comparison needs only the figures.
+    inspected.ifPresent(Snapshot::release);
     List<SurvivorState> states = Concurrently.map(candidates, each -> each.state(method));
     return SurvivorRules.advice(states, inspected);
   }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -25,8 +26,8 @@ public record SurvivorOption(
     long revisionsLost,
     Optional<Duration> timeLost) {
 
-  @Override
-  public String toString() {
+  /** {@return the words of {@link #toString()}, with control characters as they are} */
+  public String phrase() {
     return "%s (%s): raft index %d, revision %d%s; %s"
         .formatted(
             name,
@@ -35,6 +36,11 @@ public record SurvivorOption(
             revision,
             newest.map(at -> ", newest time " + at).orElse(""),
             loss());
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line(phrase());
   }
 
   private String loss() {

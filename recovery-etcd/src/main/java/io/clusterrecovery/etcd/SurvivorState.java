@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -41,7 +42,12 @@ public sealed interface SurvivorState {
       long revision,
       Optional<Instant> newest,
       Source source)
-      implements SurvivorState {}
+      implements SurvivorState {
+    @Override
+    public String toString() {
+      return Printable.record(this);
+    }
+  }
 
   /**
    * The progress is unknown.
@@ -49,5 +55,10 @@ public sealed interface SurvivorState {
    * @param name the name of its member
    * @param why the reason, as a sentence without its final period
    */
-  record Unknown(String name, String why) implements SurvivorState {}
+  record Unknown(String name, String why) implements SurvivorState {
+    @Override
+    public String toString() {
+      return Printable.record(this);
+    }
+  }
 }

@@ -82,7 +82,7 @@ public record CachingProcesses(long now, List<CachingProcess> all) {
 
   public static CachingProcesses on(RemoteHost host) {
     CommandResult listed = HostFile.must(host, Command.of("sh", "-c", LIST).asRoot());
-    return parse(listed.out())
+    return parse(listed.wholeOut())
         .orElseThrow(
             () -> HostFile.failed(host, "the search for processes that cache etcd's data", listed));
   }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
@@ -98,7 +99,7 @@ public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles {
 
     private static PemBytes read(Path file) throws IOException {
       requireReadable(file);
-      return PemBytes.of("'" + file + "'", Files.readAllBytes(file));
+      return PemBytes.of("'" + file + "'", InputLimit.CREDENTIAL.read(file));
     }
 
     @Override
@@ -108,7 +109,7 @@ public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles {
 
     @Override
     public byte[] clientCertificate() throws IOException {
-      return Files.readAllBytes(certificate);
+      return InputLimit.CREDENTIAL.read(certificate);
     }
 
     private static void requireReadable(Path file) {

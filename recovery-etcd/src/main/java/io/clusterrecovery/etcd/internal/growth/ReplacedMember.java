@@ -28,7 +28,7 @@ record ReplacedMember(String clusterId, String id, String name) {
   /** Those that any run has written down on a host. */
   static List<ReplacedMember> on(RemoteHost host) {
     return HostFile.must(host, Command.of("sh", "-c", READ).asRoot())
-        .out()
+        .wholeOut()
         .lines()
         .flatMap(line -> parse(line).stream())
         .toList();

@@ -21,11 +21,21 @@ public final class HostFile {
     must(host, Command.of("sh", "-c", WRITE, "sh", path).asRoot().stdin(content));
   }
 
-  /** Runs a command that must succeed for the step to go on. */
+  /** Runs a command that must succeed for the step to go on, and whose output must be whole. */
   public static CommandResult must(RemoteHost host, Command command) {
     CommandResult result = host.run(command);
     if (!result.succeeded()) {
       throw failed(host, command.toString(), result);
+    }
+    if (result.dropped() > 0) {
+      throw new StepFailedException(
+          Code.FILE_TOO_LARGE,
+          "On %s, '%s' printed %d bytes more than the SDK keeps, so its output is incomplete."
+              .formatted(host.name(), command, result.dropped()),
+          List.of(),
+          "nothing",
+          "Find out on that host why the command prints so much, then run the step again.",
+          null);
     }
     return result;
   }

@@ -75,7 +75,7 @@ public record RehearsalLook(
     CommandResult looked = HostFile.must(host, script);
     Map<String, String> seen =
         looked
-            .out()
+            .wholeOut()
             .lines()
             .map(line -> line.split("=", 2))
             .filter(words -> words.length == 2)

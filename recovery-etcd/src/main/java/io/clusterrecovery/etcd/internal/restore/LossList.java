@@ -58,12 +58,10 @@ final class LossList {
     }
     diff.kinds().stream()
         .filter(kind -> !LossSummary.isNoise(kind.kind()))
-        .forEach(kind -> plan.fact(RestoreLoss.FACT, kind.toString()));
+        .forEach(kind -> plan.fact(RestoreLoss.FACT, kind.phrase()));
     List<ObjectChange> objects =
         diff.objects().stream().filter(object -> !LossSummary.isNoise(object.kind())).toList();
-    objects.stream()
-        .limit(MOST_SHOWN)
-        .forEach(each -> plan.fact(RestoreLoss.FACT, each.toString()));
+    objects.stream().limit(MOST_SHOWN).forEach(each -> plan.fact(RestoreLoss.FACT, each.phrase()));
     long more = objects.size() + diff.unnamed() - MOST_SHOWN;
     if (more > 0) {
       plan.note("%d more objects would be lost that are not listed here.".formatted(more));

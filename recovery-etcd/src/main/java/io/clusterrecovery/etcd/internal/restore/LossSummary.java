@@ -68,7 +68,7 @@ record LossSummary(List<ObjectChange> objects, boolean whole, boolean deletions)
     telling.stream()
         .sorted(NAMES)
         .limit(MOST_NAMES)
-        .forEach(object -> plan.fact(RestoreLoss.FACT, object.toString()));
+        .forEach(object -> plan.fact(RestoreLoss.FACT, object.phrase()));
     notes(objects.size() - telling.size()).forEach(plan::note);
   }
 

@@ -41,7 +41,7 @@ public record EtcdUnit(
     String script =
         arguments.isEmpty()
             ? ""
-            : host.run(Command.of("sh", "-c", SCRIPT, "sh", arguments.get(0)).asRoot()).out();
+            : host.run(Command.of("sh", "-c", SCRIPT, "sh", arguments.get(0)).asRoot()).wholeOut();
     return of(
         unit, arguments, script, path -> host.read(path).map(bytes -> new String(bytes, UTF_8)));
   }

@@ -34,7 +34,7 @@ public final class ExecStart {
                     "/org/freedesktop/systemd1/unit/" + label(unit.name()),
                     "org.freedesktop.systemd1.Service",
                     "ExecStart"))
-            .out();
+            .wholeOut();
     return parse(printed).orElseGet(() -> shown(unit.execStart()));
   }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.Arrays;
 import java.util.Optional;
-import org.apache.commons.compress.archivers.ArchiveStreamFactory;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
 
 /**
@@ -12,8 +11,8 @@ import org.apache.commons.compress.compressors.CompressorStreamFactory;
  * eight zeros, so it is never taken for one.
  */
 enum PackedFile {
-  ZIP("PK\3\4", 0, "zip", Kind.ARCHIVE, ArchiveStreamFactory.ZIP),
-  TAR("ustar", 257, "tar", Kind.ARCHIVE, ArchiveStreamFactory.TAR),
+  ZIP("PK\3\4", 0, "zip", Kind.ARCHIVE, ""),
+  TAR("ustar", 257, "tar", Kind.ARCHIVE, ""),
   GZIP("\u001f\u008b", 0, "gzip", Kind.COMPRESSED, CompressorStreamFactory.GZIP),
   ZSTD("(\u00b5/\u00fd", 0, "zstd", Kind.COMPRESSED, CompressorStreamFactory.ZSTANDARD),
   BZIP2("BZh", 0, "bzip2", Kind.COMPRESSED, CompressorStreamFactory.BZIP2),
@@ -44,7 +43,7 @@ enum PackedFile {
   private final String reader;
 
   /**
-   * @param reader the name of the format in Commons Compress, or what a person has to do
+   * @param reader the name of a compression in Commons Compress, or what a person has to do
    */
   PackedFile(String mark, int at, String format, Kind kind, String reader) {
     this.mark = mark;

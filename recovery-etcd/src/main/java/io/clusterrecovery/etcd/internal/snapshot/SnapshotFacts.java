@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.EncryptedBy;
 import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotContents;
+import io.clusterrecovery.etcd.internal.MemberName;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -13,11 +14,23 @@ import java.util.stream.Collectors;
 public final class SnapshotFacts {
   private SnapshotFacts() {}
 
+  /** {@return a snapshot in one line, with control characters as they are} */
+  public static String phrase(Snapshot snapshot) {
+    return "snapshot %s, %d bytes, checksum %s, revision %d, %d keys, members %s"
+        .formatted(
+            UnpackedSnapshots.name(snapshot.file()),
+            snapshot.size(),
+            snapshot.checksum(),
+            snapshot.contents().revision(),
+            snapshot.contents().keys(),
+            MemberName.labels(snapshot.members()));
+  }
+
   public static void tell(InspectedSnapshot inspected, Plan.Builder plan) {
     Snapshot snapshot = inspected.snapshot();
     SnapshotContents contents = snapshot.contents();
     KubernetesContents kubernetes = contents.kubernetes();
-    plan.fact("snapshot", snapshot + ", sha256 " + snapshot.sha256());
+    plan.fact("snapshot", phrase(snapshot) + ", sha256 " + snapshot.sha256());
     plan.fact("snapshot's database", database(contents));
     tellClusters(inspected.clusters(), plan);
     plan.fact(
@@ -52,7 +65,9 @@ public final class SnapshotFacts {
 
   private static void tellClusters(List<ClusterIdentity> clusters, Plan.Builder plan) {
     clusters.forEach(
-        id -> plan.fact("snapshot's cluster", "the namespace kube-system has the uid " + id));
+        id ->
+            plan.fact(
+                "snapshot's cluster", "the namespace kube-system has the uid " + id.phrase()));
     if (clusters.isEmpty()) {
       plan.fact(
           "snapshot's cluster", "unknown: the snapshot has no readable namespace kube-system");
@@ -78,7 +93,7 @@ public final class SnapshotFacts {
 
   private static String encryption(KubernetesContents kubernetes) {
     return kubernetes.encryption().stream()
-        .map(EncryptedBy::toString)
+        .map(EncryptedBy::phrase)
         .collect(Collectors.joining(", "));
   }
 }

@@ -44,7 +44,7 @@ public final class SnapshotInspection {
   }
 
   /**
-   * Inspects a file, or the snapshot in a packed file.
+   * Inspects a file, or the snapshot in a packed file. The caller releases the snapshot.
    *
    * @param hashed is told now and then how many bytes are done
    */
@@ -52,10 +52,8 @@ public final class SnapshotInspection {
     SnapshotInspection inspection = new SnapshotInspection(file, hashed);
     inspection.requireRegular();
     try {
-      Path plain = UnpackedSnapshots.of(file);
-      return plain.equals(file)
-          ? inspection.unchanged()
-          : new SnapshotInspection(plain, hashed).unchanged();
+      return UnpackedSnapshots.inspect(
+          file, plain -> new SnapshotInspection(plain, hashed).unchanged());
     } catch (ClosedByInterruptException e) {
       throw inspection.interrupted(e);
     } catch (IOException e) {

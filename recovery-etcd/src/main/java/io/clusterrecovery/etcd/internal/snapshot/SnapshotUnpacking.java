@@ -1,24 +1,18 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdIOException;
 import io.clusterrecovery.etcd.internal.storage.BoltMeta;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.commons.compress.archivers.ArchiveEntry;
-import org.apache.commons.compress.archivers.ArchiveException;
-import org.apache.commons.compress.archivers.ArchiveInputStream;
-import org.apache.commons.compress.archivers.ArchiveStreamFactory;
-import org.apache.commons.compress.compressors.CompressorException;
+import org.apache.commons.compress.MemoryLimitException;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
 
 /**
@@ -29,12 +23,27 @@ final class SnapshotUnpacking {
   /** Such as a tar file in gzip, in a tar file of all backups. */
   private static final int DEEPEST = 5;
 
-  private static final CompressorStreamFactory COMPRESSORS = new CompressorStreamFactory(true);
-  private static final ArchiveStreamFactory ARCHIVES = new ArchiveStreamFactory();
+  /** {@code xz -9} needs 65 MiB (xz(1), "DecMem"), which the decoder takes from the heap. */
+  private static final int XZ_MIB = 72;
+
+  private static final int MOST_XZ_LAYERS = 2;
+
+  /** The library's own limit, outside the heap ({@code ZSTD_WINDOWLOG_LIMIT_DEFAULT}, zstd.h). */
+  private static final int ZSTD_MIB = 128;
+
+  /** A block of bzip2, the largest that any of these decoders takes at once, has under 1 MiB. */
+  private static final int RATION_MIB = 4;
+
+  private static final int LONGEST_NAME = 300;
+
+  private static final CompressorStreamFactory COMPRESSORS =
+      new CompressorStreamFactory(true, XZ_MIB << 10);
 
   private final Path target;
+  private final ArchiveEntries archives = new ArchiveEntries();
   private final List<String> snapshots = new ArrayList<>();
   private final List<String> others = new ArrayList<>();
+  private int xzLayers;
 
   SnapshotUnpacking(Path target) {
     this.target = target;
@@ -50,8 +59,20 @@ final class SnapshotUnpacking {
     return others;
   }
 
+  /**
+   * Reads a packed file.
+   *
+   * @throws OverLimitException if it needs more than a limit allows
+   */
   void read(InputStream in, String name) throws IOException {
-    read(in, name, 0);
+    try {
+      read(in, name, 0);
+    } catch (IOException e) {
+      throw limitBehind(e).orElse(e);
+    } catch (RuntimeException e) {
+      // Decoders throw all kinds of unchecked exceptions for damaged input.
+      throw new IOException(e);
+    }
   }
 
   /** The stream stays open: it may be a part of an archive. */
@@ -63,52 +84,74 @@ final class SnapshotUnpacking {
     Optional<PackedFile> format = PackedFile.of(head).filter(f -> depth < DEEPEST);
     if (BoltMeta.isDatabase(ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN))) {
       take(content, name);
-    } else if (format.isPresent() && format.get().kind() == PackedFile.Kind.COMPRESSED) {
-      read(decompressed(content, format.get()), name, depth + 1);
-    } else if (format.isPresent() && format.get().kind() == PackedFile.Kind.ARCHIVE) {
-      readAll(archive(content, format.get()), depth + 1);
-    } else {
+    } else if (format.isEmpty() || format.get().kind() == PackedFile.Kind.CLOSED) {
       others.add(name);
+    } else if (format.get() == PackedFile.TAR) {
+      archives.readTar(content, visitor(depth + 1));
+    } else if (format.get() == PackedFile.ZIP) {
+      archives.readZip(content, visitor(depth + 1));
+    } else {
+      decompress(content, format.get(), name, depth + 1);
     }
   }
 
-  private void readAll(ArchiveInputStream<?> archive, int depth) throws IOException {
-    for (ArchiveEntry entry = archive.getNextEntry(); entry != null; ) {
-      if (!archive.canReadEntryData(entry)) {
-        others.add(entry.getName() + " (encrypted)");
-      } else if (!entry.isDirectory()) {
-        read(archive, entry.getName(), depth);
+  private ArchiveEntries.Visitor visitor(int depth) {
+    return new ArchiveEntries.Visitor() {
+      @Override
+      public void file(String name, InputStream content) throws IOException {
+        read(content, shortened(name), depth);
       }
-      entry = archive.getNextEntry();
+
+      @Override
+      public void encrypted(String name) {
+        others.add(shortened(name) + " (encrypted)");
+      }
+    };
+  }
+
+  private void decompress(InputStream content, PackedFile format, String name, int depth)
+      throws IOException {
+    int layer = format == PackedFile.XZ ? 1 : 0;
+    xzLayers += layer;
+    if (xzLayers > MOST_XZ_LAYERS) {
+      throw new OverLimitException("has more than " + MOST_XZ_LAYERS + " layers of xz");
     }
+    RationedInput input = new RationedInput(content, RATION_MIB);
+    try (InputStream plain =
+        input.through(COMPRESSORS.createCompressorInputStream(format.reader(), input))) {
+      read(plain, name, depth);
+    }
+    xzLayers -= layer;
   }
 
   private void take(InputStream content, String name) throws IOException {
     snapshots.add(name);
     if (snapshots.size() == 1) {
-      try (FileChannel file =
-              FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-          OutputStream out = Channels.newOutputStream(file)) {
-        content.transferTo(out);
+      DatabaseCopy.write(content, target);
+    }
+  }
+
+  private static String shortened(String name) {
+    return name.length() <= LONGEST_NAME ? name : name.substring(0, LONGEST_NAME) + "…";
+  }
+
+  /** Decoders wrap the failures of their input. */
+  private static Optional<IOException> limitBehind(IOException failure) {
+    for (Throwable each = failure; each != null; each = each.getCause()) {
+      if (each instanceof OverLimitException over) {
+        return Optional.of(over);
+      } else if (each instanceof MemoryLimitException) {
+        return Optional.of(needsMemory("xz", XZ_MIB));
+      } else if (each instanceof ZstdIOException zstd
+          && zstd.getErrorCode() == Zstd.errFrameParameterWindowTooLarge()) {
+        return Optional.of(needsMemory("zstd", ZSTD_MIB));
       }
     }
+    return Optional.empty();
   }
 
-  private static InputStream decompressed(InputStream content, PackedFile format)
-      throws IOException {
-    try {
-      return COMPRESSORS.createCompressorInputStream(format.reader(), content);
-    } catch (CompressorException e) {
-      throw new IOException(e);
-    }
-  }
-
-  private static ArchiveInputStream<?> archive(InputStream content, PackedFile format)
-      throws IOException {
-    try {
-      return ARCHIVES.createArchiveInputStream(format.reader(), content);
-    } catch (ArchiveException e) {
-      throw new IOException(e);
-    }
+  private static IOException needsMemory(String format, int mebibytes) {
+    return new OverLimitException(
+        "needs more memory than the limit of %d MiB for %s".formatted(mebibytes, format));
   }
 }

@@ -6,33 +6,72 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.PrivateFolder;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.lang.ref.WeakReference;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Snapshots out of packed files. A process unpacks each file once, into a folder that only its
- * owner can read, and deletes the folder when it ends.
+ * Snapshots out of packed files. All who inspect the same file share one copy in a {@link
+ * PrivateFolder}. The copy is deleted when the last of them releases it, or when the process ends.
  */
 public final class UnpackedSnapshots {
+  private static final Logger LOG = System.getLogger(UnpackedSnapshots.class.getName());
   private static final String BY_HAND =
       "Unpack it on a disk with enough room, then give the snapshot that was in it.";
-
+  private static final String IF_TRUSTED =
+      "Use another backup. If you trust this file, unpack it yourself, then give the snapshot that was in it.";
   private static final int SHOWN = 5;
-  private static final Map<Packed, Path> UNPACKED = new HashMap<>();
-  private static final Map<Path, String> NAMES = new ConcurrentHashMap<>();
+
+  /** One file is unpacked at a time, so the decoders' memory does not add up. */
+  private static final Object UNPACKING = new Object();
+
+  /** Guards the copies' counts too. */
+  private static final List<Copy> COPIES = new ArrayList<>();
+
+  /** A name lasts as long as a snapshot has the path, also after its release. */
+  private static final Map<Path, String> NAMES = Collections.synchronizedMap(new WeakHashMap<>());
 
   /** A file as it was when it was unpacked. */
   private record Packed(Path file, FileState state) {}
+
+  /** An unpacked snapshot and its users. */
+  private static final class Copy {
+    final Packed source;
+    final PrivateFolder folder;
+    final Path file;
+
+    /** By identity: equal snapshots are released one by one. */
+    final List<WeakReference<Snapshot>> holders = new ArrayList<>();
+
+    int users = 1;
+
+    Copy(Packed source, PrivateFolder folder) {
+      this.source = source;
+      this.folder = folder;
+      this.file = folder.file("snapshot.db");
+    }
+  }
+
+  /** Inspects a file that is not packed. */
+  @FunctionalInterface
+  interface Inspector {
+    InspectedSnapshot inspect(Path plain) throws IOException;
+  }
 
   private UnpackedSnapshots() {}
 
@@ -42,21 +81,58 @@ public final class UnpackedSnapshots {
   }
 
   /**
-   * {@return the snapshot in a packed file, or the file itself if it is not packed}
+   * Inspects the snapshot in a packed file, or the file itself if it is not packed.
    *
-   * @throws RefusedException if only a person can open the file, or if it does not hold exactly one
-   *     snapshot
+   * @throws RefusedException if only a person can open the file, if it is over a limit, or if it
+   *     does not hold exactly one snapshot
    */
-  static Path of(Path file) throws IOException {
+  static InspectedSnapshot inspect(Path file, Inspector inspector) throws IOException {
+    PrivateFolder.removeAbandoned();
     Optional<PackedFile> format = PackedFile.of(head(file));
     if (format.isEmpty()) {
-      return file;
+      return inspector.inspect(file);
     }
     if (format.get().kind() == PackedFile.Kind.CLOSED) {
       String found = "The file %s %s.".formatted(file, format.get().found());
       throw refused(Code.SNAPSHOT_NOT_ETCD, found, format.get().next(), null);
     }
-    return unpacked(file);
+    Copy copy = use(file);
+    try {
+      InspectedSnapshot inspected = inspector.inspect(copy.file);
+      synchronized (COPIES) {
+        copy.holders.removeIf(holder -> holder.refersTo(null));
+        copy.holders.add(new WeakReference<>(inspected.snapshot()));
+        copy.users++;
+      }
+      return inspected;
+    } finally {
+      leave(copy);
+    }
+  }
+
+  /** Ends this snapshot's use of its copy. Does nothing if it has none, or was released before. */
+  public static void release(Snapshot snapshot) {
+    synchronized (COPIES) {
+      for (Copy copy : List.copyOf(COPIES)) {
+        if (copy.holders.removeIf(holder -> holder.refersTo(snapshot))) {
+          leave(copy);
+        }
+      }
+    }
+  }
+
+  private static void leave(Copy copy) {
+    synchronized (COPIES) {
+      if (--copy.users > 0) {
+        return;
+      }
+      COPIES.remove(copy);
+    }
+    try {
+      copy.folder.close();
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "The unpacked snapshot " + copy.file + " could not be deleted.", e);
+    }
   }
 
   private static byte[] head(Path file) throws IOException {
@@ -65,29 +141,35 @@ public final class UnpackedSnapshots {
     }
   }
 
-  private static synchronized Path unpacked(Path file) throws IOException {
-    Packed packed = new Packed(file.toAbsolutePath(), FileState.of(file));
-    Path known = UNPACKED.get(packed);
-    if (known != null && Files.exists(known)) {
-      return known;
+  private static Copy use(Path file) throws IOException {
+    synchronized (UNPACKING) {
+      Packed packed = new Packed(file.toAbsolutePath(), FileState.of(file));
+      synchronized (COPIES) {
+        for (Copy known : COPIES) {
+          if (known.source.equals(packed) && Files.exists(known.file)) {
+            known.users++;
+            return known;
+          }
+        }
+      }
+      return unpacked(file, new Copy(packed, PrivateFolder.create()));
     }
-    Path folder = Files.createTempDirectory("cluster-recovery-");
-    Path snapshot = folder.resolve("snapshot.db");
-    // What is registered last is deleted first.
-    folder.toFile().deleteOnExit();
-    snapshot.toFile().deleteOnExit();
+  }
+
+  private static Copy unpacked(Path file, Copy copy) throws IOException {
     boolean whole = false;
     try {
-      NAMES.put(snapshot, unpack(file, snapshot));
+      NAMES.put(copy.file, unpack(file, copy.file));
       whole = true;
     } finally {
       if (!whole) {
-        Files.deleteIfExists(snapshot);
-        Files.deleteIfExists(folder);
+        leave(copy);
       }
     }
-    UNPACKED.put(packed, snapshot);
-    return snapshot;
+    synchronized (COPIES) {
+      COPIES.add(copy);
+    }
+    return copy;
   }
 
   /** {@return how to call the snapshot} */
@@ -98,6 +180,9 @@ public final class UnpackedSnapshots {
       unpacking.read(in, name);
     } catch (ClosedByInterruptException e) {
       throw e;
+    } catch (OverLimitException e) {
+      String found = "The file %s %s.".formatted(file, FailureText.of(e));
+      throw refused(e.code(), found, e.code() == Code.DISK_FULL ? BY_HAND : IF_TRUSTED, e);
     } catch (EOFException e) {
       throw refused(
           Code.SNAPSHOT_TRUNCATED,

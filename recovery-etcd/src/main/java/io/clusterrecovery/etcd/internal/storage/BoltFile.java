@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
  * @param damaged the meta pages that do not match their checksum: none, or one of the two
  */
 public record BoltFile(BoltSource source, BoltMeta meta, List<String> damaged) {
+  /** How many of a file's first bytes hold both meta pages, with any page size. */
+  public static final int HEAD = 2 << 16;
+
   /** Two meta pages of the smallest page size. */
   private static final int SMALLEST = 2 * 1024;
 
@@ -26,6 +30,29 @@ public record BoltFile(BoltSource source, BoltMeta meta, List<String> damaged) {
 
   public static boolean hasMagic(BoltSource source) throws IOException {
     return BoltMeta.hasMagic(read(source, 0));
+  }
+
+  /**
+   * {@return the size of all pages of the database that begins with these bytes}
+   *
+   * @throws BoltFormatException if its meta pages do not tell
+   */
+  public static long declaredSize(byte[] head) throws IOException {
+    byte[] padded = Arrays.copyOf(head, HEAD);
+    BoltSource source =
+        new BoltSource() {
+          @Override
+          public long size() {
+            return Long.MAX_VALUE;
+          }
+
+          @Override
+          public void read(long position, ByteBuffer buffer) {
+            buffer.put(padded, (int) position, buffer.remaining());
+          }
+        };
+    BoltMeta meta = open(source, source.size()).meta();
+    return meta.pages() * meta.pageSize();
   }
 
   public static BoltFile open(BoltSource source, long length) throws IOException {

@@ -90,9 +90,9 @@ public record HostDatabase(
    */
   public static Set<String> writtenSince(RemoteHost host, String dataDirectory, long revision)
       throws IOException {
-    RemoteBlocks blocks = new RemoteBlocks(host, path(dataDirectory));
+    RemotePages pages = new RemotePages(host, path(dataDirectory));
     try {
-      BoltFile file = BoltFile.open(blocks, blocks.size());
+      BoltFile file = BoltFile.open(pages, pages.size());
       WrittenKeys written = new WrittenKeys(revision);
       bucket("key", BoltBucket.all(file, new BoltPages(file))).walk(new BoltPages(file), written);
       return written.keys();

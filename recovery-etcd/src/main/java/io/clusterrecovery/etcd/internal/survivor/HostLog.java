@@ -5,7 +5,6 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.internal.host.HostCopy;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.storage.BoltFormatException;
 import io.clusterrecovery.etcd.internal.voters.ConfState;
@@ -15,7 +14,6 @@ import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.etcd.internal.voters.VoterRules;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -79,7 +77,14 @@ record HostLog(RemoteHost host, String dataDirectory) {
     LoggedChanges changes = new LoggedChanges();
     List<LogFile> since = since(snapshot, log);
     for (int i = 0; i < since.size(); i++) {
-      changes.read(ByteBuffer.wrap(content(since.get(i))), i == since.size() - 1);
+      boolean last = i == since.size() - 1;
+      LogCopy.read(
+          host,
+          since.get(i).path(),
+          content -> {
+            changes.read(ByteBuffer.wrap(content), last);
+            return changes;
+          });
     }
     ConfState membership = changes.since(snapshot, applied, stored);
     List<EtcdMember> named = new ArrayList<>(stored.named());
@@ -109,7 +114,7 @@ record HostLog(RemoteHost host, String dataDirectory) {
     IOException last = null;
     for (LogFile file : newestFirst) {
       try {
-        return Optional.of(RaftSnapshot.of(content(file)));
+        return Optional.of(LogCopy.read(host, file.path(), RaftSnapshot::of));
       } catch (IOException e) {
         last = e;
       }
@@ -118,12 +123,6 @@ record HostLog(RemoteHost host, String dataDirectory) {
       throw last;
     }
     return Optional.empty();
-  }
-
-  private byte[] content(LogFile file) throws IOException {
-    try (HostCopy copy = HostCopy.of(host, file.path())) {
-      return Files.readAllBytes(copy.file());
-    }
   }
 
   private List<LogFile> files() {

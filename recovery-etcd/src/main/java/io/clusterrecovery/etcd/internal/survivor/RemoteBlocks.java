@@ -21,6 +21,12 @@ final class RemoteBlocks implements BoltSource {
   /** 8 MiB: enough for what is looked for, and bearable over a slow line. */
   private static final int MOST_BLOCKS = 128;
 
+  /** What one command fetches. In Base64 it stays below the 4 MiB of output that hosts keep. */
+  static final int LARGEST_FETCH = 2 << 20;
+
+  /** Large values, and pages that are fetched ahead. */
+  private static final long MOST_UNCACHED = 256L << 20;
+
   /** Arguments: the file, the number of its first byte from 1 on, how many bytes. */
   private static final String SCRIPT =
       "tail -c \"+$2\" -- \"$1\" | head -c \"$3\" | base64 | tr -d '\\n'";
@@ -28,6 +34,7 @@ final class RemoteBlocks implements BoltSource {
   private final RemoteHost host;
   private final String path;
   private final Map<Long, byte[]> blocks = new HashMap<>();
+  private long uncached;
 
   RemoteBlocks(RemoteHost host, String path) {
     this.host = host;
@@ -47,6 +54,12 @@ final class RemoteBlocks implements BoltSource {
   @Override
   public void read(long position, ByteBuffer buffer) throws IOException {
     long at = position;
+    while (buffer.remaining() > BLOCK) {
+      int length = Math.min(buffer.remaining(), LARGEST_FETCH);
+      byte[] piece = bytes(range(at, length), length);
+      buffer.put(piece);
+      at += length;
+    }
     while (buffer.hasRemaining()) {
       byte[] block = block(at / BLOCK);
       int from = (int) (at % BLOCK);
@@ -84,19 +97,31 @@ final class RemoteBlocks implements BoltSource {
   }
 
   private byte[] fetch(long number) throws IOException {
-    return bytes(
-        Command.of(
-            "sh",
-            "-c",
-            SCRIPT,
-            "sh",
-            path,
-            Long.toString(number * BLOCK + 1),
-            Integer.toString(BLOCK)));
+    return decoded(range(number * BLOCK, BLOCK));
   }
 
-  /** The bytes that a command prints in Base64. */
-  byte[] bytes(Command command) throws IOException {
+  private Command range(long position, int length) {
+    return Command.of(
+        "sh", "-c", SCRIPT, "sh", path, Long.toString(position + 1), Integer.toString(length));
+  }
+
+  /** {@return the bytes that a command prints in Base64, which must be exactly so many} */
+  byte[] bytes(Command command, int length) throws IOException {
+    uncached += length;
+    if (uncached > MOST_UNCACHED) {
+      throw new IOException(
+          "the SDK would have to read more than %d bytes of the file".formatted(MOST_UNCACHED));
+    }
+    byte[] bytes = decoded(command);
+    if (bytes.length != length) {
+      throw new EOFException(
+          "the host sent %d of %d bytes: the file is cut short, or the host cannot read it"
+              .formatted(bytes.length, length));
+    }
+    return bytes;
+  }
+
+  private byte[] decoded(Command command) throws IOException {
     try {
       return Base64.getDecoder().decode(output(command));
     } catch (IllegalArgumentException e) {
@@ -110,6 +135,10 @@ final class RemoteBlocks implements BoltSource {
     if (!result.succeeded()) {
       String why = "reading the file ended with exit status %d: %s";
       throw new IOException(why.formatted(result.exitStatus(), result.err().strip()));
+    }
+    if (result.dropped() > 0) {
+      throw new IOException(
+          "the host's output was cut off: %d bytes are missing".formatted(result.dropped()));
     }
     return result.text();
   }

@@ -6,7 +6,6 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.storage.BoltSource;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -28,9 +27,6 @@ final class RemotePages implements BoltSource {
   /** Half a MiB of the usual page size. */
   private static final int MOST = 128;
 
-  /** More than the largest value that etcd takes by default (1.5 MiB). */
-  private static final int LONGEST_OVERFLOW = 512;
-
   private static final int OVERFLOW_AT = 12;
 
   /**
@@ -49,10 +45,14 @@ final class RemotePages implements BoltSource {
   private final Map<Long, byte[]> fetched = new HashMap<>();
   private int together = FIRST;
 
-  /** Some pages, one after the other in the file. */
-  private record Run(long page, int count, int pageSize) {
+  /** Some pages, one after the other in the file: a first page, or its overflow. */
+  private record Run(long page, int count, int pageSize, boolean overflow) {
     long position() {
       return page * pageSize;
+    }
+
+    int bytes() {
+      return count * pageSize;
     }
   }
 
@@ -72,7 +72,10 @@ final class RemotePages implements BoltSource {
 
   @Override
   public void expect(List<Long> pages, int pageSize) {
-    List<Run> runs = pages.stream().map(page -> new Run(page, 1, pageSize)).toList();
+    expect(pages.stream().map(page -> new Run(page, 1, pageSize, false)).toList());
+  }
+
+  private void expect(List<Run> runs) {
     for (int i = 0; i < runs.size(); i++) {
       expected.put(runs.get(i).position(), runs.subList(i, runs.size()));
     }
@@ -82,10 +85,12 @@ final class RemotePages implements BoltSource {
   public void read(long position, ByteBuffer buffer) throws IOException {
     List<Run> next = expected.remove(position);
     if (next != null && !fetched.containsKey(position)) {
-      List<Run> some = next.subList(0, Math.min(together, next.size()));
-      together = Math.min(2 * together, MOST);
+      List<Run> some = batch(next);
       fetch(some);
-      fetch(overflows(some));
+      if (!some.get(0).overflow) {
+        together = Math.min(2 * together, MOST);
+        expect(overflows(some));
+      }
     }
     byte[] known = fetched.remove(position);
     if (known != null && known.length == buffer.remaining()) {
@@ -95,33 +100,46 @@ final class RemotePages implements BoltSource {
     }
   }
 
-  /** What belongs to these pages, by their headers; a damaged header is left to who reads it. */
+  /** The first runs, as many as one command can fetch. */
+  private List<Run> batch(List<Run> next) {
+    int count = 0;
+    long bytes = 0;
+    for (Run run : next) {
+      bytes += run.bytes();
+      if (count == together || bytes > RemoteBlocks.LARGEST_FETCH) {
+        break;
+      }
+      count++;
+    }
+    return next.subList(0, count);
+  }
+
+  /**
+   * The overflow of these pages, by their headers. One that is too long for a command is read in
+   * pieces when it is needed, and a damaged header is left to its reader.
+   */
   private List<Run> overflows(List<Run> firsts) {
     List<Run> overflows = new ArrayList<>();
     for (Run first : firsts) {
       ByteBuffer page = ByteBuffer.wrap(requireNonNull(fetched.get(first.position())));
       int count = page.order(ByteOrder.LITTLE_ENDIAN).getInt(OVERFLOW_AT);
-      if (count > 0 && count <= LONGEST_OVERFLOW) {
-        overflows.add(new Run(first.page + 1, count, first.pageSize));
+      if (count > 0 && count <= RemoteBlocks.LARGEST_FETCH / first.pageSize) {
+        overflows.add(new Run(first.page + 1, count, first.pageSize, true));
       }
     }
     return overflows;
   }
 
   private void fetch(List<Run> wanted) throws IOException {
-    if (wanted.isEmpty()) {
-      return;
-    }
+
     List<Run> inOrder = wanted.stream().sorted(Comparator.comparingLong(Run::page)).toList();
     String pageSize = Integer.toString(inOrder.get(0).pageSize);
     Command reading = Command.of("sh", "-c", SCRIPT, "sh", path, pageSize);
-    byte[] bytes = blocks.bytes(reading.stdin(Secret.of(lines(inOrder))));
+    int length = inOrder.stream().mapToInt(Run::bytes).sum();
+    byte[] bytes = blocks.bytes(reading.stdin(Secret.of(lines(inOrder))), length);
     int at = 0;
     for (Run run : inOrder) {
-      int end = at + run.count * run.pageSize;
-      if (end > bytes.length) {
-        throw new EOFException("the file ends before page " + (run.page + run.count));
-      }
+      int end = at + run.bytes();
       fetched.put(run.position(), Arrays.copyOfRange(bytes, at, end));
       at = end;
     }

@@ -70,7 +70,7 @@ public sealed interface SurvivorData {
       plan.fact(
           "survivor's cluster",
           identity()
-              .map(id -> "the namespace kube-system has the uid " + id)
+              .map(id -> "the namespace kube-system has the uid " + id.phrase())
               .orElse("unknown: the data has no readable namespace kube-system"));
       plan.note(
           "The survivor's own data is at revision %d, raft index %d."

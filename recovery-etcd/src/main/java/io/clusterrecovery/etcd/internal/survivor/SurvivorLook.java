@@ -16,14 +16,12 @@ import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
-import io.clusterrecovery.etcd.internal.host.HostCopy;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.storage.WalCommit;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,11 +69,16 @@ public record SurvivorLook(
     if (!(own instanceof SurvivorData.Read read)) {
       return new Unknown(name, "its data could not be read: " + ((SurvivorData.Unread) own).why());
     }
-    try (HostCopy log = HostCopy.of(host, newestLog(read.directory()))) {
-      ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(log.file()));
-      WalHead owner = WalHead.of(bytes);
-      long commit = Math.max(WalCommit.of(bytes), read.data().consistentIndex());
-      return known(owner, own.members(), commit, own.revision(), own, Source.OWN_DATA);
+    try {
+      return LogCopy.read(
+          host,
+          newestLog(read.directory()),
+          log -> {
+            ByteBuffer bytes = ByteBuffer.wrap(log);
+            WalHead owner = WalHead.of(bytes);
+            long commit = Math.max(WalCommit.of(bytes), read.data().consistentIndex());
+            return known(owner, own.members(), commit, own.revision(), own, Source.OWN_DATA);
+          });
     } catch (IOException | RecoveryException e) {
       return new Unknown(name, "its log could not be read: " + FailureText.of(e));
     }

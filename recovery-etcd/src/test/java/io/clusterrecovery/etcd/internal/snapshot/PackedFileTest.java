@@ -11,16 +11,22 @@ import io.clusterrecovery.etcd.BoltBytes;
 import io.clusterrecovery.etcd.Snapshot;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.zip.CRC32;
 import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.ArchiveOutputStream;
 import org.apache.commons.compress.archivers.ArchiveStreamFactory;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,6 +133,108 @@ class PackedFileTest {
 
     assertThat(refused.code()).isEqualTo(Code.SNAPSHOT_TRUNCATED);
     assertThat(refused.next()).contains("never finished");
+  }
+
+  @Test
+  void inspect_zerosAfterTheDatabase_areReadAsFarAsBboltAllocates() throws Exception {
+    byte[] database = BoltBytes.etcd(ONE);
+    Path allocated =
+        write("a", compressed("zstd", Arrays.copyOf(database, database.length + (17 << 20))));
+    byte[] zeros = compressed("zstd", new byte[16 << 20]);
+    Path padded = write("p", compressed("zstd", database));
+    for (int i = 0; i < 4; i++) {
+      Files.write(padded, zeros, StandardOpenOption.APPEND);
+    }
+
+    Snapshot.inspect(allocated).release();
+    assertRefused(
+        Code.FILE_TOO_LARGE, padded, "more than 48 MiB of other bytes", "unpack it yourself");
+  }
+
+  @Test
+  void inspect_databaseLargerThanTheDisk_isRefusedByItsHeader() throws Exception {
+    ByteBuffer meta = ByteBuffer.wrap(plain.clone()).order(ByteOrder.LITTLE_ENDIAN);
+    meta.putInt(24, 1 << 16).putLong(56, 1L << 27);
+    long fnv = 0xcbf29ce484222325L;
+    for (int at = 16; at < 72; at++) {
+      fnv = (fnv ^ (meta.get(at) & 0xff)) * 0x100000001b3L;
+    }
+    Path file = write("s.gz", compressed("gz", meta.putLong(72, fnv).array()));
+
+    assertRefused(Code.DISK_FULL, file, "needs 8796093022208 bytes", "on a disk with enough room");
+  }
+
+  @Test
+  void inspect_damagedHeaderInAPackedFile_isRefusedAsDamage() throws Exception {
+    plain[70] ^= 1;
+    plain[BoltBytes.PAGE + 70] ^= 1;
+
+    assertRefused(
+        Code.SNAPSHOT_CORRUPT, write("s.gz", compressed("gz", plain)), "meta pages", "another");
+  }
+
+  @Test
+  void inspect_decoderThatWantsGigabytes_isRefused() throws Exception {
+    byte[] xz = compressed("xz", plain);
+    // The size of the dictionary in the first block's header, and the header's checksum.
+    xz[16] = 36;
+    CRC32 checksum = new CRC32();
+    checksum.update(xz, 12, 8);
+    ByteBuffer.wrap(xz).order(ByteOrder.LITTLE_ENDIAN).putInt(20, (int) checksum.getValue());
+    // A frame with a window of 1 GiB, as zstd --long=30 writes it.
+    byte[] zstd = HexFormat.of().parseHex("28b52ffd00a009000041");
+
+    assertRefused(Code.FILE_TOO_LARGE, write("x", xz), "72 MiB for xz", "unpack it yourself");
+    assertRefused(Code.FILE_TOO_LARGE, write("z", zstd), "128 MiB for zstd", "unpack it yourself");
+  }
+
+  @Test
+  void inspect_endlessNames_areRefused() throws Exception {
+    byte[] tar = "n".repeat(3 << 20).getBytes(ISO_8859_1);
+    TarArchiveEntry longName =
+        new TarArchiveEntry("././@LongLink", TarConstants.LF_GNUTYPE_LONGNAME);
+    longName.setSize(2 << 20);
+    longName.writeEntryHeader(tar);
+    byte[] gzip = ("\u001f\u008b\b\b" + "n".repeat(5 << 20)).getBytes(ISO_8859_1);
+
+    assertRefused(Code.FILE_TOO_LARGE, write("t", tar), "1 MiB of headers", "another");
+    assertRefused(Code.FILE_TOO_LARGE, write("g", gzip), "4 MiB of headers", "another");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tar", "zip"})
+  void inspect_largeFileBeforeTheSnapshot_isSkipped(String format) throws Exception {
+    byte[] log = new byte[20 << 20];
+    new Random(1).nextBytes(log);
+
+    Snapshot snapshot = Snapshot.inspect(write("b", archive(format, "0.wal", log, "db", plain)));
+
+    assertThat(snapshot.file()).hasBinaryContent(plain);
+  }
+
+  @Test
+  void release_ofTwoInspections_deletesTheCopyWithTheLast() throws Exception {
+    Path packed = write("s.gz", compressed("gz", plain));
+    Snapshot first = Snapshot.inspect(packed);
+    Snapshot second = Snapshot.inspect(packed);
+
+    first.release();
+    first.release();
+    assertThat(second.file()).exists();
+    second.release();
+
+    assertThat(second.file().getParent()).doesNotExist();
+    assertThat(second).asString().startsWith("snapshot " + packed + ", ");
+    assertThat(Snapshot.inspect(packed).file()).hasBinaryContent(plain);
+  }
+
+  @Test
+  void release_ofAFileThatIsNotPacked_keepsIt() throws Exception {
+    Path file = write("s.db", plain);
+
+    Snapshot.inspect(file).release();
+
+    assertThat(file).exists();
   }
 
   private static byte[] compressed(String format, byte[] content) throws Exception {

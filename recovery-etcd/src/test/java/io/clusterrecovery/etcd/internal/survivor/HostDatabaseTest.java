@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.KubernetesBytes;
 import io.clusterrecovery.etcd.ObjectChange;
 import io.clusterrecovery.etcd.RunHere;
+import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.snapshot.RecentChanges;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,8 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a host's own database says, read from it by commands. */
 class HostDatabaseTest {
@@ -39,6 +42,9 @@ class HostDatabaseTest {
   private final RemoteHost host = mock(RemoteHost.class);
   private final List<String> commands = new ArrayList<>();
   private byte[] database = {};
+
+  /** How much of the end of a command's output the host keeps. */
+  private int kept = 4 << 20;
 
   @BeforeEach
   void write() throws Exception {
@@ -125,6 +131,32 @@ class HostDatabaseTest {
         .contains(new ObjectChange("things", "600", ObjectChange.What.CREATED))
         .doesNotContain(new ObjectChange("things", "450", ObjectChange.What.CREATED));
     assertThat(commands).hasSizeLessThan(12);
+  }
+
+  /** Such as the release secrets of Helm. The last size needs more than one command for a page. */
+  @ParameterizedTest
+  @ValueSource(ints = {700_000, 1_500_000, 3_500_000})
+  void read_largeValues_fetchesThemInPieces(int size) throws Exception {
+    EtcdBytes etcd = new EtcdBytes();
+    for (int i = 1; i <= 9; i++) {
+      etcd.put(i, "/registry/secrets/a/release.v" + i, new byte[size]);
+    }
+    save(etcd.done());
+
+    assertThat(HostDatabase.read(host, folder.toString()).revision()).isEqualTo(9);
+    assertThat(HostDatabase.writtenSince(host, folder.toString(), 1)).hasSize(8);
+    assertThat(HostDatabase.changesSince(host, folder.toString(), 1).objects("/registry"))
+        .contains(new ObjectChange("secrets", "a/release.v2", ObjectChange.What.CREATED));
+  }
+
+  @Test
+  void read_outputCutOff_saysSo() {
+    kept = 4096;
+
+    assertThatThrownBy(() -> HostDatabase.read(host, folder.toString()))
+        .hasMessageContaining("the host's output was cut off");
+    assertThatThrownBy(() -> HostFile.must(host, Command.of("head", "-c", "5000", "/dev/zero")))
+        .hasMessageContaining("904 bytes more than the SDK keeps");
   }
 
   @Test
@@ -219,6 +251,14 @@ class HostDatabaseTest {
 
   private CommandResult runHere(Command command) {
     commands.add(command.toString());
-    return RunHere.run(command);
+    CommandResult whole = RunHere.run(command);
+    int dropped = Math.max(0, whole.out().length() - kept);
+    return new CommandResult(
+        whole.exitStatus(),
+        null,
+        whole.out().substring(dropped),
+        whole.err(),
+        dropped,
+        whole.took());
   }
 }

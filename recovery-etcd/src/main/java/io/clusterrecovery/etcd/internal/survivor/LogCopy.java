@@ -1,0 +1,45 @@
+package io.clusterrecovery.etcd.internal.survivor;
+
+import io.clusterrecovery.Command;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostCopy;
+import io.clusterrecovery.etcd.internal.host.HostFile;
+import java.io.IOException;
+import java.nio.file.Files;
+
+/** Fetches a file of etcd's log from a host into memory. */
+final class LogCopy {
+  /** etcd begins a new file after 64 MB ({@code SegmentSizeBytes}, server/storage/wal/wal.go). */
+  private static final int MOST_MIB = 96;
+
+  private LogCopy() {}
+
+  /** Makes something small of a file's content. */
+  @FunctionalInterface
+  interface Reader<T> {
+    T read(byte[] content) throws IOException;
+  }
+
+  /** Hosts are fetched at the same time, but only one file is in memory at a time. */
+  static <T> T read(RemoteHost host, String path, Reader<T> reader) throws IOException {
+    String size =
+        HostFile.must(host, Command.of("stat", "-L", "-c", "%s", "--", path).asRoot()).text();
+    if (size.matches("\\d{1,18}")) {
+      require(Long.parseLong(size), path);
+    }
+    try (HostCopy copy = HostCopy.of(host, path)) {
+      require(Files.size(copy.file()), path);
+      synchronized (LogCopy.class) {
+        return reader.read(Files.readAllBytes(copy.file()));
+      }
+    }
+  }
+
+  private static void require(long size, String path) throws IOException {
+    if (size > (long) MOST_MIB << 20) {
+      throw new IOException(
+          "%s has %d bytes, and the limit for such a file is %d MiB"
+              .formatted(path, size, MOST_MIB));
+    }
+  }
+}
