@@ -1,8 +1,12 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.etcd.KindChanges;
+import io.clusterrecovery.etcd.ObjectChange;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotDiff;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +29,7 @@ final class DiffCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    SnapshotDiff diff = Snapshot.diff(Snapshot.inspect(from), Snapshot.inspect(to));
+    SnapshotDiff diff = compare();
     if (diff.isEmpty() && !output.json) {
       output.out().println("no differences");
       return 0;
@@ -34,9 +38,21 @@ final class DiffCommand implements Callable<Integer> {
         new Facts()
             .add("from", "from revision", diff.from().contents().revision())
             .add("to", "to revision", diff.to().contents().revision())
-            .addAll("kinds", "kinds", diff.kinds())
-            .addAll("objects", "objects", diff.objects())
+            .addAll("kinds", "kinds", diff.kinds().stream().map(KindChanges::phrase).toList())
+            .addAll(
+                "objects", "objects", diff.objects().stream().map(ObjectChange::phrase).toList())
             .add("unnamed", "not listed", diff.unnamed(), diff.unnamed() + " more objects"));
     return 0;
+  }
+
+  private SnapshotDiff compare() {
+    List<Snapshot> both = new ArrayList<>();
+    try {
+      both.add(Snapshot.inspect(from));
+      both.add(Snapshot.inspect(to));
+      return Snapshot.diff(both.get(0), both.get(1));
+    } finally {
+      both.forEach(Snapshot::release);
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.clusterrecovery.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import io.clusterrecovery.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +64,7 @@ final class Facts {
   private void tell(String name, String text, String indent) {
     String line = "%-16s ".formatted(name);
     int empty = line.length();
-    for (String word : text.split(" ", -1)) {
+    for (String word : Printable.line(text).split(" ", -1)) {
       boolean first = line.length() == empty;
       if (!first && line.length() + 1 + word.length() > WIDTH) {
         lines.add(line);
@@ -77,8 +78,12 @@ final class Facts {
   }
 
   String json() {
+    return json(values);
+  }
+
+  static String json(Object value) {
     try {
-      return JSON.writeValueAsString(values);
+      return Printable.lines(JSON.writeValueAsString(value));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("texts, numbers and lists can be written as JSON", e);
     }

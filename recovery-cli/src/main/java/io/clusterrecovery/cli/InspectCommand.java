@@ -1,5 +1,7 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.etcd.EncryptedBy;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotContents;
@@ -23,6 +25,7 @@ final class InspectCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Snapshot snapshot = Snapshot.inspect(file);
+    snapshot.release();
     SnapshotContents contents = snapshot.contents();
     KubernetesContents kubernetes = contents.kubernetes();
     String packed = snapshot.file().equals(file) ? "" : " (unpacked)";
@@ -46,12 +49,19 @@ final class InspectCommand implements Callable<Integer> {
                     .newest()
                     .map(Object::toString)
                     .orElse("unknown: a restore needs --accept-snapshot-age"))
-            .add("cluster", "cluster", kubernetes.identity().map(id -> "kube-system has " + id))
+            .add(
+                "cluster",
+                "cluster",
+                kubernetes.identity().map(id -> "kube-system has " + id.phrase()))
             .add("revision", "revision", contents.revision())
             .add("keys", "keys", contents.keys())
             .add("etcdVersion", "etcd", contents.clusterVersion())
-            .addAll("members", "members", snapshot.members())
-            .addAll("encryption", "encryption", kubernetes.encryption())
+            .addAll(
+                "members", "members", snapshot.members().stream().map(EtcdMember::phrase).toList())
+            .addAll(
+                "encryption",
+                "encryption",
+                kubernetes.encryption().stream().map(EncryptedBy::phrase).toList())
             .addAll("alarms", "alarms", contents.alarms())
             .add("sha256", "sha256", snapshot.sha256(), snapshot.sha256() + packed));
     return 0;

@@ -44,7 +44,7 @@ record MasterLook(Map<String, String> found) {
   static MasterLook at(RemoteHost host, String kubeconfig) {
     Map<String, String> found = new HashMap<>();
     host.run(Command.of("sh", "-c", LOOK, "sh", kubeconfig).asRoot())
-        .out()
+        .wholeOut()
         .lines()
         .map(line -> line.split("=", 2))
         .filter(parts -> parts.length == 2 && !parts[1].isBlank())

@@ -5,7 +5,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Where a command prints its result. */
+/** Where a command prints its result. No control character but line ends and tabs gets through. */
 final class Output {
   @Spec(Spec.Target.MIXEE)
   CommandSpec command = CommandSpec.create();
@@ -14,11 +14,15 @@ final class Output {
   boolean json;
 
   PrintWriter out() {
-    return command.commandLine().getOut();
+    return escaping(command.commandLine().getOut());
   }
 
   PrintWriter err() {
-    return command.commandLine().getErr();
+    return escaping(command.commandLine().getErr());
+  }
+
+  static PrintWriter escaping(PrintWriter to) {
+    return new PrintWriter(new EscapingWriter(to), true);
   }
 
   void print(Facts facts) {

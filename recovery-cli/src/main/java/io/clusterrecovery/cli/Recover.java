@@ -2,15 +2,17 @@ package io.clusterrecovery.cli;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Outcome;
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.cli.site.SiteFileException;
+import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.examples.LibraryLogs;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Locale;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
@@ -60,6 +62,7 @@ public final class Recover {
     if (!System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux")) {
       System.err.println("recover: tested on Linux only");
     }
+    Snapshot.removeAbandonedCopies();
     System.exit(commandLine(Path.of("")).execute(arguments));
   }
 
@@ -70,23 +73,12 @@ public final class Recover {
    */
   static CommandLine commandLine(Path folder) {
     CommandLine command = new CommandLine(new Recover());
-    command.registerConverter(Path.class, folder::resolve);
-    command.registerConverter(Duration.class, Recover::duration);
+    command.registerConverter(Path.class, text -> folder.resolve(OptionValues.path(text)));
+    command.registerConverter(Duration.class, OptionValues::duration);
     command.setUsageHelpWidth(WIDTH);
     command.setParameterExceptionHandler((e, arguments) -> usage(e));
     command.setExecutionExceptionHandler((e, failed, parsed) -> failed(e, failed));
     return command;
-  }
-
-  /** Such as {@code 72h} or {@code 1h30m}. */
-  private static Duration duration(String text) {
-    String time = text.toUpperCase(Locale.ROOT).replace(" ", "");
-    try {
-      return Duration.parse(time.matches("\\d+D") ? "P" + time : "PT" + time);
-    } catch (DateTimeParseException e) {
-      throw new CommandLine.TypeConversionException(
-          "'%s' is no time. Write it like 72h or 3d".formatted(text));
-    }
   }
 
   private static int usage(CommandLine.ParameterException e) {
@@ -98,7 +90,7 @@ public final class Recover {
                 "Error: Missing required argument (specify one of these)",
                 "Missing one of these options")
             .replace("option option", "option");
-    command.getErr().println("recover: " + message);
+    command.getErr().println("recover: " + Printable.lines(message));
     if (!CommandLine.UnmatchedArgumentException.printSuggestions(e, command.getErr())) {
       command.getErr().println("'%s --help' shows the options.".formatted(name));
     }
@@ -114,21 +106,33 @@ public final class Recover {
       return ExitCode.USAGE;
     }
     if (e instanceof RefusedException refused) {
-      refused.refusals().forEach(refusal -> print(refusal, err));
+      print(refused.refusals(), Outcome.REFUSED, command);
       return Outcome.REFUSED.exitStatus();
     }
     if (e instanceof RecoveryException recovery) {
-      print(new Refusal(recovery.code(), recovery.found(), recovery.next()), err);
+      print(
+          List.of(new Refusal(recovery.code(), recovery.found(), recovery.next())),
+          Outcome.FAILED,
+          command);
       return Outcome.FAILED.exitStatus();
     }
     err.println("recover: " + FailureText.of(e));
     return Outcome.FAILED.exitStatus();
   }
 
-  private static void print(Refusal refusal, PrintWriter err) {
-    err.println("%s: %s".formatted(refusal.code(), refusal.found()));
-    err.println("Next: " + refusal.next());
+  /** With {@code --json}, a program gets the reasons too. */
+  private static void print(List<Refusal> reasons, Outcome outcome, CommandLine command) {
+    for (Refusal reason : reasons) {
+      command.getErr().println(Printable.line(reason.code() + ": " + reason.found()));
+      command.getErr().println(Printable.line("Next: " + reason.next()));
+    }
+    if (command.getParseResult().matchedOptionValue("--json", false)) {
+      command.getOut().println(Facts.json(new Failure(outcome, reasons)));
+    }
   }
+
+  /** The JSON of a command that ended without a result. */
+  record Failure(Outcome outcome, List<Refusal> refusals) {}
 
   /** The version of the jar. */
   static final class Version implements IVersionProvider {

@@ -5,6 +5,7 @@ import io.clusterrecovery.cli.platform.CliPlatform;
 import io.clusterrecovery.cli.platform.CliPlatforms;
 import io.clusterrecovery.etcd.SurvivorAdvice;
 import io.clusterrecovery.etcd.SurvivorChoice;
+import io.clusterrecovery.etcd.SurvivorOption;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +54,8 @@ final class SurvivorsCommand implements Callable<Integer> {
     return new Facts()
         .add("recommended", "recommended", advice.recommended())
         .addAll("reasons", "reasons", advice.reasons())
-        .addAll("options", "choices", advice.options());
+        .addAll(
+            "options", "choices", advice.options().stream().map(SurvivorOption::phrase).toList());
   }
 
   private SurvivorChoice choice(Map<String, RemoteHost> hosts) {

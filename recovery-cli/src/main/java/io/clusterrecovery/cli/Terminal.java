@@ -2,6 +2,7 @@ package io.clusterrecovery.cli;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Printable;
 import java.io.IOException;
 
 /** The terminal at which a person reads and answers. */
@@ -18,7 +19,7 @@ final class Terminal {
   /** {@return whether a person answers with "yes"} */
   @SuppressWarnings("SystemOut") // a question belongs where the person reads
   static boolean agrees(String question) {
-    System.out.print(question);
+    System.out.print(Printable.lines(question));
     System.out.flush();
     StringBuilder answer = new StringBuilder();
     try {
@@ -35,7 +36,7 @@ final class Terminal {
   static char[] secret(String question) {
     char[] typed =
         requireNonNull(System.console(), "the console of the terminal")
-            .readPassword("%s", question);
+            .readPassword("%s", Printable.lines(question));
     return typed == null ? new char[0] : typed;
   }
 }

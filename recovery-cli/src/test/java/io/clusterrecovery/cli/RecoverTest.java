@@ -46,6 +46,26 @@ class RecoverTest {
   }
 
   @Test
+  void inspect_refusedWithJson_printsTheReasonsAsJson() throws Exception {
+    assertThat(recover("inspect", "--json", "no\u007f2J.db")).isEqualTo(4);
+
+    JsonNode json = new ObjectMapper().readTree(out.toString());
+    assertThat(json.at("/refusals/0/code").asText()).isEqualTo("SNAPSHOT_UNREADABLE");
+    assertThat(json.at("/refusals/0/found").asText()).contains("no\u007f2J.db");
+    assertThat(out + "" + err).doesNotContain("\u007f");
+  }
+
+  @Test
+  void facts_ofForeignNames_areEscapedOnTheScreenAndTrueInJson() throws Exception {
+    String name = "a\u001b[2J\nstate \u202eok";
+    Facts facts = new Facts().addAll("objects", "objects", List.of(name));
+
+    assertThat(facts).hasToString("objects          a\\u001B[2J\\nstate \\u202Eok");
+    assertThat(facts.json()).doesNotContain("\u001b", "\u202e");
+    assertThat(new ObjectMapper().readTree(facts.json()).at("/objects/0").asText()).isEqualTo(name);
+  }
+
+  @Test
   void diff_sameSnapshot_showsNoDifference() {
     assertThat(recover("diff", "snapshot.db.gz", "snapshot.db.gz")).isZero();
     assertThat(out.toString()).isEqualToIgnoringNewLines("no differences");
@@ -66,7 +86,7 @@ class RecoverTest {
     assertUsage("a cannot be lost and the survivor", of("--lost=a,b", "--survivor=a"));
     assertUsage("all masters of the site file are lost", of("--lost=a,b,c"));
     assertUsage(
-        "'3days' is no time. Write it like 72h", of("--lost=b,c", "--accept-snapshot-age=3days"));
+        "'3moons' is no time. Write it like 72h", of("--lost=b,c", "--accept-snapshot-age=3moons"));
     assertUsage(
         "masters of the platform 'systemd' have no Machines to replace. Give new masters with --new",
         of("--lost=b,c", "--replace-machines"));

@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli.prompt;
 
+import io.clusterrecovery.Printable;
 import java.lang.reflect.Method;
 import jdk.jshell.execution.DirectExecutionControl;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ final class PromptExecution extends DirectExecutionControl {
   /** JShell cuts long values off. A plan that is cut off is none to decide on. */
   @SuppressWarnings("SystemOut") // a prompt is read where it is printed
   private static String shown(@Nullable Object value) {
-    String text = valueString(value);
+    String text = Printable.lines(valueString(value));
     if (value == null
         || text.length() <= LONGEST
         || !value.getClass().getName().startsWith("io.clusterrecovery.")) {

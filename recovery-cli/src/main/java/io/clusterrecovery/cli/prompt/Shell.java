@@ -1,6 +1,7 @@
 package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.ConsoleProgress;
+import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.examples.LibraryLogs;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ public final class Shell {
   /** Opens the prompt; the arguments are those of jshell. */
   public static void main(String[] arguments) throws Exception {
     LibraryLogs.onlyWarnings();
+    Snapshot.removeAbandonedCopies();
     ConsoleProgress.ofEveryRun(System.out, Boolean.getBoolean("recover.terminal"));
     PromptCompletion.comments(Path.of(System.getProperty("recovery.sources", "sources")));
     PromptCompletion.indexAfterFirstAnswer();

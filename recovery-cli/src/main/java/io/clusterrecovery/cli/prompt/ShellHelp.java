@@ -1,11 +1,11 @@
 package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.aws.AwsClients;
+import io.clusterrecovery.cli.OptionValues;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.k8s.KubeAccess;
 import io.clusterrecovery.ssh.SshHost;
 import io.kubernetes.client.openapi.ApiClient;
-import java.nio.file.Path;
 
 /** What {@code bin/shell} offers by short names; each is one call of the SDK or of its clients. */
 public final class ShellHelp {
@@ -64,6 +64,6 @@ public final class ShellHelp {
 
   /** {@return what is in that snapshot of etcd} It is read whole, and not changed. */
   public static Snapshot inspect(String file) {
-    return Snapshot.inspect(Path.of(file));
+    return Snapshot.inspect(OptionValues.path(file));
   }
 }

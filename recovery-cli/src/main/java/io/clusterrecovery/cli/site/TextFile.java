@@ -4,11 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.InputLimit;
+import io.clusterrecovery.RefusedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Reads a file that people edit, in any encoding that their editors write. */
@@ -19,7 +20,12 @@ final class TextFile {
 
   /** {@return the text, without a byte-order mark} */
   static String read(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
+    byte[] bytes;
+    try {
+      bytes = InputLimit.SITE_FILE.read(file);
+    } catch (RefusedException e) {
+      throw new SiteFileException(e.found());
+    }
     String text = decoded(bytes);
     return text.startsWith("\ufeff") ? text.substring(1) : text;
   }
