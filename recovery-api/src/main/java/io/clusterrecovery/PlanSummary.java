@@ -27,7 +27,7 @@ final class PlanSummary {
 
   static String of(Plan plan) {
     List<String> lines = first(List.of(plan));
-    lines.add("Plan: %s, %s".formatted(plan.operation(), plan.target()));
+    lines.add(Printable.line("Plan: %s, %s".formatted(plan.operation(), plan.target())));
     lines.addAll(decisive(List.of(plan)));
     plan.time().ifPresent(time -> lines.add(Wrapped.of("  takes    ", time)));
     lines.addAll(changes(plan, "  "));
@@ -39,7 +39,7 @@ final class PlanSummary {
         plan.steps().stream().flatMap(ahead -> Stream.ofNullable(ahead.plan())).toList();
     List<String> lines = first(plans);
     String maker = plan.maker().map(person -> ", planned by " + person).orElse("");
-    lines.add("Runbook '%s'%s".formatted(plan.runbook(), maker));
+    lines.add(Printable.line("Runbook '%s'%s".formatted(plan.runbook(), maker)));
     lines.addAll(decisive(plans));
     lines.addAll(time(plan.steps()));
     for (int i = 0; i < plan.steps().size(); i++) {
@@ -49,7 +49,7 @@ final class PlanSummary {
       if (own == null) {
         lines.add(Wrapped.of(number, ahead.step() + later(ahead.scope())));
       } else {
-        lines.add(number + ahead.step());
+        lines.add(number + Printable.line(ahead.step()));
         lines.addAll(changes(own, "   "));
       }
     }

@@ -222,6 +222,6 @@ public record Report(
     String text =
         "Run %s of '%s': %s\n%s%s%s%s"
             .formatted(run, runbook, outcome, decisions, TextTable.of(rows), time, ended);
-    return RemainingTasks.after(text, remaining());
+    return RemainingTasks.after(Printable.lines(text), remaining());
   }
 }

@@ -207,7 +207,7 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
         IntStream.range(0, steps.size())
             .mapToObj(i -> numbered(i + 1, steps.get(i)))
             .collect(Collectors.joining("\n", head, ""));
-    return RemainingTasks.after(text, remaining());
+    return RemainingTasks.after(Printable.lines(text), remaining());
   }
 
   private static String numbered(int number, Ahead ahead) {

@@ -83,6 +83,6 @@ public record Testimony(State state, String source, Instant at, String detail) {
 
   @Override
   public String toString() {
-    return source + ": " + state + (detail.isEmpty() ? "" : " (" + detail + ")");
+    return Printable.line(source + ": " + state + (detail.isEmpty() ? "" : " (" + detail + ")"));
   }
 }

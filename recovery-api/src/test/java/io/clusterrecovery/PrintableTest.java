@@ -59,7 +59,7 @@ class PrintableTest {
         new Event.Line(AT, "step", ODD),
         new Decision(AT, Decision.Kind.VOUCHED, ODD, ODD),
         new PreflightReport(Map.of(), List.of(REFUSAL), List.of(ODD)),
-        Plan.of("restore", "host").warn(ODD).fact("would be lost", ODD).change(CHANGE).build(),
+        Plan.of("restore", ODD).warn(ODD).fact("would be lost", ODD).change(CHANGE).build(),
         Plan.of("restore", ODD)
             .warn(ODD)
             .fact(ODD, ODD)

@@ -44,7 +44,7 @@ final class InitCommand implements Callable<Integer> {
     }
     String text = describe();
     if (file == null) {
-      command.commandLine().getOut().print(text);
+      Output.escaping(command.commandLine().getOut()).printf("%s", text);
     } else {
       Files.createFile(file, OwnerOnly.file(file));
       Files.writeString(file, text);

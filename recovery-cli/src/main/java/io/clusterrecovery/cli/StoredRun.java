@@ -2,11 +2,13 @@ package io.clusterrecovery.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +114,7 @@ record StoredRun(Path folder) {
 
   Asked asked() throws IOException {
     Properties properties = new Properties();
-    try (Reader in = Files.newBufferedReader(folder.resolve(ASKED))) {
+    try (Reader in = new StringReader(read(folder.resolve(ASKED)))) {
       properties.load(in);
     }
     List<String> arguments = new ArrayList<>();
@@ -159,7 +161,7 @@ record StoredRun(Path folder) {
   Map<String, String> correctedNewMasters() throws IOException {
     Map<String, String> masters = new LinkedHashMap<>();
     Path file = folder.resolve(NEW_MASTERS);
-    for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+    for (String line : Files.exists(file) ? read(file).lines().toList() : List.<String>of()) {
       int end = line.indexOf('=');
       masters.put(line.substring(0, Math.max(end, 0)), line.substring(end + 1));
     }
@@ -184,13 +186,15 @@ record StoredRun(Path folder) {
   /** {@return the report in that form, if an attempt has ended} */
   Optional<String> report(Recording.Part part, String suffix) throws IOException {
     Path file = folder.resolve(part.files + "." + suffix);
-    return Files.exists(file)
-        ? Optional.of(new String(Files.readAllBytes(file), UTF_8))
-        : Optional.empty();
+    return Files.exists(file) ? Optional.of(read(file)) : Optional.empty();
   }
 
   @Override
   public String toString() {
     return folder.toString();
+  }
+
+  private static String read(Path file) throws IOException {
+    return new String(InputLimit.RUN_RECORD.read(file), UTF_8);
   }
 }

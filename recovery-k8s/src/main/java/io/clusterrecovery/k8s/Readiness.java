@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Printable;
 import java.time.Instant;
 import java.util.List;
 
@@ -27,9 +28,9 @@ public record Readiness(
 
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder("API " + serverVersion + " ready");
+    StringBuilder text = new StringBuilder("API " + Printable.line(serverVersion) + " ready");
     if (!controllerManager.isEmpty()) {
-      text.append("\n  controllers run by ").append(controllerManager);
+      text.append("\n  controllers run by ").append(Printable.line(controllerManager));
     }
     nodes.forEach(node -> text.append("\n  ").append(node));
     return text.toString();

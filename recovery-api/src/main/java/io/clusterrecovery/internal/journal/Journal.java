@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.journal;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.JournalStore;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
@@ -115,7 +116,7 @@ public final class Journal implements AutoCloseable {
   /** {@return the lines of a file, which another process may have open} The file stays as it is. */
   public static Journal readOnly(Path path) {
     try {
-      return inMemory(path.toString(), Clock.system(), Files.readAllBytes(path));
+      return inMemory(path.toString(), Clock.system(), InputLimit.RUN_RECORD.read(path));
     } catch (IOException e) {
       String how = "cannot be read: " + FailureText.of(e, path);
       throw unusable(path, how, "Correct the path or its permissions.", e);

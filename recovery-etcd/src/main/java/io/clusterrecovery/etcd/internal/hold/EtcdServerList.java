@@ -74,7 +74,7 @@ public final class EtcdServerList {
   private static Set<String> addresses(RemoteHost survivor, String host) {
     return survivor
         .run(Command.of("timeout", "3", "getent", "ahosts", "--", host))
-        .out()
+        .wholeOut()
         .lines()
         .map(line -> line.split("\\s+", 2)[0])
         .collect(Collectors.toSet());

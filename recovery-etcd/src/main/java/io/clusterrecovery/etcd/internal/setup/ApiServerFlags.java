@@ -97,7 +97,7 @@ public record ApiServerFlags(List<Map<String, String>> servers) {
   }
 
   private static Stream<String> lines(RemoteHost host, Command command) {
-    return host.run(command.asRoot()).out().lines();
+    return host.run(command.asRoot()).wholeOut().lines();
   }
 
   private static boolean isApiServer(List<String> words) {

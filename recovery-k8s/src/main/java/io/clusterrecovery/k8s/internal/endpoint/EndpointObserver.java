@@ -152,7 +152,7 @@ public record EndpointObserver(RemoteHost survivor, KubeApi api) {
     }
     return survivor
         .run(Command.of("timeout", "5", "getent", "ahosts", "--", host))
-        .out()
+        .wholeOut()
         .lines()
         .map(line -> Endpoint.normal(line.split("\\s+", 2)[0]))
         .collect(Collectors.toSet());

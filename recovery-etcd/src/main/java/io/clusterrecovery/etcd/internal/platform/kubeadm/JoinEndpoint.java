@@ -86,7 +86,7 @@ record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
     List<String> told = master.map(KubeadmMaster::addresses).orElse(List.of());
     Stream<String> servers = told.isEmpty() ? serversOfMembers() : told.stream().limit(1);
     return servers
-        .map(server -> SERVER.matcher(get(server, CLUSTER_INFO).out()))
+        .map(server -> SERVER.matcher(get(server, CLUSTER_INFO).wholeOut()))
         .filter(Matcher::find)
         .findFirst()
         .map(info -> Stream.concat(Stream.of(info.group(1)), configured(told)).distinct().toList())
