@@ -42,7 +42,7 @@ final class SiteRecoveryTonight implements AutoCloseable {
   private final TonightOptions tonight;
   private final SshOptions ssh;
   private final SiteMaster survivor;
-  private final Map<String, RemoteHost> hosts = new HashMap<>();
+  private final Map<Master, RemoteHost> hosts = new HashMap<>();
   private @Nullable AwsClients aws;
   private @Nullable ApiTunnel tunnel;
   private @Nullable RecoverySite site;
@@ -236,7 +236,18 @@ final class SiteRecoveryTonight implements AutoCloseable {
   }
 
   private synchronized RemoteHost host(Master master) {
-    return hosts.computeIfAbsent(master.name(), name -> ssh.host(target(master), file.ssh()));
+    return hosts.computeIfAbsent(
+        master,
+        key ->
+            isLost(master)
+                ? ssh.lostHost(target(master), file.ssh())
+                : ssh.host(target(master), file.ssh()));
+  }
+
+  /** A new master may have the name and the address of a lost one. */
+  private boolean isLost(Master master) {
+    return tonight.lost.stream().anyMatch(name -> file.master(name).host().equals(master))
+        && !tonight.fresh(file).contains(master);
   }
 
   /** A new master may have the name of a lost one, and another address. */

@@ -5,6 +5,7 @@ import io.clusterrecovery.cli.site.Section;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.SshHostBuilder;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,8 @@ import picocli.CommandLine.Option;
 
 /** How hosts are reached. Passwords are asked for at the terminal, and never an argument. */
 final class SshOptions {
+  private static final Duration LOST_LIMIT = Duration.ofSeconds(5);
+
   @Option(
       names = "--ssh-config",
       paramLabel = "FILE",
@@ -31,6 +34,15 @@ final class SshOptions {
    * @param settings the section {@code ssh} of a site file, which comes first
    */
   SshHost host(String target, Section settings) {
+    return built(builder(target, settings));
+  }
+
+  /** {@return the same for a host that is expected to be silent} */
+  SshHost lostHost(String target, Section settings) {
+    return built(builder(target, settings).connectLimit(LOST_LIMIT).reconnectLimit(LOST_LIMIT));
+  }
+
+  private SshHostBuilder builder(String target, Section settings) {
     SshHostBuilder host =
         Optional.ofNullable(config)
             .or(() -> settings.path("config"))
@@ -42,7 +54,7 @@ final class SshOptions {
     }
     settings.path("identity").ifPresent(host::identity);
     settings.path("knownHosts").ifPresent(host::knownHosts);
-    return built(host);
+    return host;
   }
 
   /** {@return a host as the SSH configuration alone describes it} */

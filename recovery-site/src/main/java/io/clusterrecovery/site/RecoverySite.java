@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.RestoreResult;
 import io.kubernetes.client.openapi.ApiClient;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -110,6 +111,19 @@ public final class RecoverySite implements AutoCloseable {
   /** {@return that master's host; the same one at each call} */
   public RemoteHost host(Master master) {
     return hosts.computeIfAbsent(requireNonNull(master, "master"), settings.hosts());
+  }
+
+  /** {@return that lost master's host, if the caller's function knows it} */
+  Optional<RemoteHost> lostHost(Master master) {
+    try {
+      // A function that gives the survivor's host for each master knows no other one.
+      return Optional.ofNullable(hosts.computeIfAbsent(master, settings.hosts()))
+          .filter(host -> !host.equals(host(survivor())));
+    } catch (RuntimeException e) {
+      System.getLogger(RecoverySite.class.getName())
+          .log(System.Logger.Level.DEBUG, "there is no host for the lost " + master, e);
+      return Optional.empty();
+    }
   }
 
   /** {@return whether an earlier step has needed that master's host} */

@@ -118,7 +118,9 @@ public final class RecoverySiteBuilder {
   /**
    * Sets how a master's host is reached.
    *
-   * @param hosts asked once for each master, when its host is first needed
+   * @param hosts asked once for each master, when its host is first needed. Also asked for lost
+   *     masters, so that the restore can look at one that answers; for these it may return null or
+   *     throw
    */
   public RecoverySiteBuilder hosts(Function<Master, ? extends RemoteHost> hosts) {
     this.hosts = SetOnce.value("hosts", this.hosts, requireNonNull(hosts, "hosts")::apply);

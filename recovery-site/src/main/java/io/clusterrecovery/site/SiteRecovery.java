@@ -69,6 +69,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
             .lost(lostNames().stream().map(platform::memberName).toArray(String[]::new))
             .method(platform.restoreMethod(site));
     settings.lost().forEach(m -> restorer.memberAt(platform.memberName(m.name()), m));
+    for (Master lost : settings.lost()) {
+      site.lostHost(lost)
+          .ifPresent(host -> restorer.lostHost(platform.memberName(lost.name()), host));
+    }
     settings
         .remaining()
         .forEach(m -> restorer.memberHost(platform.memberName(m.name()), site.host(m)));

@@ -208,7 +208,37 @@ class RecoverySiteTest {
       RemoteHost host = site.host(SURVIVOR);
       site.runbook("r");
       assertThat(site.host(SURVIVOR)).isSameAs(host);
-      assertThat(asked).containsExactly("master-0", "master-3");
+      assertThat(asked).containsExactly("master-0", "master-1", "master-2", "master-3");
+    }
+  }
+
+  @Test
+  @SuppressWarnings("NullAway") // as a released program may do it
+  void runbook_functionKnowsNoLostMasters_isPutTogether() {
+    RecoverySiteBuilder description =
+        RecoverySite.on(SYSTEMD)
+            .survivor(SURVIVOR)
+            .lost(new Master("null", "192.0.2.11"), new Master("throws", "192.0.2.12"))
+            .hosts(
+                master ->
+                    switch (master.name()) {
+                      case "null" -> null;
+                      case "throws" -> throw new IllegalArgumentException("unknown master");
+                      default -> host(master);
+                    })
+            .etcd(EtcdCluster.at(URI.create("http://192.0.2.10:2379")).build())
+            .kubernetes(new ApiClient())
+            .fromSnapshot(Path.of("snapshot.db"))
+            .withoutNewMasters();
+
+    assertThat(steps(description)).startsWith(RESTORED);
+  }
+
+  @Test
+  void restorer_lostHosts_areNotLocked() {
+    try (RecoverySite site = described(SYSTEMD).withoutNewMasters().build()) {
+      assertThat(site.restorer().hosts()).containsExactly(site.host(SURVIVOR));
+      assertThat(asked).contains("master-1", "master-2");
     }
   }
 
