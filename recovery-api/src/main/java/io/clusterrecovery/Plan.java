@@ -77,9 +77,12 @@ public record Plan(
     return values(WARNING);
   }
 
-  /** {@return the tasks that people must do after this plan was carried out; printed last} */
+  /**
+   * {@return the tasks that people must do after this plan was carried out; printed last} A plan
+   * with refusals has none.
+   */
   public List<String> remaining() {
-    return values(REMAINS).stream().distinct().toList();
+    return refusals.isEmpty() ? values(REMAINS).stream().distinct().toList() : List.of();
   }
 
   /** {@return what is true only because the caller said so, such as {@code master-1 is off}} */

@@ -76,9 +76,14 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return plans().stream().flatMap(p -> p.warnings().stream()).distinct().toList();
   }
 
-  /** {@return the tasks that people must do after the run, of all steps that are planned} */
+  /**
+   * {@return the tasks that people must do after the run, of all steps that are planned} A plan
+   * with refusals has none.
+   */
   public List<String> remaining() {
-    return plans().stream().flatMap(p -> p.remaining().stream()).distinct().toList();
+    return refusals().isEmpty()
+        ? plans().stream().flatMap(p -> p.remaining().stream()).distinct().toList()
+        : List.of();
   }
 
   /** {@return what is true only because the caller said so, of all steps, without duplicates} */

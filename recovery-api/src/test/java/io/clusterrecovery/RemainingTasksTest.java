@@ -47,6 +47,20 @@ class RemainingTasksTest {
   }
 
   @Test
+  void plan_thatIsRefused_namesNoTask() {
+    Plan refused =
+        Plan.of("test", "host-1")
+            .remains(WIPE)
+            .refuse(Code.QUORUM_IS_THERE, "Quorum.", "Wait.")
+            .build();
+    RunbookPlan whole =
+        book(TestStep.with(PLAN, run -> ""), TestStep.with(refused, run -> "")).plan();
+
+    assertThat(refused.toString() + refused.details() + whole + whole.details())
+        .doesNotContain(WIPE);
+  }
+
+  @Test
   void remaining_ofAStep_hasTheTasksOfItsPlanAndOfItsInnerSteps() {
     RecoveryStep<String> inner = TestStep.with(remaining(RESTART), run -> "");
     RecoveryStep<List<String>> outer =
