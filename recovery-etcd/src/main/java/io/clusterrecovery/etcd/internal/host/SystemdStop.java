@@ -14,15 +14,12 @@ public final class SystemdStop {
   private static final Duration PACE = Duration.ofMillis(50);
 
   /**
-   * Argument: the unit. One that has ended by now cannot be killed, which is as good. Usually the
-   * unit is stopped at once, and the last line prints that.
+   * Argument: the unit. One that has ended by now cannot be killed, which is as good.
    */
   private static final String KILL =
       """
       systemctl stop --no-block "$1" || exit 1
       systemctl kill --signal=SIGKILL "$1" 2>/dev/null || true
-      timeout 5 systemctl stop "$1" 2>/dev/null || true
-      systemctl show "$1" --property=ActiveState | cut -d= -f2
       """;
 
   private SystemdStop() {}
@@ -38,23 +35,18 @@ public final class SystemdStop {
    * to write: without quorum nothing is committed.
    */
   public static void withoutQuorum(String unit, RemoteHost host, RunContext run) {
-    Command kill = Command.of("sh", "-c", KILL, "sh", unit).asRoot();
-    await(unit, host, run, () -> HostFile.must(host, kill).text());
+    HostFile.must(host, Command.of("sh", "-c", KILL, "sh", unit).asRoot());
+    await(unit, host, run);
   }
 
   public static void await(String unit, RemoteHost host, RunContext run) {
-    await(unit, host, run, () -> SystemdUnit.of(host, unit).activeState());
-  }
-
-  private static void await(
-      String unit, RemoteHost host, RunContext run, Supplier<String> activeState) {
     run.await(
         Wait.named("unit " + unit + " stopped on " + host.name(), LIMIT).every(PACE),
         () -> {
-          String state = activeState.get();
-          return SystemdUnit.isStopped(state)
-              ? Poll.done(state)
-              : Poll.notYet("the state of the unit is " + state);
+          SystemdUnit seen = SystemdUnit.of(host, unit);
+          return seen.running()
+              ? Poll.notYet("the state of the unit is " + seen.activeState())
+              : Poll.done(seen.activeState());
         });
   }
 }

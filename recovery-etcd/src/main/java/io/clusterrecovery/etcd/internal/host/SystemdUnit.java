@@ -71,11 +71,7 @@ public record SystemdUnit(
 
   /** Whether it runs or may run: only a unit that systemd calls stopped counts as stopped. */
   public boolean running() {
-    return !isStopped(activeState);
-  }
-
-  static boolean isStopped(String activeState) {
-    return activeState.equals("inactive") || activeState.equals("failed");
+    return !activeState.equals("inactive") && !activeState.equals("failed");
   }
 
   private static String value(String shown, String property) {

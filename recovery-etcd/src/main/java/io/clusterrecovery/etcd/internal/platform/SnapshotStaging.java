@@ -158,8 +158,8 @@ public final class SnapshotStaging {
       earlier.ifPresent(DetachedCommand::remove);
       HostFile.must(host, Command.of("rm", "-rf", "--", paths.restored()).asRoot());
     }
-    DetachedCommand job = host.start(name, RestoreCommand.of(order, tool, paths).limit(LIMIT));
     RestoredRevision.write(host, run.runId(), RestoredRevision.of(order, tool));
+    DetachedCommand job = host.start(name, RestoreCommand.of(order, tool, paths).limit(LIMIT));
     CommandResult result = job.follow(0, run.within(LIMIT), line -> run.line(line.text()));
     if (!result.succeeded()) {
       throw run.failure(

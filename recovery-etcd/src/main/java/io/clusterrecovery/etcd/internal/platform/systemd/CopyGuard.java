@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -36,25 +37,6 @@ record CopyGuard(RemoteHost host, String unit) {
       fi
       """;
 
-  /**
-   * Arguments: drop-in, unit. Without the files the condition holds, so the unit starts before
-   * systemd reads its files again. A unit that has failed too often would not be started.
-   */
-  private static final String START =
-      """
-      guarded=
-      if [ -e "$1" ]; then
-        guarded=yes
-        rm -f -- "$1.on" "$1" || exit 1
-      fi
-      systemctl reset-failed "$2" 2>/dev/null
-      systemctl start --no-block "$2" || exit 1
-      if [ "$guarded" ]; then
-        rmdir -- "$(dirname "$1")" 2>/dev/null
-        systemctl daemon-reload
-      fi
-      """;
-
   /** Stops an etcd without quorum until it is started or the guard is lifted. */
   void stop(RestorePaths paths, RunContext run) {
     HostFile.must(host, DataDirectoryScripts.noteUnit(unit, paths.unitState()));
@@ -68,11 +50,12 @@ record CopyGuard(RemoteHost host, String unit) {
 
   /** Starts the unit, whether it was guarded or not. */
   void start() {
-    script(START);
+    lift();
+    HostFile.must(host, SystemdUnit.start(unit));
   }
 
   private void script(String script) {
-    HostFile.must(host, Command.of("sh", "-c", script, "sh", dropIn(), unit).asRoot());
+    HostFile.must(host, Command.of("sh", "-c", script, "sh", dropIn()).asRoot());
   }
 
   private String dropIn() {
