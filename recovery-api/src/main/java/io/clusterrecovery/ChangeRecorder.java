@@ -19,6 +19,7 @@ final class ChangeRecorder {
   private final @Nullable ChangeRecorder outer;
   private final StepTasks tasks;
   private final List<Change> completed = new ArrayList<>();
+  private final List<Change> confirmedAhead = new ArrayList<>();
   private final List<Change> unknown = new ArrayList<>();
 
   ChangeRecorder(RunSettings settings, String step, @Nullable ChangeRecorder outer) {
@@ -37,7 +38,9 @@ final class ChangeRecorder {
   }
 
   void perform(Change change, Runnable act) {
-    requireConfirmed(change);
+    if (!takeConfirmed(change)) {
+      requireConfirmed(change);
+    }
     tasks.beforeChange();
     settings.memory().record(JournalEntry.Kind.INTENT, key(change), change.what());
     begun(change);
@@ -53,6 +56,17 @@ final class ChangeRecorder {
     done(change);
     finished(change, Outcome.DONE, start);
     settings.memory().record(JournalEntry.Kind.DONE, key(change), ChangeText.of(change));
+  }
+
+  void confirmAhead(Change change) {
+    requireConfirmed(change);
+    synchronized (this) {
+      confirmedAhead.add(change);
+    }
+  }
+
+  private synchronized boolean takeConfirmed(Change change) {
+    return confirmedAhead.remove(change);
   }
 
   private void requireConfirmed(Change change) {

@@ -80,7 +80,7 @@ final class Execution {
         run.locks().release(line -> tell(run, line));
       }
       collector.took(name, run.clock().now(), run.times().between(start, run.clock().elapsed()));
-      collector.remains(name, run.clock().now(), remaining(run, journal));
+      collector.remains(name, run.clock().now(), remaining(run, journal, failure));
       return collector.report(name, id, outcome(failure), settings.journal, failure);
     } finally {
       run.locks().leave();
@@ -94,10 +94,12 @@ final class Execution {
   }
 
   /** A run that has stopped halfway leaves its own rest to do. */
-  private List<String> remaining(RunSettings run, @Nullable Journal journal) {
+  private List<String> remaining(RunSettings run, @Nullable Journal journal, @Nullable RecoveryException failure) {
     List<String> tasks = new ArrayList<>(run.tasks().open());
     List<String> left = collector.unfinished();
-    if (!left.isEmpty() && collector.hasChanges()) {
+    if (failure != null && failure.code() == Code.QUORUM_IS_THERE && collector.hasChanges()) {
+      tasks.add("Check whether etcd has quorum. If so, roll this run back.");
+    } else if (!left.isEmpty() && collector.hasChanges()) {
       tasks.add(
           "Correct the cause, then %s. These steps are not done: %s."
               .formatted(

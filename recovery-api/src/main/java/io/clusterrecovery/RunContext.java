@@ -165,6 +165,14 @@ public final class RunContext {
   }
 
   /**
+   * Asks the run's {@link Confirmation} now about changes that {@link #change} makes later, and
+   * then without a question. Call this before a check that must not grow old while a person thinks.
+   */
+  public void confirm(List<Change> later) {
+    later.forEach(changes::confirmAhead);
+  }
+
+  /**
    * Waits until a probe returns {@link Poll.Done}, within the wait's limit and the run's deadline.
    *
    * @return the result of the wait

@@ -46,6 +46,19 @@ class ConfirmationTest {
     assertThat(world.values).isEmpty();
   }
 
+  @Test
+  void confirm_beforeACheck_isNotAskedAgainAtTheChange() {
+    Change stop = Change.of("stop", "stop", "a", "runs", "stopped");
+    RunContext run = RunContext.builder().confirming((step, change) -> asked.add("asked")).build();
+
+    run.confirm(List.of(stop));
+    asked.add("checked");
+    run.change(stop, () -> asked.add("stopped"));
+    run.change(stop, () -> asked.add("stopped again"));
+
+    assertThat(asked).containsExactly("asked", "checked", "stopped", "asked", "stopped again");
+  }
+
   private Runbook book(Confirmation confirmation) {
     Runbook.Builder book = Runbook.named("test book").listener(events).confirming(confirmation);
     book.step("first", world.setting("a", "b"));

@@ -318,5 +318,17 @@ public interface RestoreMethod {
      * etcd directly after it.
      */
     void pass(RunContext run);
+
+    /**
+     * Passes the gate as {@link #pass(RunContext)} does. A run that asks before each change asks
+     * first, so that nobody's answer lies between the proof and the stop.
+     *
+     * @param stop the changes that follow, up to the one that stops etcd
+     */
+    default void pass(RunContext run, List<Change> stop) {
+      run.confirm(changes());
+      run.confirm(stop);
+      pass(run);
+    }
   }
 }

@@ -87,7 +87,7 @@ record GateRules(QuorumObservation planned, boolean votersKnown, boolean witness
 
   private static Refusal hadQuorum() {
     return new Refusal(
-        Code.PLAN_DRIFTED,
+        Code.QUORUM_IS_THERE,
         "etcd has committed entries since the plan was made, so it had quorum for a while.",
         "Find out which members came back. If they are off for good now, plan again: the restore"
             + " may lose more than this plan shows.");

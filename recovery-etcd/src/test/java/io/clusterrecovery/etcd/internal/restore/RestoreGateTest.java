@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Plan;
@@ -53,6 +54,17 @@ class RestoreGateTest {
     assertThat(gate.isPassed()).isFalse();
   }
 
+  @Test
+  void pass_runThatAsksBeforeEachChange_asksBeforeTheLook() {
+    Change stop = Change.of("stop", "stop etcd", "a", "runs", "stopped");
+    RunContext asking = RunContext.builder().confirming((step, change) -> done.add("confirm")).build();
+
+    gate().pass(asking, List.of(stop));
+    asking.change(stop, () -> done.add("stop"));
+
+    assertThat(done).containsExactly("confirm", "look", "fence", "ask", "stop");
+  }
+
   /** A status is the leader's id and the raft index; an empty one is silence. */
   @ParameterizedTest
   @CsvSource({
@@ -65,8 +77,8 @@ class RestoreGateTest {
     "0 7, 0 7, b 7, QUORUM_IS_THERE",
     "'',  '',  b 7, QUORUM_IS_THERE",
     "0 7, 0 7, '',  QUORUM_UNKNOWN",
-    "0 7, 0 9, 0 9, PLAN_DRIFTED",
-    "'',  0 7, 0 9, PLAN_DRIFTED"
+    "0 7, 0 9, 0 9, QUORUM_IS_THERE",
+    "'',  0 7, 0 9, QUORUM_IS_THERE"
   })
   void pass_byTheSurvivorsLastAnswer(String planned, String looked, String last, String refused) {
     survivor = status(planned);

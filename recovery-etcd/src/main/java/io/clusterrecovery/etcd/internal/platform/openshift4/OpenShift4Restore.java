@@ -110,7 +110,7 @@ public final class OpenShift4Restore implements Restoration {
   public void carryOut(RunContext run) {
     for (OpenShift4Move move : moves) {
       if (move == STOP && !inPlace) {
-        order.gate().pass(run);
+        order.gate().pass(run, List.of(changes.of(STOP)));
       }
       if (move != USUAL_POD || !moves.contains(START)) {
         run.change(changes.of(move), () -> work.act(move, run));

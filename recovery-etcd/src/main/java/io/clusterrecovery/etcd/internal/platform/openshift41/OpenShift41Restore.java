@@ -186,7 +186,7 @@ public final class OpenShift41Restore implements Restoration {
                   runFolder + "/snapshot.db",
                   member)
               .asRoot();
-      order.gate().pass(run);
+      order.gate().pass(run, List.of(change(RUN_SCRIPT)));
       run.change(change(RUN_SCRIPT), () -> job.start(command));
     }
     RestoreScriptCheck.requireEnded(job.follow(() -> help(run), run), run);

@@ -112,7 +112,7 @@ public final class StaticPodOwnData implements Restoration {
   @Override
   public void carryOut(RunContext run) {
     if (!inPlace()) {
-      order.gate().pass(run);
+      order.gate().pass(run, List.of(changes.manifestsAside(), changes.stop()));
       run.change(changes.manifestsAside(), pods::moveAside);
       run.change(changes.stop(), () -> pods.stop(paths.unitState(), run));
       run.change(changes.copyAside(), this::copyAside);

@@ -105,7 +105,7 @@ public final class StaticPodRestore implements Restoration {
     String before = run.once("container-of-etcd", () -> pods.container(etcd));
     if (!inPlace()) {
       aside.restore(run);
-      order.gate().pass(run);
+      order.gate().pass(run, List.of(changes.manifestsAside(), changes.stop()));
       run.change(changes.manifestsAside(), pods::moveAside);
       run.change(changes.stop(), () -> pods.stop(paths.unitState(), run));
       aside.moveIn(run);

@@ -126,7 +126,7 @@ public final class SystemdOwnData implements Restoration {
   public void carryOut(RunContext run) {
     CopyGuard guard = new CopyGuard(host, seen.name());
     if (!inPlace()) {
-      order.gate().pass(run);
+      order.gate().pass(run, List.of(stopping()));
       run.change(stopping(), () -> guard.stop(paths, run));
       if (isToBeCopied()) {
         OwnDataCopy copy = new OwnDataCopy(host, paths, swap);

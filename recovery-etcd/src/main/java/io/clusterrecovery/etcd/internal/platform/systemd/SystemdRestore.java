@@ -100,7 +100,7 @@ public final class SystemdRestore implements Restoration {
     CopyGuard guard = new CopyGuard(host, unit);
     if (!inPlace()) {
       aside.restore(run);
-      order.gate().pass(run);
+      order.gate().pass(run, List.of(stopping()));
       run.change(stopping(), () -> guard.stop(paths, run));
       aside.moveIn(run);
     }
