@@ -15,10 +15,11 @@ import java.util.stream.Stream;
  * PlanTable} has all of it.
  */
 final class PlanSummary {
-  /** The names of facts that say what is wrong, and what a restore would lose. */
+  /** The names of facts that say what is wrong, what a restore would lose, and what witnesses say. */
   private static final String PROBLEM = "quorum";
 
   private static final String LOSS = "would be lost";
+  private static final String TESTIMONY = "testimony";
   private static final Pattern NAMED = Pattern.compile("(?:created|changed|deleted) (.+)");
   private static final int MOST_COUNTS = 8;
   private static final int MOST_NAMES = 3;
@@ -87,6 +88,8 @@ final class PlanSummary {
     if (!changes.isEmpty()) {
       lines.add(undo(changes));
     }
+    all(plans, plan -> plan.values(TESTIMONY))
+        .forEach(said -> lines.add(Wrapped.of("  witness  ", said)));
     add("  you say  ", all(plans, Plan::vouched), lines);
     add("  forced   ", all(plans, Plan::forced), lines);
     return lines;

@@ -137,6 +137,20 @@ final class TonightOptions {
       description = "Do not look for members that joined after the snapshot.")
   boolean membersOfSnapshot;
 
+  @Option(
+      names = "--accept-unchecked-host",
+      split = COMMA,
+      splitSynopsisLabel = ",",
+      paramLabel = "MASTER",
+      description = "Another machine answers SSH at the address of this lost master.")
+  List<String> unchecked = List.of();
+
+  @Option(
+      names = "--last-known-resource-version",
+      paramLabel = "NUMBER",
+      description = "The highest resource version that you know of this cluster.")
+  @Nullable Long lastKnownVersion;
+
   @Option(names = "--accept-new-peer-url", description = "The survivor has a new address or name.")
   boolean newPeerUrl;
 

@@ -51,6 +51,14 @@ public record QuorumObservation(
         : members.stream().map(MemberEvidence::member).toList();
   }
 
+  /** {@return the members that are down, and were not found on a host of theirs} */
+  public List<EtcdMember> lost() {
+    return members.stream()
+        .filter(m -> m.isProvenDown() && !m.host().hasMember())
+        .map(MemberEvidence::member)
+        .toList();
+  }
+
   public List<String> names() {
     return members.stream().map(m -> MemberName.label(m.member())).toList();
   }

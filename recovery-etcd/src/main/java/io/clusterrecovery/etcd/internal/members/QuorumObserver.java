@@ -163,7 +163,7 @@ public record QuorumObserver(
     CompletableFuture<List<EtcdOnHost>> hosts =
         Concurrently.start(() -> Concurrently.map(members, member -> onItsHost(member, members)));
     CompletableFuture<List<List<Testimony>>> outside =
-        Concurrently.start(() -> Concurrently.map(members, this::fromOutside));
+        Concurrently.start(() -> Concurrently.map(members, member -> fromOutside(member, members)));
     List<ClientAnswer> answers =
         EndpointAnswer.byMember(
             members, Concurrently.map(members, member -> answers(member, survivorsEtcd, highest)));
@@ -205,8 +205,9 @@ public record QuorumObserver(
         .findFirst();
   }
 
-  private List<Testimony> fromOutside(EtcdMember member) {
-    return isSurvivor(member) ? List.of() : witnesses.about(member, survivor);
+  private List<Testimony> fromOutside(EtcdMember member, List<EtcdMember> all) {
+    Optional<EtcdMember> own = all.stream().filter(this::isSurvivor).findFirst();
+    return isSurvivor(member) ? List.of() : witnesses.about(member, own, survivor);
   }
 
   private MemberEvidence evidence(

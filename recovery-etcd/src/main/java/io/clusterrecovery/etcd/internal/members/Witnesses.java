@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.members;
 
+import java.util.Optional;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
@@ -48,9 +49,10 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
   /**
    * Asks all of them at the same time.
    *
+   * @param survivor the member on the surviving host, if it is known
    * @param resolver the host by whose resolver members reach each other
    */
-  List<Testimony> about(EtcdMember member, RemoteHost resolver) {
+  List<Testimony> about(EtcdMember member, Optional<EtcdMember> survivor, RemoteHost resolver) {
     if (all.isEmpty()) {
       return List.of();
     }
@@ -58,9 +60,10 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
     if (places.isEmpty()) {
       return List.of(Testimony.unknown(UNNAMED).because("the member's address is not known"));
     }
+    Optional<Master> beside = survivor.flatMap(own -> places(own, resolver).stream().findFirst());
     return Concurrently.map(
         all,
-        witness -> places.stream().map(place -> ask(witness, place)).min(this::byWeight).get());
+        witness -> places.stream().map(place -> ask(witness, place, beside)).min(this::byWeight).get());
   }
 
   /** Of a host with several addresses, one may be unknown to the witness, and one may answer. */
@@ -68,8 +71,8 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
     return one.state().compareTo(other.state());
   }
 
-  private static Testimony ask(Witness witness, Master place) {
-    CompletableFuture<Testimony> asked = Concurrently.start(() -> witness.of(place));
+  private static Testimony ask(Witness witness, Master place, Optional<Master> survivor) {
+    CompletableFuture<Testimony> asked = Concurrently.start(() -> survivor.isPresent() ? witness.of(place, survivor.get()) : witness.of(place));
     try {
       Testimony said =
           Concurrently.join(asked.completeOnTimeout(late(), LIMIT.toSeconds(), TimeUnit.SECONDS));

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.etcd.internal.hold.EtcdServerList;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
@@ -151,6 +152,9 @@ public final class RestorePlanner {
                 looked);
     if (!restoration.inPlace() && gate.isOpen()) {
       LossConfirmation.tell(seen.members(), fenced, plan);
+      if (isKubernetes(source, own)) {
+        EtcdServerList.judge(settings.survivor(), seen.lost(), plan);
+      }
     }
     new RestoreRefusals(settings, run)
         .of(source, seen, own, restoration, gate)

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.members;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
@@ -77,7 +78,7 @@ class WitnessesTest {
 
     List<Testimony> said =
         new Witnesses(List.of(host -> Testimony.on("BMC")), Map.of())
-            .about(member("https://b.test:2380"), forgetful);
+            .about(member("https://b.test:2380"), Optional.empty(), forgetful);
 
     assertThat(said).extracting(Testimony::toString).containsExactly("BMC: on");
   }
@@ -93,9 +94,31 @@ class WitnessesTest {
         .isEqualTo("a witness: unknown (no route to the BMC)");
   }
 
+  @Test
+  void about_survivorIsKnown_tellsTheWitnessWhereItIs() {
+    Witness witness =
+        new Witness() {
+          @Override
+          public Testimony of(Master host) {
+            return Testimony.unknown("EC2");
+          }
+
+          @Override
+          public Testimony of(Master host, Master beside) {
+            return Testimony.off("EC2").because("beside " + beside.address());
+          }
+        };
+
+    List<Testimony> said =
+        new Witnesses(List.of(witness), Map.of())
+            .about(member("https://b.test:2380"), Optional.of(member("https://10.0.0.10:2380")), survivor);
+
+    assertThat(said).singleElement().hasToString("EC2: off (beside 10.0.0.10)");
+  }
+
   private String ask(Witness witness, String... urls) {
     return new Witnesses(List.of(witness), Map.of())
-        .about(member(urls), survivor)
+        .about(member(urls), Optional.empty(), survivor)
         .get(0)
         .toString();
   }
@@ -106,7 +129,7 @@ class WitnessesTest {
           asked.add(host);
           return Testimony.unknown("nobody");
         };
-    new Witnesses(List.of(witness), hosts).about(member(urls), survivor);
+    new Witnesses(List.of(witness), hosts).about(member(urls), Optional.empty(), survivor);
   }
 
   private static EtcdMember member(String... urls) {

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Testimony;
+import io.clusterrecovery.Master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -189,6 +191,23 @@ class QuorumRestorerTest {
         .contains("starts at revision 3000000007");
     assertThat(restorer("127.0.0.1").lost("m2").memberHost("m1", other).build().plan().details())
         .contains("starts at revision 4000000001");
+  }
+
+  @Test
+  void plan_withWitnesses_printsEachTestimonyAndEndsWithTheTask() {
+    Plan plan =
+        restorer("127.0.0.1")
+            .lost("m1", "m2")
+            .memberAt("m1", new Master("m1", "10.0.0.11"))
+            .witness(unused -> Testimony.off("BMC"))
+            .witness(unused -> Testimony.unknown("EC2").because("access denied"))
+            .build()
+            .plan();
+
+    assertThat(plan.toString())
+        .contains("witness  m1, BMC: off", "witness  m1, EC2: unknown (access denied)")
+        .contains("WARNING: m1 is off, but can be switched on.")
+        .contains("What remains to do:\n  - Keep the old hosts of m1 and m2 off");
   }
 
   @Test
