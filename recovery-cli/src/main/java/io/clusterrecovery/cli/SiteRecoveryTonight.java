@@ -113,7 +113,7 @@ final class SiteRecoveryTonight implements AutoCloseable {
             .hosts(this::host)
             .etcd(etcd())
             .kubernetes(kubernetes())
-            .restoring(tonight::apply);
+            .restoring(restorer -> tonight.apply(restorer, file));
     if (tonight.replaceMachines) {
       description.replacingMachines();
     } else if (fresh.isEmpty()) {

@@ -261,7 +261,17 @@ final class TonightOptions {
   }
 
   /** Sets what concerns the restore. */
-  void apply(QuorumRestorerBuilder restorer) {
+  void apply(QuorumRestorerBuilder restorer, SiteFile site) {
+    for (String master : unchecked) {
+      if (!lost.contains(master)) {
+        throw new IllegalArgumentException(
+            "--accept-unchecked-host is for a lost master, and %s is not in --lost".formatted(master));
+      }
+      restorer.acceptUncheckedHost(platform(site).memberName(master));
+    }
+    if (lastKnownVersion != null) {
+      restorer.lastKnownResourceVersion(lastKnownVersion);
+    }
     if (source.ownData) {
       restorer.fromOwnData();
     }

@@ -72,7 +72,7 @@ public final class SnapshotFacts {
       plan.fact(
           "snapshot's cluster", "unknown: the snapshot has no readable namespace kube-system");
     } else if (clusters.size() > 1) {
-      plan.note(
+      plan.warn(
           "%d Kubernetes clusters share this etcd: %s. A restore takes all of them back to the time of the snapshot."
               .formatted(
                   clusters.size(),
