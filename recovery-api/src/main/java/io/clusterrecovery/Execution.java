@@ -94,7 +94,8 @@ final class Execution {
   }
 
   /** A run that has stopped halfway leaves its own rest to do. */
-  private List<String> remaining(RunSettings run, @Nullable Journal journal, @Nullable RecoveryException failure) {
+  private List<String> remaining(
+      RunSettings run, @Nullable Journal journal, @Nullable RecoveryException failure) {
     List<String> tasks = new ArrayList<>(run.tasks().open());
     List<String> left = collector.unfinished();
     if (failure != null && failure.code() == Code.QUORUM_IS_THERE && collector.hasChanges()) {

@@ -15,7 +15,9 @@ import java.util.stream.Stream;
  * PlanTable} has all of it.
  */
 final class PlanSummary {
-  /** The names of facts that say what is wrong, what a restore would lose, and what witnesses say. */
+  /**
+   * The names of facts that say what is wrong, what a restore would lose, and what witnesses say.
+   */
   private static final String PROBLEM = "quorum";
 
   private static final String LOSS = "would be lost";

@@ -265,7 +265,8 @@ final class TonightOptions {
     for (String master : unchecked) {
       if (!lost.contains(master)) {
         throw new IllegalArgumentException(
-            "--accept-unchecked-host is for a lost master, and %s is not in --lost".formatted(master));
+            "--accept-unchecked-host is for a lost master, and %s is not in --lost"
+                .formatted(master));
       }
       restorer.acceptUncheckedHost(platform(site).memberName(master));
     }

@@ -6,16 +6,13 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import java.time.Duration;
-import java.util.function.Supplier;
 
 /** Stops a unit, and waits until systemd calls it stopped. */
 public final class SystemdStop {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration PACE = Duration.ofMillis(50);
 
-  /**
-   * Argument: the unit. One that has ended by now cannot be killed, which is as good.
-   */
+  /** Argument: the unit. One that has ended by now cannot be killed, which is as good. */
   private static final String KILL =
       """
       systemctl stop --no-block "$1" || exit 1

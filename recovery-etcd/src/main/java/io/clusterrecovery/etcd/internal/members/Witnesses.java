@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.members;
 
-import java.util.Optional;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
@@ -17,6 +16,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -63,7 +63,8 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
     Optional<Master> beside = survivor.flatMap(own -> places(own, resolver).stream().findFirst());
     return Concurrently.map(
         all,
-        witness -> places.stream().map(place -> ask(witness, place, beside)).min(this::byWeight).get());
+        witness ->
+            places.stream().map(place -> ask(witness, place, beside)).min(this::byWeight).get());
   }
 
   /** Of a host with several addresses, one may be unknown to the witness, and one may answer. */
@@ -72,7 +73,9 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
   }
 
   private static Testimony ask(Witness witness, Master place, Optional<Master> survivor) {
-    CompletableFuture<Testimony> asked = Concurrently.start(() -> survivor.isPresent() ? witness.of(place, survivor.get()) : witness.of(place));
+    CompletableFuture<Testimony> asked =
+        Concurrently.start(
+            () -> survivor.isPresent() ? witness.of(place, survivor.get()) : witness.of(place));
     try {
       Testimony said =
           Concurrently.join(asked.completeOnTimeout(late(), LIMIT.toSeconds(), TimeUnit.SECONDS));

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import io.clusterrecovery.etcd.internal.hold.EtcdServerList;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
@@ -18,6 +17,7 @@ import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.internal.Concurrently;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
+import io.clusterrecovery.etcd.internal.hold.EtcdServerList;
 import io.clusterrecovery.etcd.internal.members.LossConfirmation;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.members;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
@@ -16,6 +15,7 @@ import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -111,7 +111,10 @@ class WitnessesTest {
 
     List<Testimony> said =
         new Witnesses(List.of(witness), Map.of())
-            .about(member("https://b.test:2380"), Optional.of(member("https://10.0.0.10:2380")), survivor);
+            .about(
+                member("https://b.test:2380"),
+                Optional.of(member("https://10.0.0.10:2380")),
+                survivor);
 
     assertThat(said).singleElement().hasToString("EC2: off (beside 10.0.0.10)");
   }

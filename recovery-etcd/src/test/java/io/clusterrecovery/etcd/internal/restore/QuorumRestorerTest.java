@@ -1,15 +1,15 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import io.clusterrecovery.Testimony;
-import io.clusterrecovery.Master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.Testimony;
 import io.clusterrecovery.etcd.BoltBytes;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.MemberExpander;

@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import io.clusterrecovery.Change;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
@@ -57,7 +57,8 @@ class RestoreGateTest {
   @Test
   void pass_runThatAsksBeforeEachChange_asksBeforeTheLook() {
     Change stop = Change.of("stop", "stop etcd", "a", "runs", "stopped");
-    RunContext asking = RunContext.builder().confirming((step, change) -> done.add("confirm")).build();
+    RunContext asking =
+        RunContext.builder().confirming((step, change) -> done.add("confirm")).build();
 
     gate().pass(asking, List.of(stop));
     asking.change(stop, () -> done.add("stop"));

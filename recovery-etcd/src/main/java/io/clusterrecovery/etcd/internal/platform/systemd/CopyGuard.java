@@ -1,12 +1,12 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
+import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 
 /**
