@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
 import static java.util.Objects.requireNonNull;
 
 /**
@@ -56,6 +57,6 @@ public record EtcdPresence(State state, String seen) {
           case MAY_RUN -> "may run";
           case STOPPED -> "is stopped";
         };
-    return seen.isEmpty() ? words : words + ": " + seen;
+ return Printable.line(seen.isEmpty() ? words : words + ": " + seen);
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunId;
@@ -61,6 +62,6 @@ public record RestoreResult(
                 "\n  snapshot before: " + before,
                 "\n  snapshot after: " + after,
                 Change.lines(changed));
-    return RemainingTasks.after(text, remaining());
+ return Printable.lines(RemainingTasks.after(text, remaining()));
   }
 }

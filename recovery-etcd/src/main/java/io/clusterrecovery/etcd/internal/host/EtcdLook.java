@@ -104,7 +104,7 @@ public record EtcdLook(
   }
 
   static EtcdLook parse(CommandResult looked) {
-    List<String> lines = looked.out().lines().toList();
+    List<String> lines = looked.wholeOut().lines().toList();
     boolean whole = looked.succeeded() && lines.contains("looked");
     return new EtcdLook(
         whole ? "" : "the search for etcd ended with " + looked.summary(),

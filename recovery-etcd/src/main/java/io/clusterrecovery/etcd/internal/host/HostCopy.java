@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import io.clusterrecovery.etcd.internal.PrivateFolder;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RemoteHost;
@@ -13,10 +14,11 @@ import java.nio.file.Path;
  *
  * @param file the copy
  */
-public record HostCopy(Path file) implements AutoCloseable {
+public record HostCopy(PrivateFolder folder, Path file) implements AutoCloseable {
 
   public static HostCopy of(RemoteHost host, String path) throws IOException {
-    HostCopy copy = new HostCopy(Files.createTempDirectory("cluster-recovery-").resolve("copy"));
+    PrivateFolder folder = PrivateFolder.create();
+HostCopy copy = new HostCopy(folder, folder.file("copy"));
     try {
       host.download(path, copy.file(), progress -> {});
       return copy;
@@ -28,7 +30,6 @@ public record HostCopy(Path file) implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    Files.deleteIfExists(file);
-    Files.delete(requireNonNull(file.getParent()));
+    folder.close();
   }
 }

@@ -66,7 +66,7 @@ public final class HostFacts {
   public static HostFacts of(RemoteHost host, String dataDir, String name, String runFolder) {
     Command script = Command.of("sh", "-c", SCRIPT, "sh", dataDir, name, runFolder).asRoot();
     CommandResult result = HostFile.must(host, script);
-    HostFacts facts = new HostFacts(result.out());
+    HostFacts facts = new HostFacts(result.wholeOut());
     if (!facts.answers.is("looked")) {
       throw HostFile.failed(host, "the check of etcd's data", result);
     }

@@ -69,7 +69,7 @@ public final class PeerPorts {
     }
     CommandResult result =
         from.run(Command.of("bash", arguments.toArray(String[]::new)).limit(LIMIT));
-    List<String> lines = result.out().lines().toList();
+    List<String> lines = result.wholeOut().lines().toList();
     if (!lines.contains("asked")) {
       throw new RefusedException(
           new Refusal(

@@ -44,14 +44,14 @@ public record UploadedTool(Path file, String path) {
   public RestoreTool install(RemoteHost host, RunContext run) {
     host.upload(Upload.of(file, path).mode("0700"), run::transferred);
     CommandResult probed = host.run(Command.of("sh", "-c", PROBE, "sh", path).asRoot());
-    if (!probed.succeeded() || !probed.out().contains("restores")) {
+    if (!probed.succeeded() || !probed.wholeOut().contains("restores")) {
       throw run.failure(
           Code.TOOL_MISSING,
           "%s cannot restore snapshots on %s: %s.".formatted(file, host.name(), probed.summary()),
           "Give an etcdutl for the operating system of that host. etcd and its data are unchanged.",
           null);
     }
-    return new RestoreTool(path, probed.out().contains("raises"));
+    return new RestoreTool(path, probed.wholeOut().contains("raises"));
   }
 
   void remove(RemoteHost host) {

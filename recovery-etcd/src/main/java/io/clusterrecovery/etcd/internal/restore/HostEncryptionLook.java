@@ -87,7 +87,7 @@ final class HostEncryptionLook {
               List<String> ask = new ArrayList<>(List.of("-c", ASK, "sh"));
               ask.addAll(files.places(endpoint.replaceFirst("^unix://", "")));
               if (host.run(Command.of("sh", ask.toArray(String[]::new)).asRoot())
-                  .out()
+                  .wholeOut()
                   .lines()
                   .anyMatch("silent"::equals)) {
                 silent.add(name);

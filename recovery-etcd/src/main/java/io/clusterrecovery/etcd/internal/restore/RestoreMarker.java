@@ -75,7 +75,7 @@ record RestoreMarker(RunId run, String begunAt, Undoing undoing) {
   /** The restores that have begun on a host, the oldest first. */
   static List<RestoreMarker> on(RemoteHost host) {
     CommandResult listed = HostFile.must(host, Command.of("sh", "-c", LIST).asRoot());
-    return listed.out().lines().sorted().map(RestoreMarker::parse).toList();
+    return listed.wholeOut().lines().sorted().map(RestoreMarker::parse).toList();
   }
 
   private static RestoreMarker parse(String line) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
@@ -94,8 +95,9 @@ public final class RestorePlanner {
       return new RestoreSource.Survivor();
     }
     try {
-      return new RestoreSource.FromSnapshot(
-          SnapshotInspection.of(settings.snapshot().get(), hashed -> {}));
+      InspectedSnapshot inspected = SnapshotInspection.of(settings.snapshot().get(), hashed -> {});
+      run.atEnd(inspected.snapshot()::release);
+      return new RestoreSource.FromSnapshot(inspected);
     } catch (RefusedException e) {
       e.refusals().forEach(plan::refuse);
       return null;

@@ -55,7 +55,7 @@ record RestoreRecord(
             + NAME
             + "; do [ -f \"$f\" ] && cat \"$f\" && echo; done; true";
     CommandResult result = host.run(Command.of("sh", "-c", script).asRoot());
-    return result.out().lines().flatMap(line -> parse(line).stream()).toList();
+    return result.wholeOut().lines().flatMap(line -> parse(line).stream()).toList();
   }
 
   /**

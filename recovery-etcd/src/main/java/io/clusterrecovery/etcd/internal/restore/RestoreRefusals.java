@@ -47,7 +47,7 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
       return refusals;
     }
     if (seen.members().isEmpty()) {
-      refusals.add(RestoreRules.membersUnknown(settings.survivor().name(), settings.etcd()));
+      refusals.add(RestoreRules.membersUnknown(settings.survivor().name(), settings.etcd(), own));
       return refusals;
     }
     refusals.addAll(

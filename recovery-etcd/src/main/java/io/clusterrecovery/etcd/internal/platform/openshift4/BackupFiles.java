@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
+import io.clusterrecovery.etcd.internal.snapshot.ArchiveEntries;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Refusal;
@@ -84,16 +85,16 @@ record BackupFiles(Path file, Map<String, OpenShift4Pod> pods) {
 
   private static BackupFiles read(Path file) throws IOException {
     Map<String, OpenShift4Pod> pods = new TreeMap<>();
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(file));
-        TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(in))) {
-      for (TarArchiveEntry each = tar.getNextEntry(); each != null; each = tar.getNextEntry()) {
-        String name = each.getName().replaceFirst(".*/", "");
-        boolean manifest =
-            OpenShift4Files.CONTROL_PLANE.contains(name) && each.getSize() <= LARGEST;
-        if (manifest) {
-          OpenShift4Pod.parse(tar.readAllBytes()).ifPresent(pod -> pods.put(name, pod));
+    try (InputStream in = new GZIPInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+      new ArchiveEntries().readTar(in, (path, content) -> {
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        if (OpenShift4Files.CONTROL_PLANE.contains(name)) {
+          byte[] manifest = content.readNBytes(LARGEST + 1);
+          if (manifest.length <= LARGEST) {
+            OpenShift4Pod.parse(manifest).ifPresent(pod -> pods.put(name, pod));
+          }
         }
-      }
+      });
     }
     return new BackupFiles(file, pods);
   }

@@ -67,7 +67,7 @@ record OpenShift4Facts(
   static OpenShift4Facts of(RemoteHost host, String runFolder) {
     CommandResult looked =
         HostFile.must(host, Command.of("sh", "-c", SCRIPT, "sh", runFolder).asRoot());
-    HostAnswers answers = new HostAnswers(looked.out());
+    HostAnswers answers = new HostAnswers(looked.wholeOut());
     if (!answers.is("looked")) {
       throw HostFile.failed(host, "the check of what the recovery scripts need", looked);
     }

@@ -110,7 +110,7 @@ public final class OpenShift41Facts {
   static OpenShift41Facts of(RemoteHost host, String runFolder) {
     CommandResult result =
         HostFile.must(host, Command.of("bash", "-c", SCRIPT, "bash", runFolder).asRoot());
-    OpenShift41Facts facts = new OpenShift41Facts(result.out());
+    OpenShift41Facts facts = new OpenShift41Facts(result.wholeOut());
     if (!facts.answers.is("looked")) {
       throw HostFile.failed(host, "the check of the recovery scripts' requirements", result);
     }

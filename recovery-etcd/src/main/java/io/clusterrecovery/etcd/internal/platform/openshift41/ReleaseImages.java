@@ -65,7 +65,7 @@ public record ReleaseImages(String signer, String environment, String agent) {
     Command command = Command.of("sh", arguments.toArray(String[]::new)).asRoot();
     CommandResult result =
         host.run(login.map(known -> command.stdin(known.password())).orElse(command));
-    return parse(result.out())
+    return parse(result.wholeOut())
         .filter(images -> result.succeeded())
         .orElseThrow(() -> refused(host, result));
   }

@@ -53,8 +53,18 @@ record RestoreScriptJob(RemoteHost host, String name, Duration limit) {
     return there
         .get()
         .result()
-        .map(result -> new Seen(OpenShift41Move.Script.ENDED, RestoreScriptOutput.of(result.out())))
+        .map(result -> new Seen(OpenShift41Move.Script.ENDED, outputOf(there.get(), result)))
         .orElseGet(() -> new Seen(OpenShift41Move.Script.RUNS, new RestoreScriptOutput()));
+  }
+
+  /** A result has only the end of a long output. */
+  private RestoreScriptOutput outputOf(DetachedCommand ended, CommandResult result) {
+    if (result.dropped() == 0) {
+      return RestoreScriptOutput.of(result.wholeOut());
+    }
+    RestoreScriptOutput output = new RestoreScriptOutput();
+    ended.follow(0, limit, line -> output.accept(line.text()));
+    return output;
   }
 
   /** Starts it; one that has ended without having restored anything is forgotten. */

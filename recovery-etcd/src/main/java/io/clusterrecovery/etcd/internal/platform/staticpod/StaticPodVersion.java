@@ -25,6 +25,6 @@ final class StaticPodVersion {
 
   private static Optional<Version> asked(RemoteHost host, long pid) {
     CommandResult said = host.run(Command.of("sh", "-c", ASK, "sh", String.valueOf(pid)).asRoot());
-    return said.succeeded() ? Version.in(said.out()) : Optional.empty();
+    return said.succeeded() ? Version.in(said.wholeOut()) : Optional.empty();
   }
 }

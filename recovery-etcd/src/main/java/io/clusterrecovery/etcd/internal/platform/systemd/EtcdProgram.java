@@ -37,7 +37,7 @@ record EtcdProgram(String path, Optional<Version> version) {
   static EtcdProgram of(RemoteHost host, EtcdUnit unit) {
     List<String> arguments = new ArrayList<>(List.of("-c", FIND, "sh", unit.name()));
     arguments.addAll(unit.programs());
-    String found = host.run(Command.of("sh", arguments.toArray(String[]::new)).asRoot()).out();
+    String found = host.run(Command.of("sh", arguments.toArray(String[]::new)).asRoot()).wholeOut();
     String path = found.lines().findFirst().orElse("");
     return new EtcdProgram(path, Version.in(found.substring(path.length())));
   }
