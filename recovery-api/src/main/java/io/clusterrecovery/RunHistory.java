@@ -53,6 +53,11 @@ public final class RunHistory {
     return attempts.state();
   }
 
+  /** {@return the run's id, if it has begun} */
+  public Optional<RunId> run() {
+    return state() == State.NOT_BEGUN ? Optional.empty() : Optional.of(new RunId(attempts.run()));
+  }
+
   /** {@return whether any attempt has begun a change} */
   public boolean hasChanges() {
     return journal.hasChanges();

@@ -1,5 +1,7 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import java.util.concurrent.Callable;
@@ -41,7 +43,15 @@ final class RollbackCommand implements Callable<Integer> {
       if (takeOver != null) {
         book.takeOver(takeOver);
       }
-      book.step("roll back", recovery.restorer().undoing());
+      RunId undone =
+          RunHistory.read(run.journal())
+              .run()
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException(
+                          "the run %s has not begun, so it has changed nothing"
+                              .formatted(run.name())));
+      book.step("roll back", recovery.restorer().undoingRun(undone));
       // A rollback can be interrupted too.
       boolean begun = book.build().isBegun();
       RunbookPlan plan = begun ? book.build().planResume() : book.build().plan();

@@ -1,7 +1,8 @@
 package io.clusterrecovery.etcd;
 
-import io.clusterrecovery.Printable;
 import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Printable;
 
 /**
  * Tells whether an etcd member runs on its host. A {@link RestoreMethod} gives this answer.
@@ -57,6 +58,6 @@ public record EtcdPresence(State state, String seen) {
           case MAY_RUN -> "may run";
           case STOPPED -> "is stopped";
         };
- return Printable.line(seen.isEmpty() ? words : words + ": " + seen);
+    return Printable.line(seen.isEmpty() ? words : words + ": " + seen);
   }
 }

@@ -7,6 +7,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
@@ -137,7 +138,12 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
 
   /** {@return the step that rolls this restore back} Its plan shows all changes. */
   public RecoveryStep<RollbackResult> undoing(RestoreResult restored) {
-    return new RestoreRollback(settings, Optional.of(restored.run()));
+    return undoingRun(restored.run());
+  }
+
+  /** {@return the step that rolls back the restore of that run, also one that failed half way} */
+  public RecoveryStep<RollbackResult> undoingRun(RunId run) {
+    return new RestoreRollback(settings, Optional.of(run));
   }
 
   /** {@return the step that rolls the newest restore on the survivor back} */

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd;
 
-import io.clusterrecovery.Printable;
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.ChangesWithTasks;
@@ -62,6 +62,6 @@ public record RestoreResult(
                 "\n  snapshot before: " + before,
                 "\n  snapshot after: " + after,
                 Change.lines(changed));
- return Printable.lines(RemainingTasks.after(text, remaining()));
+    return Printable.lines(RemainingTasks.after(text, remaining()));
   }
 }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mockito.stubbing.Answer;
 
 /** The hosts of two "lost" members are on, and their etcds can come back at any moment. */
-// Takes about 120 s: six restores begin, and each looks twice at members that do not answer.
+// Takes about 80 s: six restores begin, and each looks twice at members that do not answer.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class ReturningMembersIT {
@@ -108,6 +108,10 @@ class ReturningMembersIT {
     host("a").script("rm /var/lib/cluster-recovery/lock").orThrow();
     restorer(a).fromSnapshot(snapshot).build().rollback();
     assertThat(writes("/acknowledged")).isTrue();
+    stopOthers();
+    assertThat(code(book(restorer(a).fromSnapshot(snapshot).build(), "gate").resume()))
+        .isEqualTo(Code.RUN_ENDED);
+    host("a").script("rm -f /var/lib/cluster-recovery/lock").orThrow();
   }
 
   @Test

@@ -1,11 +1,8 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import io.clusterrecovery.etcd.internal.PrivateFolder;
-import static java.util.Objects.requireNonNull;
-
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.PrivateFolder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -18,7 +15,7 @@ public record HostCopy(PrivateFolder folder, Path file) implements AutoCloseable
 
   public static HostCopy of(RemoteHost host, String path) throws IOException {
     PrivateFolder folder = PrivateFolder.create();
-HostCopy copy = new HostCopy(folder, folder.file("copy"));
+    HostCopy copy = new HostCopy(folder, folder.file("copy"));
     try {
       host.download(path, copy.file(), progress -> {});
       return copy;

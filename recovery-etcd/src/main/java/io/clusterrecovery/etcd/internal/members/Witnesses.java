@@ -117,7 +117,12 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
     Command lookup = Command.of("getent", "ahosts", host).limit(RESOLVING);
     for (int look = 0; look < LOOKUPS; look++) {
       try {
-        return resolver.run(lookup).wholeOut().lines().map(line -> line.split("\\s+", 2)[0]).distinct();
+        return resolver
+            .run(lookup)
+            .wholeOut()
+            .lines()
+            .map(line -> line.split("\\s+", 2)[0])
+            .distinct();
       } catch (RecoveryException unresolved) {
         LOG.log(Level.DEBUG, "the address of " + host + " was not found", unresolved);
       }

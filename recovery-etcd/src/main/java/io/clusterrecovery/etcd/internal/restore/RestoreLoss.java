@@ -46,7 +46,11 @@ final class RestoreLoss {
     if (own instanceof SurvivorData.Read read) {
       tell(read, plan);
     } else {
-      plan.note(UNKNOWN + "the survivor's own data could not be read: " + ((SurvivorData.Unread) own).why() + ".");
+      plan.note(
+          UNKNOWN
+              + "the survivor's own data could not be read: "
+              + ((SurvivorData.Unread) own).why()
+              + ".");
     }
     if (settings.namingLoss()) {
       new LossList(settings.survivor(), settings.method(), snapshot).tell(plan);

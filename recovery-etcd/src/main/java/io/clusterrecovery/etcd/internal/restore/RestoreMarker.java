@@ -1,12 +1,15 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * That a restore has begun on a host, and how far it was undone: files {@code begun}, {@code
@@ -70,6 +73,19 @@ record RestoreMarker(RunId run, String begunAt, Undoing undoing) {
 
   static void undone(RemoteHost host, RunId run) {
     HostFile.must(host, script(UNDO, run));
+  }
+
+  /** {@return why a run must not go on with its restore: somebody has rolled it back} */
+  static Optional<Refusal> rolledBack(RemoteHost host, RunId run) {
+    return on(host).stream()
+        .filter(marker -> marker.run().equals(run) && marker.undoing() != Undoing.NOT)
+        .findFirst()
+        .map(
+            marker ->
+                new Refusal(
+                    Code.RUN_ENDED,
+                    "The restore of run %s was rolled back on %s.".formatted(run, host.name()),
+                    "To restore again, start a new run."));
   }
 
   /** The restores that have begun on a host, the oldest first. */

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
@@ -23,6 +22,7 @@ import io.clusterrecovery.etcd.internal.members.LossConfirmation;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
+import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
@@ -137,6 +137,9 @@ public final class RestorePlanner {
     RestoreCheckpoint.of(run).map(m -> m.refusals(source)).stream()
         .flatMap(List::stream)
         .forEach(plan::refuse);
+    RestoreCheckpoint.of(run)
+        .flatMap(begun -> RestoreMarker.rolledBack(settings.survivor(), run.runId()))
+        .ifPresent(plan::refuse);
     RestoreGate gate = gate(seen, own, votersKnown);
     Set<String> fenced = MemberFence.addAll(settings, seen, gate, run, plan);
     boolean waiting = isKubernetes(source, own) && isHolding(gate);

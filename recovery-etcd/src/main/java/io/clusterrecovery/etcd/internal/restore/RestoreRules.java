@@ -130,11 +130,14 @@ final class RestoreRules {
 
   /** Without a snapshot only the survivor's etcd can name the members who could have quorum. */
   static Refusal membersUnknown(String host, EtcdCluster etcd, SurvivorData own) {
-String why = own instanceof SurvivorData.Unread unread ? " Its data could not be read either: " + unread.why() + "." : "";
+    String why =
+        own instanceof SurvivorData.Unread unread
+            ? " Its data could not be read either: " + unread.why() + "."
+            : "";
     return new Refusal(
         Code.ETCD_UNREACHABLE,
         "etcd does not answer at %s, so the SDK does not know the members of the cluster.%s"
-.formatted(EtcdEndpoints.of(etcd).first(), why),
+            .formatted(EtcdEndpoints.of(etcd).first(), why),
         "Correct the endpoint given with etcd(…), or start etcd on %s. After a restart without quorum, etcd may never answer: then restore from a snapshot."
             .formatted(host));
   }

@@ -7,11 +7,17 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Whether a restore may be rolled back: a pure function of what the restored cluster shows. */
 final class RollbackRules {
   /** What every control plane writes all the time, and nobody misses. */
-  private static final List<String> PASSING = List.of("leases", "events", "masterleases");
+  private static final List<String> PASSING =
+      List.of("leases", "events", "masterleases", "peerserverleases");
+
+  /** Each API server enters itself into the service "kubernetes" when it starts. */
+  private static final Pattern API_SERVERS =
+      Pattern.compile("/[^/]+/(endpointslices|services/endpoints)/default/kubernetes");
 
   private static final String OWN = "io.clusterrecovery/";
   private static final int MOST_SHOWN = 5;
@@ -52,6 +58,7 @@ final class RollbackRules {
     String[] parts = key.split("/", 4);
     return key.startsWith(OWN)
         || key.equals("compact_rev_key")
+        || API_SERVERS.matcher(key).matches()
         || (parts.length == 4 && parts[0].isEmpty() && PASSING.contains(parts[2]));
   }
 

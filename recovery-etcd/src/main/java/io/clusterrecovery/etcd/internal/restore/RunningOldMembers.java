@@ -22,7 +22,7 @@ final class RunningOldMembers {
   private static final String STOPPED = "oldMembersStopped";
   private static final String DECIDE =
       "Decide which cluster to keep. For the restored one, stop etcd and the API server on those"
-          + " hosts for good, then resume the run. For the old one, roll the restore back.";
+          + " hosts for good, then resume the run. For the old one, stop both on the survivor.";
 
   private RunningOldMembers() {}
 

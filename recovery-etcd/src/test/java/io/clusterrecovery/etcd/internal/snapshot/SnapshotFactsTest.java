@@ -52,7 +52,7 @@ class SnapshotFactsTest {
     assertThat(plan.details())
         .contains("uid-1 (objects below /registry)", "uid-2 (objects below /registry-prod)")
         .doesNotContain("uid-3", "uid-4");
-    assertThat(plan.notes())
+    assertThat(plan.warnings())
         .containsExactly(
             "2 Kubernetes clusters share this etcd: /registry, /registry-prod. A restore takes all of them back to the time of the snapshot.");
   }

@@ -1,11 +1,11 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
-import io.clusterrecovery.etcd.internal.snapshot.ArchiveEntries;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.snapshot.ArchiveEntries;
 import io.clusterrecovery.etcd.internal.snapshot.UnpackedSnapshots;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -19,8 +19,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
  * The file that {@code cluster-backup.sh} writes beside a snapshot: the newest revisions of the
@@ -85,16 +83,20 @@ record BackupFiles(Path file, Map<String, OpenShift4Pod> pods) {
 
   private static BackupFiles read(Path file) throws IOException {
     Map<String, OpenShift4Pod> pods = new TreeMap<>();
-    try (InputStream in = new GZIPInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-      new ArchiveEntries().readTar(in, (path, content) -> {
-        String name = path.substring(path.lastIndexOf('/') + 1);
-        if (OpenShift4Files.CONTROL_PLANE.contains(name)) {
-          byte[] manifest = content.readNBytes(LARGEST + 1);
-          if (manifest.length <= LARGEST) {
-            OpenShift4Pod.parse(manifest).ifPresent(pod -> pods.put(name, pod));
-          }
-        }
-      });
+    try (InputStream in =
+        new GZIPInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+      new ArchiveEntries()
+          .readTar(
+              in,
+              (path, content) -> {
+                String name = path.substring(path.lastIndexOf('/') + 1);
+                if (OpenShift4Files.CONTROL_PLANE.contains(name)) {
+                  byte[] manifest = content.readNBytes(LARGEST + 1);
+                  if (manifest.length <= LARGEST) {
+                    OpenShift4Pod.parse(manifest).ifPresent(pod -> pods.put(name, pod));
+                  }
+                }
+              });
     }
     return new BackupFiles(file, pods);
   }
