@@ -2,12 +2,15 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Poll;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +22,9 @@ import java.util.function.Supplier;
  * members can return within seconds.
  */
 final class RestoreGate implements RestoreMethod.Gate {
+  /** Its calls have limits of their own; a read without quorum takes all of etcd's. */
+  static final Wait LOOK = Wait.named("the state of each etcd member", Duration.ofMinutes(1));
+
   private final GateRules rules;
   private final Supplier<QuorumObservation> voters;
   private final Supplier<Optional<EndpointStatus>> survivor;
@@ -43,7 +49,7 @@ final class RestoreGate implements RestoreMethod.Gate {
 
   @Override
   public void pass(RunContext run) {
-    QuorumObservation seen = voters.get();
+    QuorumObservation seen = run.await(LOOK, () -> Poll.done(voters.get()));
     require(rules.beforeFences(seen));
     fences.forEach(fence -> fence.accept(run));
     require(rules.beforeStop(seen, survivor.get()));

@@ -7,7 +7,6 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod.Gate;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
@@ -26,7 +25,6 @@ import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,10 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Looks at snapshot, members and host, and makes the plan of a restore. */
 public final class RestorePlanner {
-  /** Its calls have limits of their own; a read without quorum takes all of etcd's. */
-  private static final Wait LOOK =
-      Wait.named("the state of each etcd member", Duration.ofMinutes(1));
-
   private final RestoreSettings settings;
   private final Pause pause;
   private final boolean inRecovery;
@@ -107,7 +101,7 @@ public final class RestorePlanner {
   private @Nullable QuorumObservation observation(
       RestoreSource source, CompletableFuture<SurvivorData> own) {
     try {
-      return run.at("etcd").await(LOOK, () -> Poll.done(observed(source, own)));
+      return run.at("etcd").await(RestoreGate.LOOK, () -> Poll.done(observed(source, own)));
     } catch (RefusedException e) {
       e.refusals().forEach(plan::refuse);
       return null;

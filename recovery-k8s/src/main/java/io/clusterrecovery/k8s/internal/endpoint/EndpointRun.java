@@ -1,7 +1,5 @@
 package io.clusterrecovery.k8s.internal.endpoint;
 
-import static org.mockito.Mockito.verify;
-
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
