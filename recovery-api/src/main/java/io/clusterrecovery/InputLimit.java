@@ -39,6 +39,7 @@ public enum InputLimit {
   /**
    * {@return the content of a file} The file may be a pipe or a device, whose size is unknown.
    *
+   * @throws IOException if the file cannot be read
    * @throws RefusedException if the file is over the limit
    */
   public byte[] read(Path file) throws IOException {

@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.TextTable;
 import io.clusterrecovery.internal.text.TimeText;
+import io.clusterrecovery.internal.text.Wrapped;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -196,6 +197,15 @@ public record Report(
         .collect(Collectors.joining("\n  ", changedBeforeRefusal() + "\n  ", ""));
   }
 
+  /** The advice of a failure gets a line of its own. */
+  private static String wrapped(String message) {
+    return message
+        .replaceAll(" (Changed so far|Next): ", "\n  $1: ")
+        .lines()
+        .map(line -> Wrapped.of(line.startsWith(" ") ? "  " : "", line))
+        .collect(Collectors.joining("\n"));
+  }
+
   private String changedBeforeRefusal() {
     int changes = steps.stream().mapToInt(s -> s.changes().size()).sum();
     if (decisions().stream().noneMatch(decision -> decision.kind() == Decision.Kind.RESUMED)) {
@@ -216,7 +226,7 @@ public record Report(
       String took = Durations.words(Duration.ofMillis(s.millis()));
       rows.add(List.of(s.name(), s.outcome().toString(), took, String.valueOf(s.changes().size())));
     }
-    String ended = failure == null ? "" : "\n" + ending(failure);
+    String ended = failure == null ? "" : "\n" + wrapped(ending(failure));
     String decisions = ReportDecisions.text(decisions());
     String time = timeShares().isEmpty() ? "" : "\ntime: " + TimeText.words(timeShares());
     String text =

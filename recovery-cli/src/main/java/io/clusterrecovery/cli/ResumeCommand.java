@@ -9,8 +9,7 @@ import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -41,7 +40,7 @@ final class ResumeCommand implements Callable<Integer> {
       splitSynopsisLabel = ",",
       paramLabel = "NAME=ADDRESS",
       description = "Correct the new masters of the run. Name all of them.")
-  Map<String, String> fresh = new LinkedHashMap<>();
+  List<String> fresh = List.of();
 
   @Override
   public Integer call() throws Exception {

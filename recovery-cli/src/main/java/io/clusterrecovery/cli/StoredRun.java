@@ -16,9 +16,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -151,21 +149,16 @@ record StoredRun(Path folder) {
   }
 
   /** Keeps the names and addresses that replace those of {@code --new}. */
-  void correctNewMasters(Map<String, String> masters) throws IOException {
-    StringBuilder lines = new StringBuilder();
-    masters.forEach((name, address) -> lines.append(name.strip() + "=" + address.strip() + "\n"));
-    write(NEW_MASTERS, lines.toString());
+  void correctNewMasters(List<String> masters) throws IOException {
+    write(NEW_MASTERS, String.join("\n", masters) + "\n");
   }
 
   /** {@return the corrected new masters, in their order; none if nobody has corrected them} */
-  Map<String, String> correctedNewMasters() throws IOException {
-    Map<String, String> masters = new LinkedHashMap<>();
+  List<String> correctedNewMasters() throws IOException {
     Path file = folder.resolve(NEW_MASTERS);
-    for (String line : Files.exists(file) ? read(file).lines().toList() : List.<String>of()) {
-      int end = line.indexOf('=');
-      masters.put(line.substring(0, Math.max(end, 0)), line.substring(end + 1));
-    }
-    return masters;
+    return Files.exists(file)
+        ? read(file).lines().filter(line -> !line.isBlank()).toList()
+        : List.of();
   }
 
   /** Keeps a report in the forms that people and programs read. */

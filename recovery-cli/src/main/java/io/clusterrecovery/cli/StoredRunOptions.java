@@ -6,7 +6,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.cli.StoredRun.Asked;
 import io.clusterrecovery.cli.site.SiteFile;
 import java.io.IOException;
-import java.util.Map;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
@@ -26,11 +26,11 @@ final class StoredRunOptions {
    *
    * @param fresh names and addresses that replace those of the run's new masters; or none
    */
-  static SiteRecoveryTonight open(StoredRun run, SshOptions ssh, Map<String, String> fresh)
+  static SiteRecoveryTonight open(StoredRun run, SshOptions ssh, List<String> fresh)
       throws IOException {
     TonightOptions tonight = asked(run, ssh);
     SiteFile site = site(run);
-    Map<String, String> corrected = fresh.isEmpty() ? run.correctedNewMasters() : fresh;
+    List<String> corrected = fresh.isEmpty() ? run.correctedNewMasters() : fresh;
     if (!corrected.isEmpty()) {
       tonight.fresh = corrected;
     }
@@ -49,7 +49,7 @@ final class StoredRunOptions {
   static SiteRecoveryTonight openWithoutNewMasters(StoredRun run, SshOptions ssh)
       throws IOException {
     TonightOptions tonight = asked(run, ssh);
-    tonight.fresh = Map.of();
+    tonight.fresh = List.of();
     return SiteRecoveryTonight.open(site(run), tonight, ssh);
   }
 

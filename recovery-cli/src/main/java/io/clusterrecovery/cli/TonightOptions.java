@@ -11,9 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +49,7 @@ final class TonightOptions {
       paramLabel = "NAME=ADDRESS",
       description =
           "A new master that takes part. It takes the DNS record of a lost one, in the same order.")
-  Map<String, String> fresh = new LinkedHashMap<>();
+  List<String> fresh = List.of();
 
   @Option(
       names = "--replace-machines",
@@ -243,13 +241,16 @@ final class TonightOptions {
     List<Master> masters = new ArrayList<>();
     List<Master> staying = new ArrayList<>(remaining(site));
     staying.add(survivor(site).host());
-    fresh.forEach(
-        (name, address) -> {
-          Master master = Master.of(name.strip(), address.strip());
-          Stream.concat(staying.stream(), masters.stream())
-              .forEach(other -> requireDistinct(master, other));
-          masters.add(master);
-        });
+    for (String given : fresh) {
+      String[] parts = given.split("=", 2);
+      if (parts.length < 2) {
+        throw new IllegalArgumentException("--new takes NAME=ADDRESS, not '%s'".formatted(given));
+      }
+      Master master = Master.of(parts[0].strip(), parts[1].strip());
+      Stream.concat(staying.stream(), masters.stream())
+          .forEach(other -> requireDistinct(master, other));
+      masters.add(master);
+    }
     return masters;
   }
 

@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,7 +118,7 @@ class StoredRunCommandsTest {
     recover("resume", run.toString(), "--new=d=10.0.0.4");
     assertThat(screen.toString()).contains("HOST_");
 
-    run.correctNewMasters(Map.of("d", "10.0.0.4"));
+    run.correctNewMasters(List.of("d=10.0.0.4"));
     recover("resume", run.toString());
     assertThat(screen.toString()).contains("HOST_");
   }

@@ -70,6 +70,8 @@ class TonightOptionsTest {
         "d=10.0.0.313|neither an IP address nor a host name",
         "d=|neither an IP address nor a host name",
         "Master_3=10.0.0.4|cannot be the name of a node",
+        "d|--new takes NAME=ADDRESS",
+        "d=10.0.0.4,d=10.0.0.5|the address of d at 10.0.0.4",
         "d=10.0.0.3|the address of c at 10.0.0.3",
         "a=10.0.0.4|the address of a at 10.0.0.1",
         "d=10.0.0.4,e=10.0.0.4|the address of d at 10.0.0.4"

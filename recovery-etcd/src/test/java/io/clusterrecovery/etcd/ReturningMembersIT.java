@@ -125,6 +125,9 @@ class ReturningMembersIT {
     host("a").script("systemctl daemon-reload").orThrow();
     assertThat(restorer.plan().refusals()).anyMatch(r -> r.found().contains("uses another one"));
 
+    host("a").script("sed -i s/by-hand/empty/ /etc/etcd/edit.env").orThrow();
+    assertThat(restorer.plan().refusals()).first().asString().contains("uses another one");
+
     undoEdit();
   }
 
@@ -150,6 +153,7 @@ class ReturningMembersIT {
       assertThat(plan.changes()).extracting(Change::on).containsOnly(a.name());
       assertThat(plan.forced()).contains("acceptUncheckedHost(\"c\")");
       assertThat(plan.vouched()).hasSize(2);
+      assertThat(plan.warnings()).anyMatch(warning -> warning.endsWith("has no etcd data."));
     } finally {
       host("b").script("mv /root/member /var/lib/etcd/member").orThrow();
     }

@@ -117,10 +117,11 @@ public record EtcdLook(
         after("starting ", lines));
   }
 
-  /** {@return whether that member runs, and not on the data directory that was asked for} */
-  public boolean showsOutsideData(String memberId) {
-    List<OpenLog> its = logs.stream().filter(log -> log.memberId().equals(memberId)).toList();
-    return !its.isEmpty() && its.stream().noneMatch(OpenLog::inData);
+  /**
+   * {@return whether an etcd serves that peer port, and none uses the directory that was asked for}
+   */
+  public boolean showsOtherDirectory(URI peerUrl) {
+    return showsAny() && ports.has(peerUrl.getPort()) && logs.stream().noneMatch(OpenLog::inData);
   }
 
   /** Whether an etcd of any cluster runs in the host's own network. */

@@ -5,6 +5,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,6 +55,11 @@ public final class LossConfirmation {
     for (MemberEvidence member : byName) {
       String name = MemberName.given(member.member());
       member.testimonies().forEach(said -> plan.fact(TESTIMONY, name + ", " + said));
+      if (member.host().etcd() == EtcdOnHost.Etcd.NOT_THERE) {
+        plan.warn(
+            "A host answers in place of %s, and the SDK leaves it untouched: %s."
+                .formatted(name, member.host().why()));
+      }
       if (fenced.contains(name)) {
         plan.fact(name + " stays off", "the SDK keeps etcd from starting on its host");
       } else if (unconfirmed.contains(member)) {

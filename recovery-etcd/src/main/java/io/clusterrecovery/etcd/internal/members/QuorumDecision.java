@@ -92,12 +92,20 @@ public final class QuorumDecision {
   }
 
   private String proof() {
+    if (members.isEmpty()) {
+      return "the members are unknown";
+    }
     if (!votersKnown) {
       return "%d of %d members are down; which of them are voters is unknown"
           .formatted(others(MemberEvidence::isProvenDown).size(), members.size());
     }
-    return "%d of %d voters lost, quorum is %d"
-        .formatted(lostVoters(), voters(), quorum().needed());
+    int unclear = others(m -> m.member().votes() && !m.answers() && !m.isProvenDown()).size();
+    return "%d of %d voters lost%s, quorum is %d"
+        .formatted(
+            lostVoters(),
+            voters(),
+            unclear == 0 ? "" : " and " + unclear + " unclear",
+            quorum().needed());
   }
 
   private List<MemberEvidence> quorumSeen() {

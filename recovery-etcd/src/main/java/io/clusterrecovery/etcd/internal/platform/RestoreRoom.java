@@ -50,7 +50,7 @@ public final class RestoreRoom {
           new Refusal(
               Code.ETCD_CONFIG_UNSUPPORTED,
               "There is no etcd data on %s.".formatted(host),
-              "Restore from a snapshot."));
+              "Check the data directory in etcd's settings. If it is right, restore from a snapshot."));
     }
     long free = facts.freeBytes() + facts.leftBytes();
     return refusals(host, "where etcd's data is", free, facts.usedBytes());

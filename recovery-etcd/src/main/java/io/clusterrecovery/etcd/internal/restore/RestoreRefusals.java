@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.host.EtcdLook;
@@ -46,6 +47,12 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
           .ifPresent(refusals::add);
       return refusals;
     }
+    if (source instanceof RestoreSource.Survivor) {
+      Optional<Refusal> other = runsOnOtherData();
+      if (other.isPresent()) {
+        return List.of(other.get());
+      }
+    }
     if (seen.members().isEmpty()) {
       refusals.add(RestoreRules.membersUnknown(settings.survivor().name(), settings.etcd(), own));
       return refusals;
@@ -55,7 +62,6 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
             seen, settings.memberName(), settings.peerUrl(), settings.newPeerUrl()));
     if (source instanceof RestoreSource.Survivor) {
       RestoreRules.learnersData(seen, settings.memberName()).ifPresent(refusals::add);
-      runsOnOtherData(seen, own).ifPresent(refusals::add);
     }
     refusals.addAll(RestoreRules.unknownNames(seen, settings.lost(), "lost(…)"));
     refusals.addAll(
@@ -72,14 +78,14 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
   }
 
   /** Somebody has changed etcd's settings, and etcd still runs with the old ones. */
-  private Optional<Refusal> runsOnOtherData(QuorumObservation seen, SurvivorData own) {
-    if (seen.status().isEmpty() || !(own instanceof SurvivorData.Read read)) {
-      return Optional.empty();
-    }
-    EtcdLook look = EtcdLook.at(settings.survivor(), Optional.of(read.directory()));
-    return look.showsOutsideData(seen.status().get().memberId())
-        ? Optional.of(RestoreRules.otherDirectory(settings.survivor().name(), read.directory()))
-        : Optional.empty();
+  private Optional<Refusal> runsOnOtherData() {
+    RemoteHost host = settings.survivor();
+    return settings
+        .method()
+        .dataDirectory(host)
+        .filter(
+            path -> EtcdLook.at(host, Optional.of(path)).showsOtherDirectory(settings.peerUrl()))
+        .map(path -> RestoreRules.otherDirectory(host.name(), path));
   }
 
   private Optional<Refusal> unfinished(List<Refusal> refusals, QuorumObservation seen) {

@@ -1,7 +1,5 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
-import com.github.luben.zstd.Zstd;
-import com.github.luben.zstd.ZstdIOException;
 import io.clusterrecovery.etcd.internal.storage.BoltMeta;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -20,6 +18,9 @@ import org.apache.commons.compress.compressors.CompressorStreamFactory;
  * first one to a file.
  */
 final class SnapshotUnpacking {
+  /** As zstd words it, in {@code lib/common/error_private.c}. */
+  private static final String ZSTD_WINDOW_TOO_LARGE = "Frame requires too much memory for decoding";
+
   /** Such as a tar file in gzip, in a tar file of all backups. */
   private static final int DEEPEST = 5;
 
@@ -142,8 +143,7 @@ final class SnapshotUnpacking {
         return Optional.of(over);
       } else if (each instanceof MemoryLimitException) {
         return Optional.of(needsMemory("xz", XZ_MIB));
-      } else if (each instanceof ZstdIOException zstd
-          && zstd.getErrorCode() == Zstd.errFrameParameterWindowTooLarge()) {
+      } else if (ZSTD_WINDOW_TOO_LARGE.equals(each.getMessage())) {
         return Optional.of(needsMemory("zstd", ZSTD_MIB));
       }
     }
