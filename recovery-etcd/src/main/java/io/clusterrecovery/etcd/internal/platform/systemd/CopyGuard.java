@@ -6,7 +6,6 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
-import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 
 /**
@@ -37,6 +36,14 @@ record CopyGuard(RemoteHost host, String unit) {
       fi
       """;
 
+  /** Arguments: drop-in, unit. A unit that has failed too often would not be started. */
+  private static final String START =
+      LIFT
+          + """
+          systemctl reset-failed "$2" 2>/dev/null
+          systemctl start --no-block "$2"
+          """;
+
   /** Stops an etcd without quorum until it is started or the guard is lifted. */
   void stop(RestorePaths paths, RunContext run) {
     HostFile.must(host, DataDirectoryScripts.noteUnit(unit, paths.unitState()));
@@ -50,12 +57,11 @@ record CopyGuard(RemoteHost host, String unit) {
 
   /** Starts the unit, whether it was guarded or not. */
   void start() {
-    lift();
-    HostFile.must(host, SystemdUnit.start(unit));
+    script(START);
   }
 
   private void script(String script) {
-    HostFile.must(host, Command.of("sh", "-c", script, "sh", dropIn()).asRoot());
+    HostFile.must(host, Command.of("sh", "-c", script, "sh", dropIn(), unit).asRoot());
   }
 
   private String dropIn() {
