@@ -74,11 +74,12 @@ class BroughtToolIT {
     assertThat(bringing.plan().details())
         .contains(
             "etcdutl, uploaded by the SDK",
-            "checks on the host whether the uploaded restore tool can raise revisions");
+            "checks on the host whether the uploaded restore tool can bump revisions");
 
     RestoreResult restored = bringing.restore();
 
     assertThat(restored.changed().get(0).what()).isEqualTo("copy etcdutl");
+    assertThat(restored.remaining()).noneMatch(task -> task.startsWith("Restart"));
     assertThat(left.lab().etcdctl(List.of(survivor), "get", "/before")).contains("/before");
     assertThat(left(survivor)).contains("etcd-data-1").doesNotContain("etcdutl");
   }

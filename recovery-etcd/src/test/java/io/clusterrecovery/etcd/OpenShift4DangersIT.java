@@ -91,8 +91,7 @@ class OpenShift4DangersIT {
     long seen = survivor.revision();
     survivor.loseQuorum();
     QuorumRestorer restorer = settings().fromSnapshot(snapshot).build();
-    assertThat(restorer.plan().notes())
-        .anyMatch(note -> note.startsWith("The script does not raise revisions"));
+    assertThat(restorer.plan().warnings()).anyMatch(warning -> warning.contains("bump revisions"));
 
     restorer.restore();
 
