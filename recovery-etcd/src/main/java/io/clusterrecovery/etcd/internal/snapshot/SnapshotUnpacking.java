@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.internal.storage.BoltMeta;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -143,7 +144,7 @@ final class SnapshotUnpacking {
         return Optional.of(over);
       } else if (each instanceof MemoryLimitException) {
         return Optional.of(needsMemory("xz", XZ_MIB));
-      } else if (ZSTD_WINDOW_TOO_LARGE.equals(each.getMessage())) {
+      } else if (FailureText.of(each).contains(ZSTD_WINDOW_TOO_LARGE)) {
         return Optional.of(needsMemory("zstd", ZSTD_MIB));
       }
     }
