@@ -8,15 +8,15 @@
   <name>Control-plane recovery SDK</name>
   <description>Brings a Kubernetes or OpenShift control plane back after most of its master hosts are gone.</description>
 
-  <!-- The core. Each add-on has a profile below, so that its folder can be deleted. -->
   <modules>
     <module>recovery-api</module>
-    <module>recovery-testkit</module>
-    <module>recovery-ssh</module>
     <module>recovery-etcd</module>
     <module>recovery-k8s</module>
     <module>recovery-aws</module>
-    <module>recovery-bom</module>
+    <module>recovery-ssh</module>
+    <module>recovery-examples</module>
+    <module>extras</module>
+    <module>dev</module>
   </modules>
 
   <properties>
@@ -35,7 +35,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- The JVM that runs tests which need the lab: inside a network namespace of its own. -->
-    <lab.jvm>${maven.multiModuleProjectDirectory}/recovery-testkit/jvm/bin/java</lab.jvm>
+    <lab.jvm>${maven.multiModuleProjectDirectory}/extras/recovery-testkit/jvm/bin/java</lab.jvm>
     <!-- bin/test runs the tests that need the lab, from one queue. -->
     <skipITs>true</skipITs>
     <lab.groups.excluded>full</lab.groups.excluded>
@@ -306,97 +306,4 @@
       </plugins>
     </pluginManagement>
   </build>
-
-  <profiles>
-    <profile>
-      <id>site</id>
-      <activation>
-        <file><exists>${basedir}/recovery-site/pom.xml</exists></file>
-      </activation>
-      <modules>
-        <module>recovery-site</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>otel</id>
-      <activation>
-        <file><exists>${basedir}/recovery-otel/pom.xml</exists></file>
-      </activation>
-      <modules>
-        <module>recovery-otel</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>temporal</id>
-      <activation>
-        <file><exists>${basedir}/recovery-temporal/pom.xml</exists></file>
-      </activation>
-      <modules>
-        <module>recovery-temporal</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>compatibility</id>
-      <activation>
-        <file><exists>${basedir}/recovery-compatibility/pom.xml</exists></file>
-      </activation>
-      <modules>
-        <module>recovery-compatibility</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>fuzz</id>
-      <activation>
-        <file><exists>${basedir}/recovery-fuzz/pom.xml</exists></file>
-      </activation>
-      <modules>
-        <module>recovery-fuzz</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>examples</id>
-      <activation>
-        <file><exists>${basedir}/recovery-examples/pom.xml</exists></file>
-      </activation>
-      <modules>
-        <module>recovery-examples</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>cli</id>
-      <activation>
-        <file><exists>${basedir}/recovery-cli/pom.xml</exists></file>
-      </activation>
-      <modules>
-        <module>recovery-cli</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>drill</id>
-      <activation>
-        <file><exists>${basedir}/recovery-drill/pom.xml</exists></file>
-      </activation>
-      <modules>
-        <module>recovery-drill</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>bench</id>
-      <activation>
-        <file><exists>${basedir}/recovery-bench/pom.xml</exists></file>
-      </activation>
-      <modules>
-        <module>recovery-bench</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>chaos</id>
-      <activation>
-        <file><exists>${basedir}/recovery-chaos/pom.xml</exists></file>
-      </activation>
-      <modules>
-        <module>recovery-chaos</module>
-      </modules>
-    </profile>
-  </profiles>
 </project>

@@ -19,7 +19,7 @@
     <!-- Where the SDK was deployed to. -->
     <recovery.repository>file://${user.home}/.m2/repository</recovery.repository>
     <!-- The JVM of tests that boot a lab: in a network namespace of its own. -->
-    <lab.jvm>${project.basedir}/../../recovery-testkit/jvm/bin/java</lab.jvm>
+    <lab.jvm>${project.basedir}/../../extras/recovery-testkit/jvm/bin/java</lab.jvm>
   </properties>
 
   <repositories>

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /** The policy that the documentation gives for an operation. */
 record IamPolicy(JsonNode statements) {
-  private static final Path DOCS = Path.of("../docs");
+  private static final Path DOCS = Path.of("../docs/permissions");
 
   static IamPolicy documentedFor(Class<?> operation) throws IOException {
     String name = operation.getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", "-");

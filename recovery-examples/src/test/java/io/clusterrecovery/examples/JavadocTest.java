@@ -1,5 +1,6 @@
 package io.clusterrecovery.examples;
 
+import io.clusterrecovery.testkit.internal.release.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -26,7 +27,7 @@ class JavadocTest {
   @ValueSource(strings = {"api", "ssh", "etcd", "k8s", "aws", "site", "otel", "testkit"})
   void module_whatIsPublic_hasACommentAndItsExceptions(String module, @TempDir Path classes)
       throws IOException {
-    assertThat(missing(Path.of("..", "recovery-" + module, "src/main/java"), classes)).isEmpty();
+    assertThat(missing(Checkout.module(module).resolve("src/main/java"), classes)).isEmpty();
   }
 
   private static List<String> missing(Path sources, Path classes) throws IOException {

@@ -48,7 +48,7 @@ import java.util.Set;
  * changed in the meantime, it is checked again. At the end, all checks run again. Objects that a
  * host still renews, although it was declared lost, are reported and never changed.
  *
- * <p>The client needs the permissions in {@code docs/cluster-cleaner-role.yaml}. Immutable and
+ * <p>The client needs the permissions in {@code docs/permissions/cluster-cleaner-role.yaml}. Immutable and
  * thread-safe; safe to run again at any time.
  */
 public final class ClusterCleaner implements RecoveryStep<CleanReport> {

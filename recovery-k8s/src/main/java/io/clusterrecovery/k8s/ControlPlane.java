@@ -46,7 +46,7 @@ import java.util.Set;
  * an API server goes away in the meantime, or refuses all clients while it starts, the wait
  * continues.
  *
- * <p>The client needs the permissions in {@code docs/control-plane-role.yaml}.
+ * <p>The client needs the permissions in {@code docs/permissions/control-plane-role.yaml}.
  *
  * <p>Immutable and thread-safe; safe to run again at any time.
  */

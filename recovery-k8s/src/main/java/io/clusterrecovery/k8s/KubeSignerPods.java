@@ -19,7 +19,7 @@ import java.util.Optional;
 /**
  * Creates and deletes the pod that signs etcd's certificates, through the Kubernetes API.
  *
- * <p>The client needs the permissions in {@code docs/etcd-signer-role.yaml}. Immutable and
+ * <p>The client needs the permissions in {@code docs/permissions/etcd-signer-role.yaml}. Immutable and
  * thread-safe.
  */
 public final class KubeSignerPods implements SignerPods {

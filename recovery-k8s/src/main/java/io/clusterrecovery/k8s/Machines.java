@@ -36,7 +36,7 @@ import java.util.List;
  * </ol>
  *
  * <p>One watch observes the Machines. The client needs the permissions in {@code
- * docs/openshift-role.yaml}. Immutable and thread-safe; safe to run again at any time.
+ * docs/permissions/openshift-role.yaml}. Immutable and thread-safe; safe to run again at any time.
  */
 public final class Machines implements RecoveryStep<OnCluster<List<Machine>>> {
   private static final String OPERATION = "await new Machines";

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  *
  * <p>If the cluster has no such operators, the result says so, and nothing else happens. If an API
  * server goes away in the meantime, the wait continues. The client needs the permissions in {@code
- * docs/operator-redeployer-role.yaml}. Immutable and thread-safe; safe to run again with the same
+ * docs/permissions/operator-redeployer-role.yaml}. Immutable and thread-safe; safe to run again with the same
  * reason.
  */
 public final class OperatorRedeployer implements RecoveryStep<OnCluster<List<Redeployed>>> {

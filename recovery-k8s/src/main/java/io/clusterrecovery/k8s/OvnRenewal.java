@@ -34,8 +34,8 @@ import java.util.Set;
  * <p>The old databases stay on the host, below {@code /var/lib/cluster-recovery}. Pods of a node
  * have no network while it is renewed. If the cluster has another network, nothing happens.
  *
- * <p>The client needs the permissions in {@code docs/ovn-renewal-role.yaml} and {@code
- * docs/openshift4-role.yaml}. Immutable and thread-safe. A resumed run renews what is left; a new
+ * <p>The client needs the permissions in {@code docs/permissions/ovn-renewal-role.yaml} and {@code
+ * docs/permissions/openshift4-role.yaml}. Immutable and thread-safe. A resumed run renews what is left; a new
  * run renews all again.
  */
 public final class OvnRenewal implements RecoveryStep<List<Change>> {

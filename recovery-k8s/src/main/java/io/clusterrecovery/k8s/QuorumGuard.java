@@ -19,7 +19,7 @@ import java.time.Duration;
  *
  * <p>The guard is the override {@code useUnsupportedUnsafeNonHANonProductionUnstableEtcd} in {@code
  * etcds.operator.openshift.io/cluster}; other overrides are kept. The client needs the permissions
- * in {@code docs/openshift4-role.yaml}. Immutable and thread-safe.
+ * in {@code docs/permissions/openshift4-role.yaml}. Immutable and thread-safe.
  */
 public final class QuorumGuard {
   private static final Duration API_LIMIT = Duration.ofMinutes(10);

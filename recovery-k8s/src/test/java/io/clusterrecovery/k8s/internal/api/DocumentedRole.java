@@ -23,7 +23,7 @@ public record DocumentedRole(JsonObject role, String without, String lacking) {
 
   public static DocumentedRole of(String file) {
     try {
-      Object role = Yaml.load(Path.of("..", "docs", file).toFile());
+      Object role = Yaml.load(Path.of("..", "docs", "permissions", file).toFile());
       return new DocumentedRole(
           JsonParser.parseString(JSON.serialize(role)).getAsJsonObject(), "", "");
     } catch (IOException e) {

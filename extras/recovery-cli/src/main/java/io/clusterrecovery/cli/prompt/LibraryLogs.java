@@ -1,0 +1,16 @@
+package io.clusterrecovery.cli.prompt;
+
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Keeps the log lines of client libraries off the screen, except for warnings. */
+public final class LibraryLogs {
+  /** Held, since the logging framework itself forgets a logger that nobody holds. */
+  private static final Logger ROOT = Logger.getLogger("");
+
+  private LibraryLogs() {}
+
+  public static void onlyWarnings() {
+    ROOT.setLevel(Level.WARNING);
+  }
+}
