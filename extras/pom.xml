@@ -1,9 +1,12 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <groupId>io.clusterrecovery</groupId>
+  <parent>
+    <groupId>io.clusterrecovery</groupId>
+    <artifactId>recovery-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
   <artifactId>recovery-extras</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Recovery SDK: extras</name>
   <description>Modules that build on the five operations.</description>

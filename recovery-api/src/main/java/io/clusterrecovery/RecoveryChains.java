@@ -21,7 +21,7 @@ record RecoveryChains<R>(RecoverySettings<R> recovery, boolean withApi) {
   }
 
   RecoveryStep<Boolean> step(Recovered<R> found) {
-    return new SideBySide(
+    return new ParallelSteps(
         TITLE,
         chains().stream()
             .map(chain -> links(chain, found))

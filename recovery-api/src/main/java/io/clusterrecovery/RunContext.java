@@ -216,7 +216,7 @@ public final class RunContext {
    */
   public <T> T retrying(String call, Retries retries, Supplier<T> attempt) {
     RetryPause pause = new RetryPause(settings, step, changes, call);
-    return new PassingFailures<T>(call, retries).retry(attempt, pause::before);
+    return new TransientRetry<T>(call, retries).retry(attempt, pause::before);
   }
 
   /**

@@ -7,7 +7,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.aws.internal.calls.AwsPace;
+import io.clusterrecovery.aws.internal.calls.AwsRateLimiter;
 import io.clusterrecovery.aws.internal.dns.DnsEdit;
 import io.clusterrecovery.aws.internal.dns.DnsRollback;
 import io.clusterrecovery.aws.internal.dns.DnsRules;
@@ -46,7 +46,7 @@ import software.amazon.awssdk.services.route53.Route53Client;
 public final class DnsUpdater implements RecoveryStep<DnsResult> {
   private final Route53Client route53;
   private final DnsSettings settings;
-  private final AwsPace pace = AwsPace.ofRoute53();
+  private final AwsRateLimiter pace = AwsRateLimiter.ofRoute53();
 
   DnsUpdater(Route53Client route53, DnsSettings settings) {
     this.route53 = route53;

@@ -10,9 +10,9 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Start;
+import io.clusterrecovery.etcd.internal.platform.kubeadm.JoinConfigurationFactory;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.JoinSource;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmEnd;
-import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmInvitation;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmJob;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmStart;
 import java.time.Duration;
@@ -79,7 +79,8 @@ public final class KubeadmJoin implements MemberStarter {
    */
   public static KubeadmJoin invitedBy(RemoteHost master, Function<JoiningMember, String> more) {
     return new KubeadmJoin(
-        new KubeadmInvitation(requireNonNull(master, "master"), requireNonNull(more, "more")),
+        new JoinConfigurationFactory(
+            requireNonNull(master, "master"), requireNonNull(more, "more")),
         DEFAULT_DATA_DIRECTORY);
   }
 

@@ -5,7 +5,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.host.EtcdLook;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
@@ -171,7 +171,7 @@ public final class KubeadmStaticPods implements RestoreMethod {
   public Consumer<RunContext> prepareFence(RemoteHost other, RunContext run, Plan.Builder plan) {
     StaticPodFiles files = files(other, run);
     if (files.etcd().isEmpty()) {
-      EtcdLook.refuseAny(other, this, plan);
+      EtcdProcesses.refuseAny(other, this, plan);
     }
     return new StaticPodFence(other, files).prepare(plan);
   }

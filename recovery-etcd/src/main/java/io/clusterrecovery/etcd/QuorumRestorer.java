@@ -11,7 +11,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
-import io.clusterrecovery.etcd.internal.restore.Pause;
+import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.RestorePlanner;
 import io.clusterrecovery.etcd.internal.restore.RestoreRollback;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
@@ -45,12 +45,12 @@ import java.util.Optional;
  */
 public final class QuorumRestorer implements PausableRestore<RestoreResult> {
   private final RestoreSettings settings;
-  private final Pause pause;
+  private final ControllerHoldPolicy pause;
 
   /** Whether further steps follow by themselves, so that old members must stop the run. */
   private final boolean inRecovery;
 
-  QuorumRestorer(RestoreSettings settings, Pause pause, boolean inRecovery) {
+  QuorumRestorer(RestoreSettings settings, ControllerHoldPolicy pause, boolean inRecovery) {
     this.settings = settings;
     this.pause = pause;
     this.inRecovery = inRecovery;
@@ -111,7 +111,10 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
    */
   @Override
   public QuorumRestorer pausing() {
-    return new QuorumRestorer(settings, pause == Pause.NEVER ? Pause.IF_ASKED : pause, true);
+    return new QuorumRestorer(
+        settings,
+        pause == ControllerHoldPolicy.NEVER ? ControllerHoldPolicy.IF_ASKED : pause,
+        true);
   }
 
   /**

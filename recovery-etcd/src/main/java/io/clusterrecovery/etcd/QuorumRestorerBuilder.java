@@ -11,8 +11,8 @@ import io.clusterrecovery.etcd.internal.SetOnce;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
+import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.OldMembers;
-import io.clusterrecovery.etcd.internal.restore.Pause;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
 import java.net.URI;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ public final class QuorumRestorerBuilder {
   private long lastKnownRevision;
   private Duration oldMembersWatch = OldMembers.WATCHED;
   private Duration healthyLimit = DEFAULT_HEALTHY_LIMIT;
-  private Pause pause = Pause.NEVER;
+  private ControllerHoldPolicy pause = ControllerHoldPolicy.NEVER;
   private boolean withoutSafetySnapshots;
   private @Nullable Path safetyFolder;
   private @Nullable Duration snapshotAge;
@@ -242,7 +242,7 @@ public final class QuorumRestorerBuilder {
    * kubelets would do the same.
    */
   public QuorumRestorerBuilder holdControllers() {
-    this.pause = Pause.ALWAYS;
+    this.pause = ControllerHoldPolicy.ALWAYS;
     return this;
   }
 

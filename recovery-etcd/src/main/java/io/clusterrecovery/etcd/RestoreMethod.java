@@ -6,7 +6,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.host.EtcdLook;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import java.net.URI;
@@ -103,7 +103,7 @@ public interface RestoreMethod {
    * @return whether the member runs there
    */
   default EtcdPresence presence(RemoteHost host, EtcdMember member) {
-    EtcdLook look = EtcdLook.at(host, dataDirectory(host));
+    EtcdProcesses look = EtcdProcesses.at(host, dataDirectory(host));
     return new PresenceDecision(member, look).presenceUnderAnyService();
   }
 

@@ -6,7 +6,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Concurrently;
 import io.clusterrecovery.etcd.internal.SetOnce;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorLook;
+import io.clusterrecovery.etcd.internal.survivor.SurvivorObserver;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorRules;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SurvivorChoice {
   private final RestoreMethod method;
-  private final List<SurvivorLook> candidates;
+  private final List<SurvivorObserver> candidates;
   private final @Nullable Path snapshot;
 
   private SurvivorChoice(Builder settings) {
@@ -69,13 +69,13 @@ public final class SurvivorChoice {
   @Override
   public String toString() {
     return "choice between "
-        + String.join(", ", candidates.stream().map(SurvivorLook::name).toList());
+        + String.join(", ", candidates.stream().map(SurvivorObserver::name).toList());
   }
 
   /** Collects the settings. Not thread-safe. */
   public static final class Builder {
     private final RestoreMethod method;
-    private final List<SurvivorLook> candidates = new ArrayList<>();
+    private final List<SurvivorObserver> candidates = new ArrayList<>();
     private @Nullable Path snapshot;
 
     private Builder(RestoreMethod method) {
@@ -90,12 +90,12 @@ public final class SurvivorChoice {
      * @param etcd its own client endpoint, the first one of these
      */
     public Builder candidate(String name, RemoteHost host, EtcdCluster etcd) {
-      return add(new SurvivorLook(name, true, host, Optional.of(etcd)));
+      return add(new SurvivorObserver(name, true, host, Optional.of(etcd)));
     }
 
     /** Adds a survivor whose etcd is not asked. The SDK reads its files instead. */
     public Builder candidate(String name, RemoteHost host) {
-      return add(new SurvivorLook(name, true, host, Optional.empty()));
+      return add(new SurvivorObserver(name, true, host, Optional.empty()));
     }
 
     /**
@@ -103,7 +103,7 @@ public final class SurvivorChoice {
      * data. Its etcd is not asked.
      */
     public Builder candidate(RemoteHost host) {
-      return add(new SurvivorLook(host.name(), false, host, Optional.empty()));
+      return add(new SurvivorObserver(host.name(), false, host, Optional.empty()));
     }
 
     /**
@@ -124,7 +124,7 @@ public final class SurvivorChoice {
       return new SurvivorChoice(this);
     }
 
-    private Builder add(SurvivorLook candidate) {
+    private Builder add(SurvivorObserver candidate) {
       requireNonNull(candidate.name(), "name");
       requireNonNull(candidate.host(), "host");
       if (candidates.stream().anyMatch(c -> c.name().equals(candidate.name()))) {

@@ -4,7 +4,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.host.EtcdLook;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.host.UnitName;
@@ -131,7 +131,7 @@ public final class SystemdEtcd implements RestoreMethod, MemberStarter {
     }
     return seen.running()
         ? EtcdPresence.runs("as unit " + unit)
-        : new PresenceDecision(member, EtcdLook.at(host, dataDirectory(host))).presence();
+        : new PresenceDecision(member, EtcdProcesses.at(host, dataDirectory(host))).presence();
   }
 
   @Override
@@ -160,7 +160,7 @@ public final class SystemdEtcd implements RestoreMethod, MemberStarter {
   public Consumer<RunContext> prepareFence(RemoteHost other, RunContext run, Plan.Builder plan) {
     EtcdUnit seen = EtcdUnit.of(other, unit);
     if (!seen.exists()) {
-      EtcdLook.refuseAny(other, this, plan);
+      EtcdProcesses.refuseAny(other, this, plan);
     }
     SystemdFence.refusal(other.name(), seen).ifPresent(plan::refuse);
     return new SystemdFence(fenced(), other, run.runId()).prepare(plan);

@@ -12,10 +12,10 @@ import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.ServerTime;
 import io.clusterrecovery.k8s.internal.api.SetOnce;
-import io.clusterrecovery.k8s.internal.cleaning.CleanLook;
 import io.clusterrecovery.k8s.internal.cleaning.CleanRun;
 import io.clusterrecovery.k8s.internal.cleaning.CleanSettings;
 import io.clusterrecovery.k8s.internal.cleaning.ClusterCheck;
+import io.clusterrecovery.k8s.internal.cleaning.ClusterChecks;
 import io.clusterrecovery.k8s.internal.cleaning.Diagnosis;
 import io.clusterrecovery.k8s.internal.csr.ExpectedNode;
 import io.kubernetes.client.openapi.ApiClient;
@@ -48,8 +48,8 @@ import java.util.Set;
  * changed in the meantime, it is checked again. At the end, all checks run again. Objects that a
  * host still renews, although it was declared lost, are reported and never changed.
  *
- * <p>The client needs the permissions in {@code docs/permissions/cluster-cleaner-role.yaml}. Immutable and
- * thread-safe; safe to run again at any time.
+ * <p>The client needs the permissions in {@code docs/permissions/cluster-cleaner-role.yaml}.
+ * Immutable and thread-safe; safe to run again at any time.
  */
 public final class ClusterCleaner implements RecoveryStep<CleanReport> {
   private static final String OPERATION = "check and clean the cluster";
@@ -93,7 +93,7 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
   public Prepared<CleanReport> prepare(RunContext run) {
     ApiCalls calls = new ApiCalls(api, run);
     ServerTime time = calls.read("compare clocks", () -> ServerTime.ask(api, run.clock()));
-    CleanLook look = new CleanLook(api, settings.ahead(time.ahead(run.clock())), checks);
+    ClusterChecks look = new ClusterChecks(api, settings.ahead(time.ahead(run.clock())), checks);
     Map<ClusterCheck<?>, Diagnosis> seen = calls.read("check the cluster", look::all);
     Plan.Builder plan = Plan.of(OPERATION, api.address());
     seen.forEach(
@@ -120,7 +120,7 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
     private final SetOnce<Instant> restoredAt = new SetOnce<>("restoredAt");
     private final SetOnce<String> survivor = new SetOnce<>("survivor");
     private final SetOnce<ClusterStore> store = new SetOnce<>("store");
-    private List<ClusterCheck<?>> checks = CleanLook.checks(Set.of());
+    private List<ClusterCheck<?>> checks = ClusterChecks.checks(Set.of());
 
     private Builder(ApiClient client) {
       this.client = client;
@@ -168,7 +168,7 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
      * @throws IllegalArgumentException if there is no check of a name
      */
     public Builder only(String... names) {
-      checks = CleanLook.checks(Set.of(names));
+      checks = ClusterChecks.checks(Set.of(names));
       return this;
     }
 

@@ -59,8 +59,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Clusters older than Kubernetes 1.19 use {@code v1beta1}. Before 1.18, requests have no signer
  * name; then usages, subject and names show the kind of the request.
  *
- * <p>The client needs the permissions in {@code docs/permissions/csr-approver-role.yaml}. If one is missing
- * that every approval needs, the plan refuses.
+ * <p>The client needs the permissions in {@code docs/permissions/csr-approver-role.yaml}. If one is
+ * missing that every approval needs, the plan refuses.
  *
  * <p>Immutable and thread-safe. Safe to run again as long as Kubernetes keeps the approved
  * requests, which is one hour; a resumed run remembers them for longer.

@@ -26,8 +26,8 @@ import java.util.Map;
  * master.
  *
  * <p>Secrets that are younger than the failure belong to a new master of the same name, and stay.
- * The client needs the permissions in {@code docs/permissions/etcd-secrets-role.yaml}. Immutable and
- * thread-safe; safe to run again.
+ * The client needs the permissions in {@code docs/permissions/etcd-secrets-role.yaml}. Immutable
+ * and thread-safe; safe to run again.
  */
 public final class EtcdSecrets implements RecoveryStep<List<Change>> {
   private static final String OPERATION = "delete the etcd certificates of a failed master";

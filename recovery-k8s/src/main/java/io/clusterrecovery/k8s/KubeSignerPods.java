@@ -19,8 +19,8 @@ import java.util.Optional;
 /**
  * Creates and deletes the pod that signs etcd's certificates, through the Kubernetes API.
  *
- * <p>The client needs the permissions in {@code docs/permissions/etcd-signer-role.yaml}. Immutable and
- * thread-safe.
+ * <p>The client needs the permissions in {@code docs/permissions/etcd-signer-role.yaml}. Immutable
+ * and thread-safe.
  */
 public final class KubeSignerPods implements SignerPods {
   /** What it issues after it was asked what it has issued, and before its end, nobody is told. */

@@ -30,9 +30,9 @@ import java.util.List;
  * </ol>
  *
  * <p>Not for masters without a Machine, as on user-provisioned clusters: make new hosts by hand
- * there. The client needs the permissions in {@code docs/permissions/machine-replacer-role.yaml}. Immutable and
- * thread-safe; safe to run again. If a run is killed after it has deleted a Machine, resume it:
- * only its journal knows what the Machine was like.
+ * there. The client needs the permissions in {@code docs/permissions/machine-replacer-role.yaml}.
+ * Immutable and thread-safe; safe to run again. If a run is killed after it has deleted a Machine,
+ * resume it: only its journal knows what the Machine was like.
  */
 public final class MachineReplacer implements RecoveryStep<List<Machine>> {
   private static final Duration LIMIT = Duration.ofMinutes(30);

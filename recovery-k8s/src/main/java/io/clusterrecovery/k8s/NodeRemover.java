@@ -22,8 +22,8 @@ import java.util.List;
  * belongs to a new master of the same name, and stays. If the kubelet of a lost node still reports,
  * the step refuses. Each deletion applies only to the object that was judged.
  *
- * <p>The client needs the permissions in {@code docs/permissions/node-remover-role.yaml}. Immutable and
- * thread-safe; safe to run again. The result has the names of the nodes that were removed.
+ * <p>The client needs the permissions in {@code docs/permissions/node-remover-role.yaml}. Immutable
+ * and thread-safe; safe to run again. The result has the names of the nodes that were removed.
  */
 public final class NodeRemover implements RecoveryStep<List<String>> {
   private final KubeApi api;

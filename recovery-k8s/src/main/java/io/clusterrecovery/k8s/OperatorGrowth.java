@@ -24,8 +24,8 @@ import java.util.List;
  * if nothing has changed for a while.
  *
  * <p>From one to three members the operator needs the quorum guard to be off: use {@link
- * QuorumGuard#during}. The client needs the permissions in {@code docs/permissions/openshift4-role.yaml}.
- * Immutable and thread-safe; safe to run again at any time.
+ * QuorumGuard#during}. The client needs the permissions in {@code
+ * docs/permissions/openshift4-role.yaml}. Immutable and thread-safe; safe to run again at any time.
  */
 public final class OperatorGrowth implements RecoveryStep<List<MemberList.Entry>> {
   private static final Duration LIMIT = Duration.ofHours(1);

@@ -38,8 +38,8 @@ import java.util.stream.Stream;
  *
  * <p>If the cluster has no such operators, the result says so, and nothing else happens. If an API
  * server goes away in the meantime, the wait continues. The client needs the permissions in {@code
- * docs/permissions/operator-redeployer-role.yaml}. Immutable and thread-safe; safe to run again with the same
- * reason.
+ * docs/permissions/operator-redeployer-role.yaml}. Immutable and thread-safe; safe to run again
+ * with the same reason.
  */
 public final class OperatorRedeployer implements RecoveryStep<OnCluster<List<Redeployed>>> {
   private static final String OPERATION = "redeploy the control plane's operators";

@@ -35,8 +35,8 @@ import java.util.Set;
  * have no network while it is renewed. If the cluster has another network, nothing happens.
  *
  * <p>The client needs the permissions in {@code docs/permissions/ovn-renewal-role.yaml} and {@code
- * docs/permissions/openshift4-role.yaml}. Immutable and thread-safe. A resumed run renews what is left; a new
- * run renews all again.
+ * docs/permissions/openshift4-role.yaml}. Immutable and thread-safe. A resumed run renews what is
+ * left; a new run renews all again.
  */
 public final class OvnRenewal implements RecoveryStep<List<Change>> {
   private static final Duration LIMIT = Duration.ofMinutes(10);

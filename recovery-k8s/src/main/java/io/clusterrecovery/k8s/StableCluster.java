@@ -25,8 +25,8 @@ import java.util.List;
  * must be so for a while. If some are not, and nothing has changed for a longer while, the wait
  * ends early; {@link OperatorRedeployer#ifStalled} can help then.
  *
- * <p>The client needs the permissions in {@code docs/permissions/openshift4-role.yaml}. Immutable and
- * thread-safe; safe to run again at any time.
+ * <p>The client needs the permissions in {@code docs/permissions/openshift4-role.yaml}. Immutable
+ * and thread-safe; safe to run again at any time.
  */
 public final class StableCluster implements RecoveryStep<OnCluster<List<String>>> {
   private static final String OPERATION = "await a stable cluster";

@@ -32,7 +32,7 @@ record RecoverInputs(
 
   /** {@return what these variables say} */
   static RecoverInputs of(Map<String, String> variables) {
-    Words words = new Words(variables);
+    CommandLineTokenizer words = new CommandLineTokenizer(variables);
     return new RecoverInputs(
         words.masters("LAB_SURVIVOR").get(0),
         words.masters("LAB_LOST"),
@@ -60,7 +60,7 @@ record RecoverInputs(
     return URI.create("https://" + survivor.address() + ":2379");
   }
 
-  private record Words(Map<String, String> variables) {
+  private record CommandLineTokenizer(Map<String, String> variables) {
     String text(String name) {
       String value = variables.get(name);
       if (value == null) {

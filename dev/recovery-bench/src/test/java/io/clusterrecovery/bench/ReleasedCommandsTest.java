@@ -1,10 +1,10 @@
 package io.clusterrecovery.bench;
 
-import io.clusterrecovery.testkit.internal.release.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.drill.Drill;
 import io.clusterrecovery.drill.Exit;
+import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,8 +1,8 @@
 package io.clusterrecovery.compatibility;
 
-import io.clusterrecovery.testkit.internal.release.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.clusterrecovery.drill;
 
-import io.clusterrecovery.testkit.internal.release.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
     },
     description = "Show what 'recover run' would do with the same options. Changes nothing.")
 final class PlanCommand implements Callable<Integer> {
-  @Mixin TonightOptions tonight = new TonightOptions();
+  @Mixin RecoveryOptions tonight = new RecoveryOptions();
   @Mixin SshOptions ssh = new SshOptions();
   @Mixin PlanDetail detail = new PlanDetail();
   @Mixin Output output = new Output();
@@ -24,7 +24,7 @@ final class PlanCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     SiteFile site = SiteFile.read(tonight.site);
-    try (SiteRecoveryTonight recovery = SiteRecoveryTonight.open(site, tonight, ssh)) {
+    try (RecoveryAssembler recovery = RecoveryAssembler.open(site, tonight, ssh)) {
       RunbookPlan plan = recovery.runbook().build().plan();
       if (output.json) {
         output.out().println(plan.toJson());

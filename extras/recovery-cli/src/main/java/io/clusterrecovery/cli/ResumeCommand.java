@@ -36,7 +36,7 @@ final class ResumeCommand implements Callable<Integer> {
 
   @Option(
       names = "--new",
-      split = TonightOptions.COMMA,
+      split = RecoveryOptions.COMMA,
       splitSynopsisLabel = ",",
       paramLabel = "NAME=ADDRESS",
       description = "Correct the new masters of the run. Name all of them.")
@@ -60,7 +60,7 @@ final class ResumeCommand implements Callable<Integer> {
   }
 
   private int resume(StoredRun run, Recording recording, boolean withPlan) throws Exception {
-    try (SiteRecoveryTonight recovery = StoredRunOptions.open(run, ssh, fresh)) {
+    try (RecoveryAssembler recovery = StoredRunOptions.open(run, ssh, fresh)) {
       if (withPlan) {
         return decide(run, recovery, recording);
       }
@@ -81,7 +81,7 @@ final class ResumeCommand implements Callable<Integer> {
     }
   }
 
-  private int decide(StoredRun run, SiteRecoveryTonight recovery, Recording recording)
+  private int decide(StoredRun run, RecoveryAssembler recovery, Recording recording)
       throws Exception {
     RunbookPlan plan = plan(run, recovery, recording);
     return recording.decide(
@@ -89,7 +89,7 @@ final class ResumeCommand implements Callable<Integer> {
   }
 
   private int carryOut(
-      StoredRun run, SiteRecoveryTonight recovery, Recording recording, RunbookPlan plan)
+      StoredRun run, RecoveryAssembler recovery, Recording recording, RunbookPlan plan)
       throws IOException {
     if (!fresh.isEmpty()) {
       run.correctNewMasters(fresh);
@@ -112,8 +112,7 @@ final class ResumeCommand implements Callable<Integer> {
     }
   }
 
-  private static RunbookPlan plan(
-      StoredRun run, SiteRecoveryTonight recovery, Recording recording) {
+  private static RunbookPlan plan(StoredRun run, RecoveryAssembler recovery, Recording recording) {
     return recording.asking(recovery.runbook(run.journal())).build().planResume();
   }
 

@@ -37,7 +37,7 @@ final class RollbackCommand implements Callable<Integer> {
   }
 
   private int rollBack(StoredRun run, Recording recording) throws Exception {
-    try (SiteRecoveryTonight recovery = StoredRunOptions.openWithoutNewMasters(run, ssh)) {
+    try (RecoveryAssembler recovery = StoredRunOptions.openWithoutNewMasters(run, ssh)) {
       Runbook.Builder book =
           Runbook.named("roll back " + run.name()).journal(run.undoing()).undoing(run.journal());
       if (takeOver != null) {

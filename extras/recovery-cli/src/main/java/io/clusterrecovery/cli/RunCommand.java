@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
       "Without new masters, only quorum is restored. Run it again with them later."
     })
 final class RunCommand implements Callable<Integer> {
-  @Mixin TonightOptions tonight = new TonightOptions();
+  @Mixin RecoveryOptions tonight = new RecoveryOptions();
   @Mixin SshOptions ssh = new SshOptions();
   @Mixin Acceptance acceptance = new Acceptance();
   @Mixin PlanDetail detail = new PlanDetail();
@@ -32,14 +32,14 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     SiteFile site = SiteFile.read(tonight.site);
-    try (SiteRecoveryTonight recovery = SiteRecoveryTonight.open(site, tonight, ssh)) {
+    try (RecoveryAssembler recovery = RecoveryAssembler.open(site, tonight, ssh)) {
       Recording recording = new Recording(output, acceptance.interactive());
       RunbookPlan plan = recording.asking(recovery.runbook()).build().plan();
       return recording.decide(plan, detail, acceptance, () -> run(recovery, recording, plan));
     }
   }
 
-  private int run(SiteRecoveryTonight recovery, Recording recording, RunbookPlan plan)
+  private int run(RecoveryAssembler recovery, Recording recording, RunbookPlan plan)
       throws IOException {
     StoredRun run = StoredRun.create(StoredRun.home(), asked(), Instant.now());
     return recording.of(

@@ -26,9 +26,9 @@ final class StoredRunOptions {
    *
    * @param fresh names and addresses that replace those of the run's new masters; or none
    */
-  static SiteRecoveryTonight open(StoredRun run, SshOptions ssh, List<String> fresh)
+  static RecoveryAssembler open(StoredRun run, SshOptions ssh, List<String> fresh)
       throws IOException {
-    TonightOptions tonight = asked(run, ssh);
+    RecoveryOptions tonight = asked(run, ssh);
     SiteFile site = site(run);
     List<String> corrected = fresh.isEmpty() ? run.correctedNewMasters() : fresh;
     if (!corrected.isEmpty()) {
@@ -42,19 +42,18 @@ final class StoredRunOptions {
               .formatted(FailureText.of(e), run.name()),
           e);
     }
-    return SiteRecoveryTonight.open(site, tonight, ssh);
+    return RecoveryAssembler.open(site, tonight, ssh);
   }
 
   /** {@return the recovery for a rollback} A mistake in a new master must not prevent that. */
-  static SiteRecoveryTonight openWithoutNewMasters(StoredRun run, SshOptions ssh)
-      throws IOException {
-    TonightOptions tonight = asked(run, ssh);
+  static RecoveryAssembler openWithoutNewMasters(StoredRun run, SshOptions ssh) throws IOException {
+    RecoveryOptions tonight = asked(run, ssh);
     tonight.fresh = List.of();
-    return SiteRecoveryTonight.open(site(run), tonight, ssh);
+    return RecoveryAssembler.open(site(run), tonight, ssh);
   }
 
   /** Also adds the run's options for SSH to those of now. */
-  private static TonightOptions asked(StoredRun run, SshOptions ssh) throws IOException {
+  private static RecoveryOptions asked(StoredRun run, SshOptions ssh) throws IOException {
     Asked asked = run.asked();
     CommandLine line = Recover.commandLine(asked.folder());
     line.parseArgs(asked.arguments().toArray(String[]::new));

@@ -1,12 +1,12 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.testkit.internal.release.Checkout;
 import static io.clusterrecovery.cli.TypedCommands.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabExtension;
 import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

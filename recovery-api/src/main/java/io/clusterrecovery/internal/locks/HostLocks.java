@@ -118,7 +118,7 @@ public final class HostLocks {
             .observe("reading the lock", host -> new HostLock(host).seen());
     wanted.putAll(unseen);
     unseen.clear();
-    Map<String, LockMove> moves = new LinkedHashMap<>();
+    Map<String, LockAction> moves = new LinkedHashMap<>();
     looks.results().forEach((host, seen) -> moves.put(host, rules.decide(host, seen)));
     looks.results().forEach((host, seen) -> keep(host, seen, moves.get(host)));
     if (plan.satisfied()) {
@@ -128,18 +128,18 @@ public final class HostLocks {
   }
 
   /** What is held from before is given back by this run, also if it has nothing left to change. */
-  private void keep(String host, String seen, @Nullable LockMove move) {
+  private void keep(String host, String seen, @Nullable LockAction move) {
     RemoteHost there = wanted.get(host);
-    if (move instanceof LockMove.Keep && there != null) {
+    if (move instanceof LockAction.Keep && there != null) {
       held.put(host, new Held(there, seen));
     }
   }
 
   /** Whoever has nothing to change is not refused for another's lock; the next one may be. */
-  private void seeAgain(Map<String, LockMove> moves) {
+  private void seeAgain(Map<String, LockAction> moves) {
     wanted.forEach(
         (host, there) -> {
-          if (moves.get(host) instanceof LockMove.Refuse) {
+          if (moves.get(host) instanceof LockAction.Refuse) {
             unseen.put(host, there);
           }
         });
@@ -196,11 +196,11 @@ public final class HostLocks {
   private boolean takenFrom(RemoteHost host, String first, Consumer<String> tell) {
     String seen = first;
     for (int i = 0; i < TRIES; i++) {
-      LockMove move = rules.decide(host.name(), seen);
-      if (move instanceof LockMove.Refuse refuse) {
+      LockAction move = rules.decide(host.name(), seen);
+      if (move instanceof LockAction.Refuse refuse) {
         throw new RefusedException(refuse.why(), null);
       }
-      if (move instanceof LockMove.Keep) {
+      if (move instanceof LockAction.Keep) {
         held.put(host.name(), new Held(host, seen));
         return false;
       }
@@ -220,8 +220,8 @@ public final class HostLocks {
     throw new RefusedException(new Refusal(Code.HOST_LOCKED, found, next), null);
   }
 
-  private LockEntry entry(LockMove move) {
-    String from = move instanceof LockMove.TakeOver over ? over.from() : null;
+  private LockEntry entry(LockAction move) {
+    String from = move instanceof LockAction.TakeOver over ? over.from() : null;
     return new LockEntry(
         run.value(),
         operator.owner(),

@@ -41,9 +41,9 @@ record LockRules(
    *
    * @param seen what the lock says, empty if there is none
    */
-  LockMove decide(String host, String seen) {
+  LockAction decide(String host, String seen) {
     if (seen.isEmpty()) {
-      return new LockMove.Take(seen);
+      return new LockAction.Take(seen);
     }
     try {
       return decide(host, seen, LockEntry.of(seen));
@@ -54,20 +54,20 @@ record LockRules(
     }
   }
 
-  private LockMove decide(String host, String seen, LockEntry lock) {
+  private LockAction decide(String host, String seen, LockEntry lock) {
     if (lock.run().equals(run.value())) {
-      return new LockMove.Keep(Optional.ofNullable(lock.tookOverFrom()));
+      return new LockAction.Keep(Optional.ofNullable(lock.tookOverFrom()));
     }
     if (follows != null && lock.run().equals(follows.value())) {
-      return new LockMove.Take(seen);
+      return new LockAction.Take(seen);
     }
     boolean rolledBack = undone != null && undone.equals(lock.journal()) && leftBehind.test(lock);
     if (rolledBack || lock.owner().equals(takeOver)) {
-      return new LockMove.TakeOver(seen, lock.owner());
+      return new LockAction.TakeOver(seen, lock.owner());
     }
     boolean resumable = lock.journal() != null;
     if (!resumable && lock.owner().equals(owner) && leftBehind.test(lock)) {
-      return new LockMove.Take(seen);
+      return new LockAction.Take(seen);
     }
     String unlike = takeOver == null ? "" : ", but takeOver(…) names " + takeOver;
     String found = "%s is %s%s.".formatted(host, lock.words(), unlike);
@@ -88,7 +88,7 @@ record LockRules(
     return next.formatted(lock.owner());
   }
 
-  private static LockMove refuse(String found, String next) {
-    return new LockMove.Refuse(new Refusal(Code.HOST_LOCKED, found, next));
+  private static LockAction refuse(String found, String next) {
+    return new LockAction.Refuse(new Refusal(Code.HOST_LOCKED, found, next));
   }
 }

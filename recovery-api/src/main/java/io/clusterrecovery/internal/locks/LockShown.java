@@ -13,23 +13,24 @@ final class LockShown {
    * {@return the plan with refusals for what others hold, forcings, and notes} A plan that changes
    * nothing needs no lock, and is not refused for one.
    */
-  static Plan in(Plan plan, Map<String, LockMove> moves, Map<String, RecoveryException> failures) {
+  static Plan in(
+      Plan plan, Map<String, LockAction> moves, Map<String, RecoveryException> failures) {
     Plan.Builder shown = Plan.of(plan.operation(), plan.target()).addAll(plan);
     moves.forEach((host, move) -> show(shown, host, move, plan.satisfied()));
     failures.forEach((host, e) -> shown.note(unlocked(host, e)));
     return shown.build();
   }
 
-  private static void show(Plan.Builder shown, String host, LockMove move, boolean satisfied) {
-    if (move instanceof LockMove.Refuse refuse) {
+  private static void show(Plan.Builder shown, String host, LockAction move, boolean satisfied) {
+    if (move instanceof LockAction.Refuse refuse) {
       if (satisfied) {
         shown.note(refuse.why().found());
       } else {
         shown.refuse(refuse.why());
       }
-    } else if (move instanceof LockMove.TakeOver over) {
+    } else if (move instanceof LockAction.TakeOver over) {
       shown.forced(forced(host, over.from()));
-    } else if (move instanceof LockMove.Keep keep) {
+    } else if (move instanceof LockAction.Keep keep) {
       keep.tookOverFrom().ifPresent(from -> shown.forced(forced(host, from)));
     } else {
       taken(host, move).ifPresent(shown::note);
@@ -41,12 +42,12 @@ final class LockShown {
   }
 
   /** {@return what is worth telling of a lock that is taken so} */
-  static Optional<String> taken(String host, LockMove move) {
-    if (move instanceof LockMove.TakeOver over) {
+  static Optional<String> taken(String host, LockAction move) {
+    if (move instanceof LockAction.TakeOver over) {
       String was = LockEntry.of(over.seen()).words();
       return Optional.of("%s was %s. This run has taken the lock over.".formatted(host, was));
     }
-    if (move instanceof LockMove.Take take && !take.seen().isEmpty()) {
+    if (move instanceof LockAction.Take take && !take.seen().isEmpty()) {
       String line = "%s has an old lock of run %s, which has ended. The lock is replaced.";
       return Optional.of(line.formatted(host, LockEntry.of(take.seen()).run()));
     }

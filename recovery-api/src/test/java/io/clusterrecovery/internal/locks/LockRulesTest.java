@@ -19,12 +19,12 @@ class LockRulesTest {
 
   @Test
   void decide_nobodyHoldsIt_isTaken() {
-    assertThat(decide("", null, false)).isEqualTo(new LockMove.Take(""));
+    assertThat(decide("", null, false)).isEqualTo(new LockAction.Take(""));
   }
 
   @Test
   void decide_nobodyHoldsItAndTakeOverNamesSomebody_isTakenWithoutForce() {
-    assertThat(decide("", "bob@desk", false)).isEqualTo(new LockMove.Take(""));
+    assertThat(decide("", "bob@desk", false)).isEqualTo(new LockAction.Take(""));
   }
 
   /** Whose run, whose owner, with a journal, process gone, take over from: what is decided. */
@@ -53,14 +53,14 @@ class LockRulesTest {
       boolean gone,
       @Nullable String takeOver,
       String decided) {
-    LockMove move = decide(lock(run, owner, journal), takeOver, gone);
+    LockAction move = decide(lock(run, owner, journal), takeOver, gone);
     assertThat(move.getClass().getSimpleName()).isEqualTo(decided);
   }
 
   @Test
   void decide_refused_saysWhoSinceWhenWhereAndWhatToDo() {
-    LockMove move = decide(lock(OTHER, "bob@desk", true), "eve@desk", false);
-    Refusal why = ((LockMove.Refuse) move).why();
+    LockAction move = decide(lock(OTHER, "bob@desk", true), "eve@desk", false);
+    Refusal why = ((LockAction.Refuse) move).why();
     assertThat(why.code()).isEqualTo(Code.HOST_LOCKED);
     assertThat(why.found())
         .contains(
@@ -75,15 +75,17 @@ class LockRulesTest {
 
   @Test
   void decide_runWithoutJournal_isNotToBeResumed() {
-    LockMove move = decide(lock(OTHER, "bob@desk", false), null, false);
-    assertThat(((LockMove.Refuse) move).why().next()).doesNotContain("resume").contains("takeOver");
+    LockAction move = decide(lock(OTHER, "bob@desk", false), null, false);
+    assertThat(((LockAction.Refuse) move).why().next())
+        .doesNotContain("resume")
+        .contains("takeOver");
   }
 
   @Test
   void decide_ownLockThatWasTakenOver_keepsFromWhom() {
     String text =
         new LockEntry(MINE.value(), "a", "m", "p", Instant.EPOCH, null, "bob@desk").text();
-    assertThat(decide(text, null, false)).isEqualTo(new LockMove.Keep(Optional.of("bob@desk")));
+    assertThat(decide(text, null, false)).isEqualTo(new LockAction.Keep(Optional.of("bob@desk")));
   }
 
   @Test
@@ -93,20 +95,20 @@ class LockRulesTest {
             .text();
     for (boolean gone : new boolean[] {true, false}) {
       LockRules undoing = new LockRules(MINE, "alice@lap", null, "/runs/1/journal", lock -> gone);
-      assertThat(undoing.decide("master-0", text) instanceof LockMove.TakeOver).isEqualTo(gone);
+      assertThat(undoing.decide("master-0", text) instanceof LockAction.TakeOver).isEqualTo(gone);
     }
     LockRules another = new LockRules(MINE, "alice@lap", null, "/runs/2/journal", lock -> true);
-    assertThat(another.decide("master-0", text)).isInstanceOf(LockMove.Refuse.class);
+    assertThat(another.decide("master-0", text)).isInstanceOf(LockAction.Refuse.class);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"?", "{", "null", "{\"run\":\"other\"}", "\u0000"})
   void decide_unreadable_refusesWithoutForce(String text) {
-    LockMove move = decide(text, "bob@desk", true);
-    assertThat(((LockMove.Refuse) move).why().found()).contains("cannot be read");
+    LockAction move = decide(text, "bob@desk", true);
+    assertThat(((LockAction.Refuse) move).why().found()).contains("cannot be read");
   }
 
-  private static LockMove decide(String seen, @Nullable String takeOver, boolean gone) {
+  private static LockAction decide(String seen, @Nullable String takeOver, boolean gone) {
     return new LockRules(MINE, "alice@lap", takeOver, null, lock -> gone).decide("master-0", seen);
   }
 

@@ -148,10 +148,10 @@ class StoredPlanTest {
     LockRules other = new LockRules(new RunId("other"), "carol", null, null, left -> false);
 
     assertThat(sameRun.decide("master-0", StoredFiles.text("lock.json")))
-        .isInstanceOf(LockMove.Keep.class);
+        .isInstanceOf(LockAction.Keep.class);
     assertThat(other.decide("master-0", StoredFiles.text("lock.json")))
         .isInstanceOfSatisfying(
-            LockMove.Refuse.class,
+            LockAction.Refuse.class,
             refuse ->
                 assertThat(refuse.why().found())
                     .contains("alice@laptop", "2026-11-23T00:00:14Z", "/home/alice/journal"));

@@ -1,6 +1,5 @@
 package io.clusterrecovery.cli.site;
 
-import io.clusterrecovery.testkit.internal.release.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +9,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.clusterrecovery.cli.platform.CliPlatforms;
+import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

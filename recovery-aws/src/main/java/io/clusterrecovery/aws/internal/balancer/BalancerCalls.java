@@ -23,7 +23,7 @@ final class BalancerCalls {
     this.calls = calls;
   }
 
-  void register(GroupMoves group) {
+  void register(GroupActions group) {
     List<TargetDescription> targets =
         group.in().stream().map(r -> description(r.target(), r.availabilityZone())).toList();
     BatchedChanges.change(
@@ -40,7 +40,7 @@ final class BalancerCalls {
         });
   }
 
-  private void register(GroupMoves group, List<TargetDescription> targets) {
+  private void register(GroupActions group, List<TargetDescription> targets) {
     calls.repeatable(
         "registering targets in " + group.name(),
         limit ->
@@ -48,7 +48,7 @@ final class BalancerCalls {
                 r -> r.targetGroupArn(group.arn()).targets(targets).overrideConfiguration(limit)));
   }
 
-  private RuntimeException refused(GroupMoves group, InvalidTargetException invalid) {
+  private RuntimeException refused(GroupActions group, InvalidTargetException invalid) {
     String found =
         "AWS does not accept these targets in target group %s: %s (%s)."
             .formatted(group.name(), group.in(), AwsFailures.said(invalid));
@@ -58,7 +58,7 @@ final class BalancerCalls {
     return run.failure(Code.TARGET_INVALID, found, next, invalid);
   }
 
-  void deregister(GroupMoves group, List<TargetSeen> leaving) {
+  void deregister(GroupActions group, List<TargetSeen> leaving) {
     List<TargetDescription> targets =
         leaving.stream().map(t -> description(t.target(), t.zone())).toList();
     BatchedChanges.change(

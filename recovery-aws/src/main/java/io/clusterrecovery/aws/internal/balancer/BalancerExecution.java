@@ -24,7 +24,7 @@ final class BalancerExecution {
 
   private final BalancerLimits limits;
   private final DeregistrationRules departures;
-  private final List<GroupMoves> moves;
+  private final List<GroupActions> moves;
   private final RunContext run;
   private final AwsCalls calls;
   private final BalancerCalls changes;
@@ -33,7 +33,7 @@ final class BalancerExecution {
   BalancerExecution(
       ElasticLoadBalancingV2Client elb,
       BalancerSettings settings,
-      List<GroupMoves> moves,
+      List<GroupActions> moves,
       RunContext run) {
     this.limits = settings.limits();
     this.departures = new DeregistrationRules(settings.floor());
@@ -56,7 +56,7 @@ final class BalancerExecution {
     return updated;
   }
 
-  private void awaitIn(GroupMoves group) {
+  private void awaitIn(GroupActions group) {
     String what = group.awaited().isEmpty() ? "registered" : "healthy";
     Wait wait = Wait.named("targets of " + group.name() + " " + what, limits.healthy());
     await(
@@ -69,7 +69,7 @@ final class BalancerExecution {
         });
   }
 
-  private void deregister(GroupMoves group) {
+  private void deregister(GroupActions group) {
     List<Target> left = new ArrayList<>();
     while (left.size() < group.out().size()) {
       List<TargetSeen> batch = awaitDeparture(group, left);
@@ -82,7 +82,7 @@ final class BalancerExecution {
   }
 
   // Health is as it was a moment ago, so each departure is decided on a look of its own.
-  private List<TargetSeen> awaitDeparture(GroupMoves group, List<Target> left) {
+  private List<TargetSeen> awaitDeparture(GroupActions group, List<Target> left) {
     Wait wait =
         Wait.named("targets of " + group.name() + " that can be deregistered", limits.healthy());
     try {
@@ -92,7 +92,7 @@ final class BalancerExecution {
     }
   }
 
-  private Poll<List<TargetSeen>> departure(GroupMoves group, TargetList now) {
+  private Poll<List<TargetSeen>> departure(GroupActions group, TargetList now) {
     List<TargetSeen> present = now.registeredAmong(group.leaving());
     List<TargetSeen> unnamed = BalancerRules.unnamed(present, group.named());
     if (!unnamed.isEmpty()) {
@@ -103,7 +103,7 @@ final class BalancerExecution {
     return next.isEmpty() && !present.isEmpty() ? Poll.notYet(now.toString()) : Poll.done(next);
   }
 
-  private RecoveryException floorNotKept(GroupMoves group, RecoveryException e) {
+  private RecoveryException floorNotKept(GroupActions group, RecoveryException e) {
     String found =
         "Target group %s would have fewer than %d healthy targets. %s"
             .formatted(group.name(), departures.floor(), e.found());
@@ -113,7 +113,7 @@ final class BalancerExecution {
     return run.failure(Code.LAST_HEALTHY_TARGET, found, next, e);
   }
 
-  private TargetList settled(GroupMoves group) {
+  private TargetList settled(GroupActions group) {
     if (!group.alone()) {
       return calls.repeatable(
           "reading targets of " + group.name(), limit -> observer.targets(group.arn(), limit));
@@ -123,7 +123,7 @@ final class BalancerExecution {
     return await(group, wait, old, now -> settled(group, now));
   }
 
-  static Poll<TargetList> settled(GroupMoves group, TargetList now) {
+  static Poll<TargetList> settled(GroupActions group, TargetList now) {
     TargetList others = now.besides(group.wanted());
     List<TargetSeen> strange = others.besides(group.leaving()).registered();
     if (!strange.isEmpty()) {
@@ -142,7 +142,7 @@ final class BalancerExecution {
   }
 
   private TargetList await(
-      GroupMoves group, Wait wait, String old, Function<TargetList, Poll<TargetList>> judge) {
+      GroupActions group, Wait wait, String old, Function<TargetList, Poll<TargetList>> judge) {
     TargetList[] seen = {new TargetList(List.of())};
     try {
       return calls.await(
@@ -158,7 +158,7 @@ final class BalancerExecution {
 
   // A target that fails its checks is known to be bad; one still being checked is only late.
   private RecoveryException atLimit(
-      GroupMoves group, TargetList seen, String old, RecoveryException e) {
+      GroupActions group, TargetList seen, String old, RecoveryException e) {
     if (e.code() != Code.WAIT_TIMED_OUT || !seen.failsChecks(group.awaited())) {
       return e;
     }
@@ -170,7 +170,7 @@ final class BalancerExecution {
         e);
   }
 
-  private TargetList now(GroupMoves group) {
+  private TargetList now(GroupActions group) {
     return calls.look(limit -> observer.targets(group.arn(), limit));
   }
 }

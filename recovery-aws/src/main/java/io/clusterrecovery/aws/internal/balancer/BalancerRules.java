@@ -24,7 +24,7 @@ public final class BalancerRules {
 
   private final BalancerSettings settings;
   private final List<Refusal> refusals = new ArrayList<>();
-  private final List<GroupMoves> moves = new ArrayList<>();
+  private final List<GroupActions> moves = new ArrayList<>();
   private final List<LoadBalancerResult.ManagedByCluster> managed = new ArrayList<>();
 
   private BalancerRules(BalancerSettings settings) {
@@ -39,7 +39,7 @@ public final class BalancerRules {
    */
   public record Decision(
       List<Refusal> refusals,
-      List<GroupMoves> moves,
+      List<GroupActions> moves,
       List<LoadBalancerResult.ManagedByCluster> managed) {}
 
   public static Decision decide(BalancerSettings settings, BalancersSeen seen) {
@@ -78,7 +78,7 @@ public final class BalancerRules {
       return;
     }
     int port = ports.isEmpty() ? group.port() : ports.get(0);
-    GroupMoves move =
+    GroupActions move =
         moves(
             group, settings.wanted(group.type()).stream().map(id -> new Target(id, port)).toList());
     List<TargetSeen> unnamed = unnamed(move.out(), move.named());
@@ -114,18 +114,18 @@ public final class BalancerRules {
         .toList();
   }
 
-  private GroupMoves moves(GroupSeen group, List<Target> wanted) {
+  private GroupActions moves(GroupSeen group, List<Target> wanted) {
     List<Registration> in =
         wanted.stream()
             .filter(t -> group.targets().registeredAmong(List.of(t)).isEmpty())
             .map(t -> new Registration(t, zone(group), false))
             .toList();
     if (settings.registersOnly()) {
-      return new GroupMoves(group, wanted, List.of(), in, List.of(), settings.named(), false);
+      return new GroupActions(group, wanted, List.of(), in, List.of(), settings.named(), false);
     }
     List<TargetSeen> out =
         group.targets().registered().stream().filter(t -> !wanted.contains(t.target())).toList();
-    return new GroupMoves(group, wanted, wanted, in, out, settings.named(), true);
+    return new GroupActions(group, wanted, wanted, in, out, settings.named(), true);
   }
 
   // Targets outside of the VPC are all registered with the zone "all"; new ones are their like.

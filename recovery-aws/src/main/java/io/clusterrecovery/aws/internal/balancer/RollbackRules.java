@@ -16,7 +16,7 @@ final class RollbackRules {
   private final int floor;
   private final List<LoadBalancerResult.Updated> done;
   private final List<Refusal> refusals = new ArrayList<>();
-  private final List<GroupMoves> moves = new ArrayList<>();
+  private final List<GroupActions> moves = new ArrayList<>();
 
   private RollbackRules(int floor, List<LoadBalancerResult.Updated> done) {
     this.floor = floor;
@@ -38,7 +38,7 @@ final class RollbackRules {
     if (update.isEmpty()) {
       return;
     }
-    GroupMoves move = moves(group, update.get());
+    GroupActions move = moves(group, update.get());
     TargetList staying = group.targets().besides(move.leaving());
     long healthy = staying.healthy().stream().filter(t -> !move.awaited().contains(t)).count();
     if (!move.out().isEmpty() && healthy + move.awaited().size() < floor) {
@@ -48,7 +48,7 @@ final class RollbackRules {
   }
 
   // What was healthy when it left has to be so again before what replaced it leaves.
-  private static GroupMoves moves(GroupSeen group, LoadBalancerResult.Updated update) {
+  private static GroupActions moves(GroupSeen group, LoadBalancerResult.Updated update) {
     List<TargetSeen> out = group.targets().registeredAmong(update.registered());
     List<Target> returning = update.deregistered().stream().map(Registration::target).toList();
     List<Target> awaited =
@@ -66,10 +66,10 @@ final class RollbackRules {
     group.targets().registered().stream()
         .filter(t -> !out.contains(t) && !returning.contains(t.target()))
         .forEach(t -> wanted.add(t.target()));
-    return new GroupMoves(group, wanted, awaited, in, out, named, true);
+    return new GroupActions(group, wanted, awaited, in, out, named, true);
   }
 
-  private static Refusal tooFew(GroupSeen group, GroupMoves move, int floor) {
+  private static Refusal tooFew(GroupSeen group, GroupActions move, int floor) {
     return new Refusal(
         Code.LAST_HEALTHY_TARGET,
         "The rollback would leave target group %s with fewer than %d healthy targets: %s would be deregistered."

@@ -31,7 +31,7 @@ public record TargetsBefore(List<Registration> registered) {
   }
 
   /** What became of the group, now that the moves were carried out. */
-  LoadBalancerResult.Updated updated(GroupMoves moves, TargetList now) {
+  LoadBalancerResult.Updated updated(GroupActions moves, TargetList now) {
     List<Target> before = registered.stream().map(Registration::target).toList();
     List<Target> present = now.registered().stream().map(TargetSeen::target).toList();
     return new LoadBalancerResult.Updated(

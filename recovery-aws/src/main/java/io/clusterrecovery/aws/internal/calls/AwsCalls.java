@@ -42,10 +42,11 @@ public final class AwsCalls {
   private final Duration limit;
   private final String service;
   private final AwsClient client;
-  private final AwsPace pace;
+  private final AwsRateLimiter pace;
   private final BoundedCall bounded = new BoundedCall();
 
-  private AwsCalls(RunContext run, Duration limit, String service, AwsClient client, AwsPace pace) {
+  private AwsCalls(
+      RunContext run, Duration limit, String service, AwsClient client, AwsRateLimiter pace) {
     this.run = run;
     this.limit = limit;
     this.service = service;
@@ -54,18 +55,18 @@ public final class AwsCalls {
   }
 
   public static AwsCalls ofRoute53(
-      RunContext run, Duration limit, Route53Client client, AwsPace pace) {
+      RunContext run, Duration limit, Route53Client client, AwsRateLimiter pace) {
     return new AwsCalls(run, limit, "Route 53", client, pace);
   }
 
   public static AwsCalls ofBalancing(
       RunContext run, Duration limit, ElasticLoadBalancingV2Client client) {
-    return new AwsCalls(run, limit, "Elastic Load Balancing", client, AwsPace.ofBalancing());
+    return new AwsCalls(run, limit, "Elastic Load Balancing", client, AwsRateLimiter.ofBalancing());
   }
 
   /** For EC2, whose client is unknown here: its library may be missing. */
   public static AwsCalls ofInstances(RunContext run, Duration limit, AwsClient client) {
-    return new AwsCalls(run, limit, "EC2", client, AwsPace.ofInstances());
+    return new AwsCalls(run, limit, "EC2", client, AwsRateLimiter.ofInstances());
   }
 
   /** A call that is safe to repeat, repeated if it fails for a passing reason. */

@@ -5,7 +5,7 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
-import io.clusterrecovery.aws.internal.calls.AwsPace;
+import io.clusterrecovery.aws.internal.calls.AwsRateLimiter;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -17,7 +17,7 @@ public final class DnsStep<T> implements RecoveryStep<T> {
   private final String operation;
   private final Route53Client route53;
   private final DnsSettings settings;
-  private final AwsPace pace;
+  private final AwsRateLimiter pace;
   private final Function<DnsZone, ZoneSeen> look;
   private final Function<ZoneSeen, DnsDecision> decide;
   private final Function<DnsOutcome, T> result;
@@ -26,7 +26,7 @@ public final class DnsStep<T> implements RecoveryStep<T> {
       String operation,
       Route53Client route53,
       DnsSettings settings,
-      AwsPace pace,
+      AwsRateLimiter pace,
       Function<DnsZone, ZoneSeen> look,
       Function<ZoneSeen, DnsDecision> decide,
       Function<DnsOutcome, T> result) {

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BalancerExecutionTest {
   private static final List<Target> WANTED = Seen.targets("10.0.0.1");
   private static final GroupSeen GROUP = Seen.group("g", "10.0.0.2:6443/unhealthy");
-  private static final GroupMoves MOVES =
-      new GroupMoves(GROUP, WANTED, WANTED, List.of(), GROUP.targets().targets(), Set.of(), true);
+  private static final GroupActions MOVES =
+      new GroupActions(GROUP, WANTED, WANTED, List.of(), GROUP.targets().targets(), Set.of(), true);
 
   @ParameterizedTest
   @CsvSource({

@@ -107,7 +107,7 @@ class BalancerRulesTest {
   void decide_registersOnly_leavesAllInAndAwaitsNothing() {
     GroupSeen group = Seen.group("g", "10.0.0.2:6443/healthy 10.0.0.3:6443/unhealthy");
 
-    GroupMoves move =
+    GroupActions move =
         BalancerRules.decide(Seen.settings(null, true), Seen.all(group)).moves().get(0);
 
     assertThat(move.in()).extracting(Registration::target).containsExactly(Seen.target("10.0.0.1"));
@@ -136,7 +136,7 @@ class BalancerRulesTest {
     GroupSeen both =
         Seen.group("both", "10.0.0.3:6443/healthy@all 10.0.0.3:6444/unhealthy@us-east-1a");
 
-    List<GroupMoves> moves = decide(6443, outside, inside, both).moves();
+    List<GroupActions> moves = decide(6443, outside, inside, both).moves();
 
     assertThat(moves)
         .extracting(m -> m.in().get(0).availabilityZone())
@@ -145,7 +145,7 @@ class BalancerRulesTest {
 
   @Test
   void decide_groupsInAnyOrder_internalOnesComeFirst() {
-    List<GroupMoves> moves =
+    List<GroupActions> moves =
         decide(
                 null,
                 Seen.group("external", "ip", false, Set.of(), ""),
@@ -153,7 +153,7 @@ class BalancerRulesTest {
                 Seen.group("third", "ip", true, Set.of(), ""))
             .moves();
 
-    assertThat(moves).extracting(GroupMoves::name).containsExactly("second", "third", "external");
+    assertThat(moves).extracting(GroupActions::name).containsExactly("second", "third", "external");
   }
 
   // The installer of OpenShift marks its load balancers as owned, and nobody keeps their targets.

@@ -40,7 +40,7 @@ class RollbackRulesTest {
           .containsExactly(Code.LAST_HEALTHY_TARGET);
       return;
     }
-    GroupMoves move = decision.moves().get(0);
+    GroupActions move = decision.moves().get(0);
     assertThat(ids(move.in().stream().map(Registration::target).toList())).isEqualTo(in);
     assertThat(ids(move.leaving())).isEqualTo(out);
     assertThat(ids(move.awaited())).isEqualTo(await);
@@ -54,7 +54,7 @@ class RollbackRulesTest {
 
   @Test
   void decide_targetOfSomebodyElse_stays() {
-    GroupMoves move = decide(1, "keep/healthy new/healthy other/healthy", false).moves().get(0);
+    GroupActions move = decide(1, "keep/healthy new/healthy other/healthy", false).moves().get(0);
 
     assertThat(ids(move.wanted())).isEqualTo("old keep other");
   }

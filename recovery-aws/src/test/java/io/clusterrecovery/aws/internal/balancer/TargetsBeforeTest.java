@@ -26,8 +26,8 @@ class TargetsBeforeTest {
   void updated_tellsAllThatTheRunChanged_howeverManyAttemptsItTook() {
     GroupSeen second = Seen.group("g", "10.0.0.1:6443/initial i-0123456789:8443/healthy");
     List<Target> wanted = List.of(Seen.target("10.0.0.1"), KEPT.target());
-    GroupMoves left =
-        new GroupMoves(second, wanted, wanted, List.of(), List.of(), java.util.Set.of(), true);
+    GroupActions left =
+        new GroupActions(second, wanted, wanted, List.of(), List.of(), java.util.Set.of(), true);
     TargetList now = Seen.list("10.0.0.1:6443/healthy i-0123456789:8443/healthy");
 
     LoadBalancerResult.Updated updated = new TargetsBefore(List.of(OLD, KEPT)).updated(left, now);

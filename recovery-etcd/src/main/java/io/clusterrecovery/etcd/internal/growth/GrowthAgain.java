@@ -4,7 +4,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
-import io.clusterrecovery.etcd.internal.growth.MembershipMove.Refuse;
+import io.clusterrecovery.etcd.internal.growth.MembershipAction.Refuse;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import java.util.List;
@@ -17,7 +17,7 @@ record GrowthAgain(GrowthSettings settings, ClusterCalls calls, RunContext run) 
     Plan.Builder plan = Plan.of("grow etcd", add.name());
     MemberStarter.Start start =
         settings.starter().prepareStart(add.joining(Stage.NEW, reports), run, plan);
-    List<MembershipMove> moves = MembershipForecast.of(reports, List.of(add));
+    List<MembershipAction> moves = MembershipForecast.of(reports, List.of(add));
     if (moves.get(moves.size() - 1) instanceof Refuse refuse) {
       refuse.why().forEach(plan::refuse);
     }

@@ -27,14 +27,14 @@ public final class GrowthExecution {
   private static final Duration PACE = Duration.ofMillis(300);
 
   private final GrowthSettings settings;
-  private final List<MembershipMove.Remove> removals;
+  private final List<MembershipAction.Remove> removals;
   private final List<MemberGrowth> growths;
   private final RunContext run;
   private final ClusterCalls calls;
 
   GrowthExecution(
       GrowthSettings settings,
-      List<MembershipMove.Remove> removals,
+      List<MembershipAction.Remove> removals,
       List<MemberGrowth> growths,
       RunContext run) {
     this.settings = settings;
@@ -63,7 +63,7 @@ public final class GrowthExecution {
     return readBack();
   }
 
-  private void remove(MembershipMove.Remove move) {
+  private void remove(MembershipAction.Remove move) {
     requireNext(move);
     requireNone(new ReplacedMembers(settings.adds()).signsOfLife(List.of(move.member())), run);
     run.change(
@@ -85,14 +85,14 @@ public final class GrowthExecution {
   }
 
   /** What was decided a while ago is decided again, of what is there now. */
-  private void requireNext(MembershipMove planned) {
-    MembershipMove now = MembershipDecision.next(observer().reports(), settings.adds());
-    requireNone(now instanceof MembershipMove.Refuse refuse ? refuse.why() : List.of(), run);
+  private void requireNext(MembershipAction planned) {
+    MembershipAction now = MembershipDecision.next(observer().reports(), settings.adds());
+    requireNone(now instanceof MembershipAction.Refuse refuse ? refuse.why() : List.of(), run);
     if (!now.change().equals(planned.change())) {
       throw run.failure(
           Code.CONCURRENT_CHANGE,
           "The next planned change is '%s', but the cluster now needs '%s'."
-              .formatted(MembershipMove.words(planned), MembershipMove.words(now)),
+              .formatted(MembershipAction.words(planned), MembershipAction.words(now)),
           "Find out who changes this cluster's membership, then run the step again.",
           null);
     }
@@ -132,8 +132,8 @@ public final class GrowthExecution {
       growth.start().awaitReady();
     }
     growth.start().clearing().ifPresent(c -> run.change(c, growth.start()::clear));
-    List<MembershipMove> left = new ArrayList<>(growth.moves());
-    if (left.get(0) instanceof MembershipMove.Add add) {
+    List<MembershipAction> left = new ArrayList<>(growth.moves());
+    if (left.get(0) instanceof MembershipAction.Add add) {
       requireNext(add);
       if (!growth.add().addedByStarter()) {
         run.change(add.change().orElseThrow(), () -> steps.add(add.role()));
@@ -163,13 +163,13 @@ public final class GrowthExecution {
     }
   }
 
-  private void carryOut(MembershipMove move, MemberGrowth growth, LearnerCalls steps) {
+  private void carryOut(MembershipAction move, MemberGrowth growth, LearnerCalls steps) {
     run.change(
         move.change().orElseThrow(),
         () -> {
-          if (move instanceof MembershipMove.Add) {
+          if (move instanceof MembershipAction.Add) {
             growth.start().add();
-          } else if (move instanceof MembershipMove.Start) {
+          } else if (move instanceof MembershipAction.Start) {
             growth.start().start(initialCluster(growth));
           }
           if (move.leadsToVote()) {

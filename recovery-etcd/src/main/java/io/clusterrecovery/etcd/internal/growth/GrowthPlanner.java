@@ -49,7 +49,7 @@ public final class GrowthPlanner {
 
   public Prepared<Membership> prepared() {
     Optional<List<VoterReport>> reports = look(this::settledReports);
-    List<MembershipMove> moves = reports.map(this::moves).orElse(List.of());
+    List<MembershipAction> moves = reports.map(this::moves).orElse(List.of());
     List<MemberGrowth> growths = new ArrayList<>();
     Map<String, String> machines = reports.isPresent() ? machines() : Map.of();
     for (MemberToAdd add : settings.adds()) {
@@ -62,9 +62,9 @@ public final class GrowthPlanner {
     plan.takes("about 20 s for each new member");
     growths.sort(Comparator.comparingInt(g -> g.firstOf(moves)));
     moves.forEach(move -> move.change().ifPresent(plan::change));
-    List<MembershipMove.Remove> removals =
+    List<MembershipAction.Remove> removals =
         moves.stream()
-            .flatMap(m -> m instanceof MembershipMove.Remove r ? Stream.of(r) : Stream.empty())
+            .flatMap(m -> m instanceof MembershipAction.Remove r ? Stream.of(r) : Stream.empty())
             .toList();
     return new Prepared<>(
         plan.build(),
@@ -72,19 +72,19 @@ public final class GrowthPlanner {
   }
 
   /** What would be done; the last of it may be why nothing is. */
-  private List<MembershipMove> moves(List<VoterReport> reports) {
+  private List<MembershipAction> moves(List<VoterReport> reports) {
     reports.forEach(r -> plan.fact("voter " + MemberName.label(r.voter()), r.shown()));
     MembershipRules rules = new MembershipRules(reports, settings.adds());
     rules.againstReplacing(w -> wasReplaced(w, reports)).forEach(plan::refuse);
     look(() -> new ReplacedMembers(settings.adds()).signsOfLife(rules.dead()))
         .ifPresent(signs -> signs.forEach(plan::refuse));
-    List<MembershipMove> moves = MembershipForecast.of(reports, settings.adds());
-    for (MembershipMove move : moves) {
-      if (move instanceof MembershipMove.Refuse refuse) {
+    List<MembershipAction> moves = MembershipForecast.of(reports, settings.adds());
+    for (MembershipAction move : moves) {
+      if (move instanceof MembershipAction.Refuse refuse) {
         refuse.why().forEach(plan::refuse);
-      } else if (move instanceof MembershipMove.Add add && add.role() == EtcdMember.Role.VOTER) {
+      } else if (move instanceof MembershipAction.Add add && add.role() == EtcdMember.Role.VOTER) {
         noteVoter(add);
-      } else if (move instanceof MembershipMove.Complete && moves.size() == 1) {
+      } else if (move instanceof MembershipAction.Complete && moves.size() == 1) {
         rules.inFlight().forEach(why -> plan.note(why.found()));
       }
     }
@@ -99,7 +99,7 @@ public final class GrowthPlanner {
         .anyMatch(replaced -> add.replaces().filter(replaced::isCalled).isPresent());
   }
 
-  private void noteVoter(MembershipMove.Add add) {
+  private void noteVoter(MembershipAction.Add add) {
     String name = add.wanted().name();
     plan.note(
         (add.wanted().addedByStarter()
@@ -199,7 +199,7 @@ public final class GrowthPlanner {
   }
 
   private MemberGrowth growth(
-      MemberToAdd add, Stage stage, List<VoterReport> reports, List<MembershipMove> moves) {
+      MemberToAdd add, Stage stage, List<VoterReport> reports, List<MembershipAction> moves) {
     JoiningMember joining = add.joining(stage, reports);
     MemberStarter.Start start = settings.starter().prepareStart(joining, run, plan);
     start.clearing().ifPresent(plan::change);

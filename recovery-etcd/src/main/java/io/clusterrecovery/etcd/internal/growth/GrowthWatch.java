@@ -30,7 +30,7 @@ final class GrowthWatch {
   private final Duration stallLimit;
   private final RunContext run;
   private final LearnerProgress catchUp;
-  private final LearnerLook look;
+  private final LearnerMonitor look;
   private @Nullable Duration writtenAt;
   private Poll<Long> written = Poll.notYet("nothing written");
 
@@ -41,7 +41,7 @@ final class GrowthWatch {
     this.stallLimit = settings.stallLimit();
     this.run = run;
     this.catchUp = new LearnerProgress(stallLimit, now());
-    this.look = new LearnerLook(EtcdEndpoints.of(settings.cluster()), growth.start());
+    this.look = new LearnerMonitor(EtcdEndpoints.of(settings.cluster()), growth.start());
   }
 
   /** Returns when the member votes. */
@@ -80,7 +80,7 @@ final class GrowthWatch {
   /** The host is looked at after the promotion was tried: a look takes time. */
   private Poll<String> underWay(LearnerCalls.Found found, String why) {
     EtcdMember member = found.member();
-    LearnerLook.Seen seen = look.at(now(), member);
+    LearnerMonitor.Seen seen = look.at(now(), member);
     catchUp.sees(
         new Sight(
             member.started(), seen.received(), found.total(), seen.index(), found.leaderIndex()),

@@ -84,14 +84,14 @@ final class LearnerCalls {
       return Optional.of(e.found());
     }
     calls.learn(reports);
-    MembershipMove next = MembershipDecision.next(reports, wanted);
-    if (next instanceof MembershipMove.Promote promote && promote.wanted().equals(add)) {
+    MembershipAction next = MembershipDecision.next(reports, wanted);
+    if (next instanceof MembershipAction.Promote promote && promote.wanted().equals(add)) {
       return Optional.empty();
     }
     return Optional.of(
-        next instanceof MembershipMove.Refuse refuse
+        next instanceof MembershipAction.Refuse refuse
             ? refuse.why().get(0).found()
-            : "another change comes first: " + MembershipMove.words(next));
+            : "another change comes first: " + MembershipAction.words(next));
   }
 
   /**

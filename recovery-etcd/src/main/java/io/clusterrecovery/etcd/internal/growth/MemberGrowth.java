@@ -14,7 +14,7 @@ import java.util.List;
  * @param moves what is left to be done for it
  */
 record MemberGrowth(
-    MemberToAdd add, Stage stage, MemberStarter.Start start, List<MembershipMove> moves) {
+    MemberToAdd add, Stage stage, MemberStarter.Start start, List<MembershipAction> moves) {
 
   /** Copies the list. */
   MemberGrowth {
@@ -23,20 +23,20 @@ record MemberGrowth(
 
   /** The growth by a member, of all moves that are planned. */
   static MemberGrowth of(
-      MemberToAdd add, Stage stage, MemberStarter.Start start, List<MembershipMove> planned) {
+      MemberToAdd add, Stage stage, MemberStarter.Start start, List<MembershipAction> planned) {
     return new MemberGrowth(
         add, stage, start, planned.stream().filter(move -> move.isFor(add)).toList());
   }
 
   /** Where its first move is among all of them; at the end if it has none. */
-  int firstOf(List<MembershipMove> planned) {
+  int firstOf(List<MembershipAction> planned) {
     return moves.isEmpty() ? planned.size() : planned.indexOf(moves.get(0));
   }
 
   /** The change after which it counts for quorum. */
   Change vote() {
     return moves.stream()
-        .filter(MembershipMove::leadsToVote)
+        .filter(MembershipAction::leadsToVote)
         .flatMap(move -> move.change().stream())
         .findFirst()
         .orElseThrow();

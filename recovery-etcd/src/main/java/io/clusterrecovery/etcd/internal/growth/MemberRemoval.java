@@ -46,7 +46,7 @@ public record MemberRemoval(EtcdEndpoints cluster, String failed, String operati
 
   static List<Refusal> refusals(List<VoterReport> reports, EtcdMember member) {
     List<Refusal> refusals = new ArrayList<>(new MembershipAgreement(reports).refusals());
-    MembershipWords words = new MembershipWords(MembershipRules.members(reports));
+    MembershipRefusals words = new MembershipRefusals(MembershipRules.members(reports));
     long healthy = reports.stream().filter(VoterReport::isHealthy).count();
     if (healthy < new Quorum(reports.size()).needed()) {
       refusals.add(words.withoutQuorum());

@@ -34,28 +34,31 @@ final class MembershipDecision {
     this.members = MembershipRules.members(reports);
   }
 
-  static MembershipMove next(List<VoterReport> reports, List<MemberToAdd> wanted) {
+  static MembershipAction next(List<VoterReport> reports, List<MemberToAdd> wanted) {
     return new MembershipDecision(reports, wanted).next();
   }
 
-  private MembershipMove next() {
+  private MembershipAction next() {
     MembershipRules rules = new MembershipRules(reports, wanted);
     List<Refusal> against = rules.againstAnything();
     if (!against.isEmpty()) {
-      return new MembershipMove.Refuse(against);
+      return new MembershipAction.Refuse(against);
     }
     if (!rules.hasQuorum()) {
       return toStart().orElseThrow();
     }
     Optional<EtcdMember> dead = rules.dead().stream().findFirst();
     if (dead.isPresent()) {
-      return new MembershipMove.Remove(dead.get(), voters());
+      return new MembershipAction.Remove(dead.get(), voters());
     }
     List<Refusal> againstGrowth = isThere() ? rules.againstVoters() : rules.againstGrowth();
     if (!againstGrowth.isEmpty()) {
-      return new MembershipMove.Refuse(againstGrowth);
+      return new MembershipAction.Refuse(againstGrowth);
     }
-    return addedInVain().or(this::inFlight).or(this::added).orElseGet(MembershipMove.Complete::new);
+    return addedInVain()
+        .or(this::inFlight)
+        .or(this::added)
+        .orElseGet(MembershipAction.Complete::new);
   }
 
   /** A run that grows by one at a time may have been killed in the next one's flight. */
@@ -64,21 +67,22 @@ final class MembershipDecision {
   }
 
   /** One that is only forecast to be added will be started right after that. */
-  private Optional<MembershipMove> addedInVain() {
+  private Optional<MembershipAction> addedInVain() {
     return at(Stage.UNSTARTED)
         .filter(MemberToAdd::addedByStarter)
         .flatMap(w -> MembershipRules.byPeerUrl(members, w.peerUrl()))
         .filter(unstarted -> !MembershipForecast.isToCome(unstarted))
-        .map(unstarted -> new MembershipMove.Remove(unstarted, voters()));
+        .map(unstarted -> new MembershipAction.Remove(unstarted, voters()));
   }
 
-  private Optional<MembershipMove> inFlight() {
-    return toStart().or(() -> at(Stage.LEARNER).map(w -> new MembershipMove.Promote(w, voters())));
+  private Optional<MembershipAction> inFlight() {
+    return toStart()
+        .or(() -> at(Stage.LEARNER).map(w -> new MembershipAction.Promote(w, voters())));
   }
 
   /** What counts for quorum without having been started comes first. */
-  private Optional<MembershipMove> toStart() {
-    List<MembershipMove.Start> starts =
+  private Optional<MembershipAction> toStart() {
+    List<MembershipAction.Start> starts =
         wanted.stream()
             .filter(w -> MembershipRules.stage(members, w) == Stage.UNSTARTED)
             .map(this::start)
@@ -90,18 +94,18 @@ final class MembershipDecision {
         .map(start -> start);
   }
 
-  private MembershipMove.Start start(MemberToAdd unstarted) {
+  private MembershipAction.Start start(MemberToAdd unstarted) {
     EtcdMember listed = MembershipRules.byPeerUrl(members, unstarted.peerUrl()).orElseThrow();
-    return new MembershipMove.Start(unstarted, listed.role());
+    return new MembershipAction.Start(unstarted, listed.role());
   }
 
   private Optional<MemberToAdd> at(Stage stage) {
     return wanted.stream().filter(w -> MembershipRules.stage(members, w) == stage).findFirst();
   }
 
-  private Optional<MembershipMove> added() {
+  private Optional<MembershipAction> added() {
     return at(Stage.NEW)
-        .map(w -> new MembershipMove.Add(w, w.addedByStarter() ? Role.VOTER : role(), voters()));
+        .map(w -> new MembershipAction.Add(w, w.addedByStarter() ? Role.VOTER : role(), voters()));
   }
 
   private Role role() {

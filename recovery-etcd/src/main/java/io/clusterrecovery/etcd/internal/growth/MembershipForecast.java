@@ -24,10 +24,10 @@ final class MembershipForecast {
   }
 
   /** All moves; the last one says that it is complete, or why it would not be. */
-  static List<MembershipMove> of(List<VoterReport> reports, List<MemberToAdd> wanted) {
-    List<MembershipMove> moves = new ArrayList<>();
+  static List<MembershipAction> of(List<VoterReport> reports, List<MemberToAdd> wanted) {
+    List<MembershipAction> moves = new ArrayList<>();
     List<VoterReport> now = reports;
-    MembershipMove move = MembershipDecision.next(now, wanted);
+    MembershipAction move = MembershipDecision.next(now, wanted);
     moves.add(move);
     while (move.change().isPresent()) {
       now = after(move, now);
@@ -38,15 +38,15 @@ final class MembershipForecast {
   }
 
   /** What voters will report once a move has gone well. */
-  static List<VoterReport> after(MembershipMove move, List<VoterReport> reports) {
+  static List<VoterReport> after(MembershipAction move, List<VoterReport> reports) {
     List<EtcdMember> members = new ArrayList<>(MembershipRules.members(reports));
-    if (move instanceof MembershipMove.Remove remove) {
+    if (move instanceof MembershipAction.Remove remove) {
       members.remove(remove.member());
-    } else if (move instanceof MembershipMove.Add add) {
+    } else if (move instanceof MembershipAction.Add add) {
       members.add(member(add.wanted(), "", add.role()));
-    } else if (move instanceof MembershipMove.Start start) {
+    } else if (move instanceof MembershipAction.Start start) {
       members.replaceAll(m -> start.wanted().isListedAs(m) ? member(start.wanted(), m) : m);
-    } else if (move instanceof MembershipMove.Promote promote) {
+    } else if (move instanceof MembershipAction.Promote promote) {
       members.replaceAll(
           m ->
               promote.wanted().isListedAs(m)
@@ -60,7 +60,7 @@ final class MembershipForecast {
   }
 
   private static VoterReport report(
-      EtcdMember voter, List<EtcdMember> members, List<VoterReport> before, MembershipMove move) {
+      EtcdMember voter, List<EtcdMember> members, List<VoterReport> before, MembershipAction move) {
     Optional<VoterReport> known =
         before.stream().filter(r -> r.voter().peerUrls().equals(voter.peerUrls())).findFirst();
     Health health =
@@ -74,8 +74,8 @@ final class MembershipForecast {
   }
 
   /** Without quorum only that is started which quorum lacks. */
-  private static Health health(VoterReport before, MembershipMove move) {
-    boolean started = move instanceof MembershipMove.Start start && start.role() == Role.VOTER;
+  private static Health health(VoterReport before, MembershipAction move) {
+    boolean started = move instanceof MembershipAction.Start start && start.role() == Role.VOTER;
     boolean back = started && before.health() == Health.WITHOUT_QUORUM;
     return back ? Health.HEALTHY : before.health();
   }

@@ -27,13 +27,13 @@ final class MembershipRules {
   private final List<VoterReport> reports;
   private final List<MemberToAdd> wanted;
   private final List<EtcdMember> members;
-  private final MembershipWords words;
+  private final MembershipRefusals words;
 
   MembershipRules(List<VoterReport> reports, List<MemberToAdd> wanted) {
     this.reports = reports;
     this.wanted = wanted;
     this.members = members(reports);
-    this.words = new MembershipWords(members);
+    this.words = new MembershipRefusals(members);
   }
 
   /** The members as the first voter that answers lists them. */
@@ -182,7 +182,7 @@ final class MembershipRules {
         .filter(add::replaces)
         .filter(m -> !isTheNewOne(add, m) && health(m) != Health.SILENT)
         .findFirst()
-        .map(m -> MembershipWords.alive(m, "its etcd still answers"));
+        .map(m -> MembershipRefusals.alive(m, "its etcd still answers"));
   }
 
   /**

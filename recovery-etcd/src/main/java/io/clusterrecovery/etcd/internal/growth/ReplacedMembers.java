@@ -26,7 +26,7 @@ record ReplacedMembers(List<MemberToAdd> wanted) {
         .filter(w -> PeerPorts.of(dead, PeerPorts.ask(w.host(), List.of(dead))) == PeerPort.OPEN)
         .map(
             w ->
-                MembershipWords.alive(
+                MembershipRefusals.alive(
                     dead, "its peer port still answers, as seen from " + w.host().name()));
   }
 }

@@ -10,13 +10,13 @@
  *   <li>{@link MembershipAgreement} tells whether all voters speak of the same cluster.
  *   <li>{@link MembershipRules} decides whether anything speaks against a change.
  *   <li>{@link MemberListingRules} decides whether the list is right about each member.
- *   <li>{@link MembershipWords} puts reasons against a change into words.
+ *   <li>{@link MembershipRefusals} puts reasons against a change into words.
  *   <li>{@link HostIdentityRules} decides whether new hosts are machines of their own.
  *   <li>{@link ReplacedMembers} finds out whether members that are to be replaced are dead.
  *   <li>{@link ReplacedMember} is noted on the new host until the new member is listed.
  *   <li>{@link MembershipForecast} plans all moves.
  *   <li>{@link MembershipDecision} decides the next one.
- *   <li>{@link MembershipMove} is one move.
+ *   <li>{@link MembershipAction} is one move.
  *   <li>{@link EtcdVersion} tells whether etcd knows learners.
  *   <li>{@link GrowthExecution} carries the plan out, member by member.
  *   <li>{@link DeadMember} takes a failed member off the list.
@@ -25,7 +25,7 @@
  *   <li>{@link LearnerCalls} adds the learner, and turns it into a voter.
  *   <li>{@link NewMemberListingRules} decides whether the list is right about the new member.
  *   <li>{@link GrowthWatch} follows the new member from its start to its vote.
- *   <li>{@link LearnerLook} looks at the new member and its host.
+ *   <li>{@link LearnerMonitor} looks at the new member and its host.
  *   <li>{@link LearnerProgress} tells since when the member has made no progress.
  *   <li>{@link SecondVoterRestart} starts a second voter again that did not come up.
  *   <li>{@link GrowthUndo} takes a learner off the list that will not come.

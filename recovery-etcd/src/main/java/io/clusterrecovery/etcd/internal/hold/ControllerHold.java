@@ -75,7 +75,7 @@ public final class ControllerHold {
         host,
         new HeldControllers(run.runId().value(), since, units, folder, pods, List.of()),
         ApiServerFlags.on(host),
-        new ApiDoor(host).canClose(),
+        new ApiServerFirewall(host).canClose(),
         lost);
   }
 
@@ -130,7 +130,7 @@ public final class ControllerHold {
             lost.get())
         .writeTo(host);
     if (door) {
-      new ApiDoor(host).close(server);
+      new ApiServerFirewall(host).close(server);
     }
     for (String unit : found.units()) {
       String dropIn = dropIn(unit);

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.host;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.etcd.internal.host.EtcdLook.OpenLog;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses.OpenLog;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param member the member
  * @param look what its host shows
  */
-public record PresenceDecision(EtcdMember member, EtcdLook look) {
+public record PresenceDecision(EtcdMember member, EtcdProcesses look) {
 
   /** The answer where nothing but what the look shows can start the member. */
   public EtcdPresence presence() {

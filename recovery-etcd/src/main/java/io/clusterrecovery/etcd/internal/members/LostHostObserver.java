@@ -7,8 +7,8 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.host.EtcdLook;
 import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
@@ -51,7 +51,8 @@ record LostHostObserver(RestoreMethod method, RemoteHost survivor, List<EtcdMemb
   private static EtcdPresence processes(
       RemoteHost host, Optional<String> directory, EtcdMember member) {
     for (int look = 1; ; look++) {
-      EtcdPresence seen = new PresenceDecision(member, EtcdLook.at(host, directory)).presence();
+      EtcdPresence seen =
+          new PresenceDecision(member, EtcdProcesses.at(host, directory)).presence();
       if (seen.state() == EtcdPresence.State.STOPPED || look == LOOKS) {
         return seen;
       }

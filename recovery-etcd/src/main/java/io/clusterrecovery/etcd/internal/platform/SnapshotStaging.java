@@ -58,10 +58,10 @@ public final class SnapshotStaging {
   /** {@return what speaks against it} */
   public List<Refusal> refusals() {
     List<Refusal> refusals =
-        new ArrayList<>(RestoreRoom.refusals(host.name(), facts, order.snapshot()));
+        new ArrayList<>(RestorePrerequisites.refusals(host.name(), facts, order.snapshot()));
     brought
         .map(UploadedTool::refusals)
-        .orElseGet(() -> RestoreRoom.toolRefusals(host.name(), facts.tool()))
+        .orElseGet(() -> RestorePrerequisites.toolRefusals(host.name(), facts.tool()))
         .forEach(refusals::add);
     return refusals;
   }

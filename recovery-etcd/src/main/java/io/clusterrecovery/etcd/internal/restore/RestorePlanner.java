@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks at snapshot, members and host, and makes the plan of a restore. */
 public final class RestorePlanner {
   private final RestoreSettings settings;
-  private final Pause pause;
+  private final ControllerHoldPolicy pause;
   private final boolean inRecovery;
   private final RunContext run;
   private final Plan.Builder plan;
@@ -48,7 +48,11 @@ public final class RestorePlanner {
    * @param inRecovery whether the restore fails if members of the old cluster still run
    */
   public RestorePlanner(
-      RestoreSettings settings, Pause pause, boolean inRecovery, String operation, RunContext run) {
+      RestoreSettings settings,
+      ControllerHoldPolicy pause,
+      boolean inRecovery,
+      String operation,
+      RunContext run) {
     this.settings = settings;
     this.pause = pause;
     this.inRecovery = inRecovery;
@@ -220,7 +224,7 @@ public final class RestorePlanner {
   /** The gate stops them, once quorum is proven lost. */
   private boolean isHolding(RestoreGate gate) {
     if (!pause.applies(settings.method(), settings.survivor(), run)) {
-      Pause.warn(settings.method(), plan);
+      ControllerHoldPolicy.warn(settings.method(), plan);
       return false;
     }
     if (gate.isOpen()) {

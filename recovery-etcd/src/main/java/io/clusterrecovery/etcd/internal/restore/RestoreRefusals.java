@@ -4,7 +4,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
-import io.clusterrecovery.etcd.internal.host.EtcdLook;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import java.util.ArrayList;
@@ -84,7 +84,8 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
         .method()
         .dataDirectory(host)
         .filter(
-            path -> EtcdLook.at(host, Optional.of(path)).showsOtherDirectory(settings.peerUrl()))
+            path ->
+                EtcdProcesses.at(host, Optional.of(path)).showsOtherDirectory(settings.peerUrl()))
         .map(path -> RestoreRules.otherDirectory(host.name(), path));
   }
 

@@ -22,7 +22,7 @@ import java.util.List;
  * @param blind whether neither the cluster nor the caller tells the last revision
  * @param kubernetes whether Kubernetes uses this etcd
  */
-record RestoreRevisions(RevisionRaise raise, boolean ownData, boolean blind, boolean kubernetes) {
+record RestoreRevisions(RevisionBump raise, boolean ownData, boolean blind, boolean kubernetes) {
 
   /** A resumed run may no longer see what the first attempt saw, so the run keeps the figures. */
   static RestoreRevisions of(
@@ -34,13 +34,13 @@ record RestoreRevisions(RevisionRaise raise, boolean ownData, boolean blind, boo
       RunContext run) {
     if (!(source instanceof RestoreSource.FromSnapshot from)) {
       long revision = kept("ownRevision", own.revision(), run);
-      return new RestoreRevisions(new RevisionRaise(revision, revision), true, false, kubernetes);
+      return new RestoreRevisions(new RevisionBump(revision, revision), true, false, kubernetes);
     }
     long live = Math.max(seen.highestRevision(), own.revision());
     long known = Math.max(live, onRecord(settings, seen, run));
-    RevisionRaise now = RevisionRaise.of(from.snapshot(), known, settings.lastKnownRevision());
+    RevisionBump now = RevisionBump.of(from.snapshot(), known, settings.lastKnownRevision());
     return new RestoreRevisions(
-        new RevisionRaise(now.snapshot(), kept("highestRevision", now.highest(), run)),
+        new RevisionBump(now.snapshot(), kept("highestRevision", now.highest(), run)),
         false,
         live == 0 && settings.lastKnownRevision() == 0,
         kubernetes);

@@ -5,7 +5,7 @@
  *
  * <ol>
  *   <li>{@link RestoreSettings} holds what the caller said.
- *   <li>{@link Pause} says whether controllers wait after the restore.
+ *   <li>{@link ControllerHoldPolicy} says whether controllers wait after the restore.
  *   <li>{@link RestorePlanner} looks at snapshot, members and host, and makes the plan.
  *   <li>{@link RestoreSource} is where the restored content comes from.
  *   <li>{@link EarlierRestore} recognizes a restore that is done already.
@@ -16,7 +16,7 @@
  *   <li>{@link GateRules} are its decisions, and that of the plan.
  *   <li>{@link MemberFence} keeps another member from running beside the restored cluster.
  *   <li>{@link RestoreRevisions} collects the revisions on record, and warns if they may go back.
- *   <li>{@link RevisionRaise} decides by how much revisions are raised.
+ *   <li>{@link RevisionBump} decides by how much revisions are raised.
  *   <li>{@link RestoreRefusals} collects what speaks against the restore.
  *   <li>{@link RestoreRules} decides whether snapshot, names and members belong together.
  *   <li>{@link SnapshotFit} decides whether the snapshot is of this cluster, and new enough.

@@ -106,8 +106,10 @@ public record ApiServerFlags(List<Map<String, String>> servers) {
 
   /** A word can be the text of a shell that starts the server. */
   private static List<String> words(List<String> arguments, Map<String, String> environment) {
-    return Words.bySystemd(arguments, environment).stream()
-        .flatMap(word -> Words.of(Words.byShell(word, environment)).stream())
+    return CommandLineTokenizer.bySystemd(arguments, environment).stream()
+        .flatMap(
+            word ->
+                CommandLineTokenizer.of(CommandLineTokenizer.byShell(word, environment)).stream())
         .toList();
   }
 

@@ -92,8 +92,11 @@ public record EtcdUnit(
 
   /** {@return the words of the command line that may be the program etcd; some may be folders} */
   public List<String> programs() {
-    return Words.bySystemd(arguments, unit.environment()).stream()
-        .flatMap(word -> Words.of(Words.byShell(word, unit.environment())).stream())
+    return CommandLineTokenizer.bySystemd(arguments, unit.environment()).stream()
+        .flatMap(
+            word ->
+                CommandLineTokenizer.of(CommandLineTokenizer.byShell(word, unit.environment()))
+                    .stream())
         .filter(word -> word.equals("etcd") || word.matches("/(.*/)?etcd"))
         .distinct()
         .toList();

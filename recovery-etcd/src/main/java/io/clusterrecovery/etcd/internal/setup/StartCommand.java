@@ -53,7 +53,7 @@ public record StartCommand(
    * @param script the beginning of the program's text, if it is a script; empty otherwise
    */
   static StartCommand of(List<String> arguments, Map<String, String> environment, String script) {
-    List<String> words = Words.bySystemd(arguments, environment);
+    List<String> words = CommandLineTokenizer.bySystemd(arguments, environment);
     String program = words.isEmpty() ? "" : words.get(0);
     if (RUNTIMES.contains(name(program)) || RUNTIME_IN_SCRIPT.matcher(script).find()) {
       return new StartCommand(Kind.CONTAINER, program, Map.of(), false, false);
@@ -63,7 +63,7 @@ public record StartCommand(
     }
     int text = words.indexOf("-c") + 1;
     return SHELLS.contains(name(program)) && text > 0 && text < words.size()
-        ? ofShell(program, Words.byShell(words.get(text), environment))
+        ? ofShell(program, CommandLineTokenizer.byShell(words.get(text), environment))
         : new StartCommand(Kind.UNIT, program, flags(behindEtcd(words)), false, true);
   }
 
@@ -71,7 +71,7 @@ public record StartCommand(
     if (RUNTIME_IN_SCRIPT.matcher(text).find()) {
       return new StartCommand(Kind.CONTAINER, program, Map.of(), false, false);
     }
-    List<String> behind = behindEtcd(Words.of(text));
+    List<String> behind = behindEtcd(CommandLineTokenizer.of(text));
     int end = 0;
     while (end < behind.size() && !OPERATOR.matcher(behind.get(end)).matches()) {
       end++;

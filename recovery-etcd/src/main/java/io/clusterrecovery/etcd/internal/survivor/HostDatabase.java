@@ -131,7 +131,7 @@ public record HostDatabase(
     HostDatabase data = readOnce(host, path(dataDirectory));
     return data.stored().membership().isPresent()
         ? data
-        : data.with(new HostLog(host, dataDirectory).voters(data.stored(), data.consistentIndex));
+        : data.with(new RemoteWal(host, dataDirectory).voters(data.stored(), data.consistentIndex));
   }
 
   private static HostDatabase readOnce(RemoteHost host, String path) throws IOException {

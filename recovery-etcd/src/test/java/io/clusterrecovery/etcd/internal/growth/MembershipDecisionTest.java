@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.EtcdMember.Role;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
-import io.clusterrecovery.etcd.internal.growth.MembershipMove.Refuse;
+import io.clusterrecovery.etcd.internal.growth.MembershipAction.Refuse;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
 import java.net.URI;
@@ -326,7 +326,7 @@ class MembershipDecisionTest {
   }
 
   private static List<Refusal> why(List<VoterReport> reports, MemberToAdd... wanted) {
-    List<MembershipMove> moves = MembershipForecast.of(reports, List.of(wanted));
+    List<MembershipAction> moves = MembershipForecast.of(reports, List.of(wanted));
     return moves.get(moves.size() - 1) instanceof Refuse refuse ? refuse.why() : List.of();
   }
 

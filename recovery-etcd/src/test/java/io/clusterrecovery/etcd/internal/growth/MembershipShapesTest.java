@@ -7,12 +7,12 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.MembershipShapes;
 import io.clusterrecovery.etcd.MembershipShapes.Kind;
 import io.clusterrecovery.etcd.MembershipShapes.Shape;
-import io.clusterrecovery.etcd.internal.growth.MembershipMove.Add;
-import io.clusterrecovery.etcd.internal.growth.MembershipMove.Complete;
-import io.clusterrecovery.etcd.internal.growth.MembershipMove.Promote;
-import io.clusterrecovery.etcd.internal.growth.MembershipMove.Refuse;
-import io.clusterrecovery.etcd.internal.growth.MembershipMove.Remove;
-import io.clusterrecovery.etcd.internal.growth.MembershipMove.Start;
+import io.clusterrecovery.etcd.internal.growth.MembershipAction.Add;
+import io.clusterrecovery.etcd.internal.growth.MembershipAction.Complete;
+import io.clusterrecovery.etcd.internal.growth.MembershipAction.Promote;
+import io.clusterrecovery.etcd.internal.growth.MembershipAction.Refuse;
+import io.clusterrecovery.etcd.internal.growth.MembershipAction.Remove;
+import io.clusterrecovery.etcd.internal.growth.MembershipAction.Start;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
@@ -45,8 +45,8 @@ class MembershipShapesTest {
     MembershipShapes.all()
         .forEach(
             shape -> {
-              List<MembershipMove> moves = MembershipForecast.of(shape.reports(), shape.wanted());
-              MembershipMove last = moves.get(moves.size() - 1);
+              List<MembershipAction> moves = MembershipForecast.of(shape.reports(), shape.wanted());
+              MembershipAction last = moves.get(moves.size() - 1);
               assertThat(last)
                   .as("%s: %s", shape, moves)
                   .isInstanceOf(hasAnObstacle(shape, moves) ? Refuse.class : Complete.class);
@@ -57,7 +57,7 @@ class MembershipShapesTest {
   private static int walk(Shape shape) {
     List<VoterReport> now = shape.reports();
     int moves = 0;
-    MembershipMove move = MembershipDecision.next(now, shape.wanted());
+    MembershipAction move = MembershipDecision.next(now, shape.wanted());
     while (move.change().isPresent()) {
       moves++;
       assertThat(moves).as(shape.toString()).isLessThan(40);
@@ -71,7 +71,7 @@ class MembershipShapesTest {
     return moves;
   }
 
-  private static void check(Shape shape, List<VoterReport> before, MembershipMove move) {
+  private static void check(Shape shape, List<VoterReport> before, MembershipAction move) {
     String what = shape + ": " + move;
     List<VoterReport> after = MembershipForecast.after(move, before);
     if (!(move instanceof Start)) {
@@ -114,16 +114,16 @@ class MembershipShapesTest {
   }
 
   /** Strays are in the way of what is still to come alone. */
-  private static boolean hasAnObstacle(Shape shape, List<MembershipMove> moves) {
+  private static boolean hasAnObstacle(Shape shape, List<MembershipAction> moves) {
     boolean stray = has(shape, Kind.LEARNER_STRAY, Kind.UNSTARTED_STRAY);
     return has(shape, Kind.SILENT, Kind.HEALTHY_REPLACED)
         || (stray && !isThere(shape, moves))
         || (up(shape.reports()) < needed(shape.reports()) && !startIsWhatIsMissing(shape));
   }
 
-  private static boolean isThere(Shape shape, List<MembershipMove> moves) {
+  private static boolean isThere(Shape shape, List<MembershipAction> moves) {
     List<VoterReport> then = shape.reports();
-    for (MembershipMove move : moves.subList(0, moves.size() - 1)) {
+    for (MembershipAction move : moves.subList(0, moves.size() - 1)) {
       then = MembershipForecast.after(move, then);
     }
     List<EtcdMember> members = MembershipRules.members(then);

@@ -7,7 +7,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.EtcdPresence.State;
 import io.clusterrecovery.etcd.WalBytes;
-import io.clusterrecovery.etcd.internal.host.EtcdLook.OpenLog;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses.OpenLog;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Base64;
@@ -68,7 +68,8 @@ class PresenceDecisionTest {
   })
   void mayUse_etcdWithDataAndPortsOfItsOwn_isNotInTheWay(
       String failure, boolean inData, int port, boolean inTheWay) {
-    EtcdLook look = look(failure, true, List.of(new OpenLog("etcd", "e0e", inData, true)), port);
+    EtcdProcesses look =
+        look(failure, true, List.of(new OpenLog("etcd", "e0e", inData, true)), port);
 
     assertThat(look.mayUse(B.peerUrls().get(0))).isEqualTo(inTheWay);
   }
@@ -92,8 +93,9 @@ class PresenceDecisionTest {
 
   @Test
   void presenceUnderAnyService_aServiceThatIsBeingRestarted_mayBeTheMember() {
-    EtcdLook look =
-        new EtcdLook("", false, List.of(), new ListeningPorts(Set.of()), List.of("k3s.service"));
+    EtcdProcesses look =
+        new EtcdProcesses(
+            "", false, List.of(), new ListeningPorts(Set.of()), List.of("k3s.service"));
 
     assertThat(decision(look).presence().state()).isEqualTo(State.STOPPED);
     assertThat(decision(look).presenceUnderAnyService())
@@ -118,9 +120,9 @@ class PresenceDecisionTest {
         """
             .formatted(Base64.getEncoder().encodeToString(head));
 
-    assertThat(EtcdLook.parse(new CommandResult(0, printed, "", Duration.ZERO)))
+    assertThat(EtcdProcesses.parse(new CommandResult(0, printed, "", Duration.ZERO)))
         .isEqualTo(
-            new EtcdLook(
+            new EtcdProcesses(
                 "",
                 true,
                 List.of(
@@ -131,18 +133,19 @@ class PresenceDecisionTest {
 
   @Test
   void parse_scriptThatDidNotEnd_saysSo() {
-    assertThat(EtcdLook.parse(new CommandResult(0, "data\n", "", Duration.ZERO)).failure())
+    assertThat(EtcdProcesses.parse(new CommandResult(0, "data\n", "", Duration.ZERO)).failure())
         .isNotEmpty();
-    assertThat(EtcdLook.parse(new CommandResult(1, "", "no", Duration.ZERO)).failure())
+    assertThat(EtcdProcesses.parse(new CommandResult(1, "", "no", Duration.ZERO)).failure())
         .contains("no");
   }
 
-  private static PresenceDecision decision(EtcdLook look) {
+  private static PresenceDecision decision(EtcdProcesses look) {
     return new PresenceDecision(B, look);
   }
 
-  private static EtcdLook look(String failure, boolean dataFound, List<OpenLog> logs, int port) {
-    return new EtcdLook(
+  private static EtcdProcesses look(
+      String failure, boolean dataFound, List<OpenLog> logs, int port) {
+    return new EtcdProcesses(
         failure, dataFound, logs, new ListeningPorts(Set.of(port)), List.of("other.service"));
   }
 }

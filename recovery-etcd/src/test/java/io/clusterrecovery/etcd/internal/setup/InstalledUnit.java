@@ -184,7 +184,10 @@ enum InstalledUnit {
   /** The unit as systemd has it with the drop-in. */
   EtcdUnit with(JoinSettings settings) {
     List<String> started =
-        settings.execStart().map(text -> Words.of(text.replace("%%", "%"))).orElse(arguments);
+        settings
+            .execStart()
+            .map(text -> CommandLineTokenizer.of(text.replace("%%", "%")))
+            .orElse(arguments);
     StringBuilder variables = new StringBuilder(environment);
     settings.variables().forEach((name, value) -> variables.append(name + "=" + value + "\n"));
     return unit(

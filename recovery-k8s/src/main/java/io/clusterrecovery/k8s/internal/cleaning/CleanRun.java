@@ -22,11 +22,11 @@ public final class CleanRun {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private final KubeApi api;
-  private final CleanLook look;
+  private final ClusterChecks look;
   private final RunContext run;
   private final Denials denials;
 
-  public CleanRun(KubeApi api, CleanLook look, RunContext run) {
+  public CleanRun(KubeApi api, ClusterChecks look, RunContext run) {
     this.api = api;
     this.look = look;
     this.run = run;
@@ -39,7 +39,8 @@ public final class CleanRun {
             diagnosis.remedies().forEach(r -> run.change(r.change(), () -> apply(check, r))));
     Map<ClusterCheck<?>, Diagnosis> after =
         run.await(Wait.named("the cluster is clean", LIMIT), () -> denials.around(this::readBack));
-    return new CleanReport(CleanLook.results(before), run.changed(), CleanLook.results(after));
+    return new CleanReport(
+        ClusterChecks.results(before), run.changed(), ClusterChecks.results(after));
   }
 
   /** Looks by one check now, and applies its remedies as part of the caller's change. */

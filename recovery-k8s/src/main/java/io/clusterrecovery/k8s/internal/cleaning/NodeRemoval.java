@@ -35,7 +35,7 @@ public record NodeRemoval(KubeApi api, String name, Instant restoredAt) {
 
   /** Judges the node again before each write. */
   public void carryOut(RunContext run) {
-    CleanRun clean = new CleanRun(api, new CleanLook(api, settings(), List.of()), run);
+    CleanRun clean = new CleanRun(api, new ClusterChecks(api, settings(), List.of()), run);
     run.change(
         change(),
         () -> {

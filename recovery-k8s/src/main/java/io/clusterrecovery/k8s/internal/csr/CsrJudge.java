@@ -12,7 +12,7 @@ import java.util.List;
 public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule requester) {
   private static final KubeletLook NO_HOST = new KubeletLook.Unknown("no host was given");
 
-  public Judgement judge(CsrWorld world) {
+  public Judgement judge(CsrObservation world) {
     Evidence evidence =
         new Evidence(
             settings.nodes(),
@@ -30,7 +30,7 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
         judged, settings.names().stream().map(node -> progress(node, judged, world)).toList());
   }
 
-  private NodeProgress progress(String node, List<JudgedCsr> judged, CsrWorld world) {
+  private NodeProgress progress(String node, List<JudgedCsr> judged, CsrObservation world) {
     ServingNeed need =
         ServingNeed.of(ServingSigns.of(node, settings.servingWanted(), judged, world));
     KubeletLook kubelet = world.kubelets().getOrDefault(node, NO_HOST);

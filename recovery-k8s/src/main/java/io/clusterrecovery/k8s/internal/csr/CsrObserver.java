@@ -68,7 +68,7 @@ public final class CsrObserver implements AutoCloseable {
   }
 
   /** {@return every request, read anew} */
-  public CsrWorld readAll() {
+  public CsrObservation readAll() {
     feed.list();
     objectsRead = null;
     hosts.forget();
@@ -76,7 +76,7 @@ public final class CsrObserver implements AutoCloseable {
   }
 
   /** {@return the requests that name an expected node, as soon as any request has changed} */
-  CsrWorld look(Duration patience) {
+  CsrObservation look(Duration patience) {
     feed.next(patience);
     return world(known.all().stream().filter(r -> nodes.contains(r.node())).toList(), true);
   }
@@ -105,13 +105,13 @@ public final class CsrObserver implements AutoCloseable {
     feed.close();
   }
 
-  private CsrWorld world(List<CertificateRequest> requests, boolean silentToo) {
+  private CsrObservation world(List<CertificateRequest> requests, boolean silentToo) {
     Map<String, Duration> seenFor =
         requests.stream()
             .filter(r -> nodes.contains(r.node()))
             .collect(Collectors.toMap(CertificateRequest::uid, this::age, (a, b) -> a));
     firstSeen.keySet().retainAll(seenFor.keySet());
-    return new CsrWorld(
+    return new CsrObservation(
         requests,
         objects(requests),
         hosts.looks(requests, serverTime(), silentToo),

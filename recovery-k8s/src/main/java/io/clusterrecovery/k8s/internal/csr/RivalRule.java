@@ -47,11 +47,11 @@ record RivalRule(Duration patience, Set<String> named, boolean newestAllowed) {
     named = Set.copyOf(named);
   }
 
-  RuleVerdict verdict(JudgedCsr one, List<JudgedCsr> all, CsrWorld world) {
+  RuleVerdict verdict(JudgedCsr one, List<JudgedCsr> all, CsrObservation world) {
     return finding(one, all, world).by(NAME);
   }
 
-  private Finding finding(JudgedCsr one, List<JudgedCsr> all, CsrWorld world) {
+  private Finding finding(JudgedCsr one, List<JudgedCsr> all, CsrObservation world) {
     CertificateRequest request = one.request();
     if (!one.allHold()) {
       return Finding.holds("not checked, because another rule already forbids the approval");

@@ -23,7 +23,8 @@ record ServingSigns(
     Optional<String> issuedToOther) {
 
   /** {@return what is known of that node after a look} */
-  static ServingSigns of(String node, boolean wanted, List<JudgedCsr> judged, CsrWorld world) {
+  static ServingSigns of(
+      String node, boolean wanted, List<JudgedCsr> judged, CsrObservation world) {
     boolean requested =
         judged.stream().anyMatch(j -> j.concerns(node, CsrKind.SERVING) && j.countsAsAsked());
     Optional<Boolean> onHost =

@@ -30,7 +30,7 @@
  *   <li>{@link KubeletHosts} looks at kubelets on their hosts.
  *   <li>{@link KubeletScript} is that look.
  *   <li>{@link KubeletLook} is what it says.
- *   <li>{@link CsrWorld} is all that was seen in one look.
+ *   <li>{@link CsrObservation} is all that was seen in one look.
  *   <li>{@link CsrJudge} judges what was seen.
  *   <li>{@link ServingSigns} are what tells whether a kubelet asks for its serving certificate.
  *   <li>{@link ServingNeed} is what they tell.

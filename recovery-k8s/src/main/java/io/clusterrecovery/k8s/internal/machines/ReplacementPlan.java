@@ -24,17 +24,17 @@ public record ReplacementPlan(KubeApi api, ReplacementSettings settings) {
         calls
             .read("compare clocks", () -> ServerTime.ask(api, run.clock()))
             .earliest(settings.restoredAt(), run.clock());
-    MachineWorld world =
-        calls.read("read the Machines", () -> MachineWorld.of(api, settings, restoredAt));
+    MachineObservation world =
+        calls.read("read the Machines", () -> MachineObservation.of(api, settings, restoredAt));
     ReplacementRules rules =
         new ReplacementRules(settings, world, restoredAt, master -> template(master, run));
-    List<MachineMove> moves = rules.moves();
+    List<MachineAction> moves = rules.moves();
     Plan.Builder plan = Plan.of(OPERATION, api.address());
     plan.fact(
         "new Machines are made by",
         world.managed() ? "the ControlPlaneMachineSet" : "this step, like the lost ones");
     rules.refusals().forEach(plan::refuse);
-    for (MachineMove move : moves) {
+    for (MachineAction move : moves) {
       move.deletion().ifPresent(plan::change);
       move.creation().ifPresent(plan::change);
     }

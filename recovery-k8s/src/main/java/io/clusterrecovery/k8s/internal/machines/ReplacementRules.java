@@ -19,28 +19,28 @@ import java.util.function.Function;
  */
 record ReplacementRules(
     ReplacementSettings settings,
-    MachineWorld world,
+    MachineObservation world,
     Instant restoredAt,
     Function<Master, Optional<JsonObject>> templates) {
 
-  List<MachineMove> moves() {
-    List<MachineMove> moves = new ArrayList<>();
+  List<MachineAction> moves() {
+    List<MachineAction> moves = new ArrayList<>();
     List<String> taken = new ArrayList<>(world.names());
     for (Master master : settings.lost()) {
       move(master, taken)
           .ifPresent(
               move -> {
-                move.fresh().map(MachineMove::name).ifPresent(taken::add);
+                move.fresh().map(MachineAction::name).ifPresent(taken::add);
                 moves.add(move);
               });
     }
     return moves;
   }
 
-  private Optional<MachineMove> move(Master master, List<String> taken) {
+  private Optional<MachineAction> move(Master master, List<String> taken) {
     Optional<JsonObject> old = world.old(master, restoredAt);
     if (world.managed()) {
-      return old.map(machine -> new MachineMove(master, old, Optional.empty()));
+      return old.map(machine -> new MachineAction(master, old, Optional.empty()));
     }
     Optional<JsonObject> fresh =
         templates
@@ -51,14 +51,14 @@ record ReplacementRules(
                         machine ->
                             MachineTemplate.of(machine, MachineTemplate.nextName(machine, taken))));
     return fresh
-        .filter(machine -> !world.names().contains(MachineMove.name(machine)))
-        .map(machine -> new MachineMove(master, old, fresh));
+        .filter(machine -> !world.names().contains(MachineAction.name(machine)))
+        .map(machine -> new MachineAction(master, old, fresh));
   }
 
   List<Refusal> refusals() {
     List<Refusal> refusals = new ArrayList<>();
-    List<MachineMove> moves = moves();
-    for (MachineMove move : moves) {
+    List<MachineAction> moves = moves();
+    for (MachineAction move : moves) {
       // Once the Machine is being deleted, a node of that name may be a new one.
       if (move.deletion().isPresent() && world.alive().contains(move.master().name())) {
         refusals.add(LostNode.refusal(move.master().name()));
@@ -80,14 +80,14 @@ record ReplacementRules(
 
   private Optional<Refusal> survivor(JsonObject machine) {
     return settings.survivors().stream()
-        .filter(master -> MachineWorld.isOf(machine, master))
+        .filter(master -> MachineObservation.isOf(machine, master))
         .findFirst()
         .map(
             master ->
                 new Refusal(
                     Code.MEMBER_MISMATCH,
                     "The Machine %s belongs to the survivor %s."
-                        .formatted(MachineMove.name(machine), master),
+                        .formatted(MachineAction.name(machine), master),
                     "Check the names and addresses of the lost masters."));
   }
 }

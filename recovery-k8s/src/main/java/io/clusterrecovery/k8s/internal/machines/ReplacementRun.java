@@ -43,9 +43,9 @@ final class ReplacementRun {
     return "new-machine/" + master;
   }
 
-  List<Machine> all(List<MachineMove> moves) {
+  List<Machine> all(List<MachineAction> moves) {
     int there = settings.lost().size() - moves.size();
-    for (MachineMove move : moves) {
+    for (MachineAction move : moves) {
       replace(move);
       there++;
       await(there);
@@ -54,7 +54,7 @@ final class ReplacementRun {
   }
 
   /** The new one is remembered first: once the old one is gone, nothing else tells what it was. */
-  private void replace(MachineMove move) {
+  private void replace(MachineAction move) {
     if (move.deletion().isPresent()) {
       requireSilent(move.master().name());
     }
@@ -114,7 +114,7 @@ final class ReplacementRun {
   private void awaitGone(JsonObject machine) {
     Denials denials = new Denials(run.clock());
     run.await(
-        Wait.named("the old Machine " + MachineMove.name(machine) + " is gone", settings.limit())
+        Wait.named("the old Machine " + MachineAction.name(machine) + " is gone", settings.limit())
             .every(PACE),
         () ->
             denials.around(
@@ -145,7 +145,7 @@ final class ReplacementRun {
             denials.around(
                 () ->
                     wanted.judge(
-                        new MachineWorld(MachineWorld.machines(api), false, Set.of())
+                        new MachineObservation(MachineObservation.machines(api), false, Set.of())
                             .fresh(restoredAt),
                         restoredAt)));
   }
@@ -157,6 +157,6 @@ final class ReplacementRun {
             ApiResource.MACHINES.version(),
             JsonDocument.text(machine, "metadata", "namespace"),
             ApiResource.MACHINES.plural(),
-            MachineMove.name(machine));
+            MachineAction.name(machine));
   }
 }

@@ -24,7 +24,7 @@ public final class GrowthRun {
   private final List<Master> masters;
   private final RunContext run;
   private final Denials denials;
-  private final Standstill standstill;
+  private final StallDetector standstill;
 
   public GrowthRun(
       KubeApi api, MemberList members, List<Master> masters, Duration stallLimit, RunContext run) {
@@ -33,7 +33,7 @@ public final class GrowthRun {
     this.masters = masters;
     this.run = run;
     this.denials = new Denials(run.clock());
-    this.standstill = new Standstill(run.clock(), stallLimit);
+    this.standstill = new StallDetector(run.clock(), stallLimit);
   }
 
   static Change change(List<Master> missing) {

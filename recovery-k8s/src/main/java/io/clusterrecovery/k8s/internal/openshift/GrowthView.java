@@ -34,7 +34,7 @@ record GrowthView(List<MemberList.Entry> members, JsonObject operator) {
   String shown(List<Master> wanted) {
     List<String> parts = new ArrayList<>();
     missing(wanted).forEach(master -> parts.add(stage(master)));
-    List<String> words = new OperatorWords(operator).unsettled();
+    List<String> words = new OperatorStatus(operator).unsettled();
     String operators = words.isEmpty() ? "reports nothing" : "says: " + String.join("; ", words);
     return String.join("; ", parts) + "; etcd's operator " + operators;
   }
@@ -53,7 +53,7 @@ record GrowthView(List<MemberList.Entry> members, JsonObject operator) {
         JsonDocument.objects(operator, "status", "nodeStatuses").stream()
             .map(JsonObject::toString)
             .collect(Collectors.joining());
-    return members + revisions + new OperatorWords(operator).signs();
+    return members + revisions + new OperatorStatus(operator).signs();
   }
 
   /** {@return why the operator will not do it, whatever the time} */
@@ -67,7 +67,7 @@ record GrowthView(List<MemberList.Entry> members, JsonObject operator) {
   /** {@return what to do if it does not get any further} */
   String advice() {
     boolean guarded = !new GuardState(operator).isOff();
-    return guarded && new OperatorWords(operator).say(NOT_FAULT_TOLERANT)
+    return guarded && new OperatorStatus(operator).say(NOT_FAULT_TOLERANT)
         ? "The quorum guard keeps the operator from going on. Turn it off during this step with"
             + " QuorumGuard."
         : "Correct what the operator reports, and check that the new masters are Ready. Then run"

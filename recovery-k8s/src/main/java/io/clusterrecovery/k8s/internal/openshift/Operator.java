@@ -47,7 +47,7 @@ public record Operator(
         JsonDocument.text(progressing, "reason") + " " + JsonDocument.text(progressing, "message");
     return Stream.concat(
             Stream.of(PrintableText.text(far)),
-            new OperatorWords(operator)
+            new OperatorStatus(operator)
                 .unsettled().stream().filter(words -> !words.startsWith(PROGRESSING)))
         .filter(words -> !words.isEmpty())
         .collect(Collectors.joining("; "));

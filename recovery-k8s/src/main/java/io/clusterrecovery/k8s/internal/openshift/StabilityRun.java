@@ -41,7 +41,7 @@ public final class StabilityRun {
   private final Settings settings;
   private final RunContext run;
   private final Denials denials;
-  private final Standstill standstill;
+  private final StallDetector standstill;
   private @Nullable Duration stableSince;
 
   public StabilityRun(KubeApi api, Settings settings, RunContext run) {
@@ -49,7 +49,7 @@ public final class StabilityRun {
     this.settings = settings;
     this.run = run;
     this.denials = new Denials(run.clock());
-    this.standstill = new Standstill(run.clock(), settings.stallLimit());
+    this.standstill = new StallDetector(run.clock(), settings.stallLimit());
     this.stableSince =
         run.remembered(STABLE)
             .map(before -> run.clock().elapsed().minus(settings.stableFor()))

@@ -16,15 +16,17 @@ public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost) {
   public static final String OPERATION = "renew OVN-Kubernetes";
 
   public Prepared<List<Change>> prepared(RunContext run) {
-    Optional<OvnWorld> world =
-        new ApiCalls(api, run).read("read the cluster's network", () -> OvnWorld.of(api, lost));
+    Optional<OvnObservation> world =
+        new ApiCalls(api, run)
+            .read("read the cluster's network", () -> OvnObservation.of(api, lost));
     Plan.Builder plan = Plan.of(OPERATION, api.address());
     if (world.isEmpty()) {
       plan.fact("OVN-Kubernetes", "not on this cluster");
       return new Prepared<>(plan.build(), own -> List.of());
     }
     OvnRules rules = new OvnRules(api, settings, world.get());
-    List<OvnMove> moves = rules.moves().stream().filter(move -> !move.isDone(run)).toList();
+    List<OvnRenewalAction> moves =
+        rules.moves().stream().filter(move -> !move.isDone(run)).toList();
     describe(rules, world.get(), plan);
     moves.forEach(move -> plan.change(move.change()));
     return new Prepared<>(
@@ -35,7 +37,7 @@ public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost) {
         });
   }
 
-  private void describe(OvnRules rules, OvnWorld world, Plan.Builder plan) {
+  private void describe(OvnRules rules, OvnObservation world, Plan.Builder plan) {
     plan.fact("release", world.release().toString());
     for (OvnAction action : OvnAction.values()) {
       if (!settings.does(action)) {

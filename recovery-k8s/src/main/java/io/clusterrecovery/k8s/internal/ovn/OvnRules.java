@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Decides what is renewed, and in which order, by what is there and what the caller left out. */
-record OvnRules(KubeApi api, OvnSettings settings, OvnWorld world) {
+record OvnRules(KubeApi api, OvnSettings settings, OvnObservation world) {
 
   /** Before 4.14, databases are renewed on all masters first; later, node by node. */
-  List<OvnMove> moves() {
-    List<OvnMove> moves = new ArrayList<>();
+  List<OvnRenewalAction> moves() {
+    List<OvnRenewalAction> moves = new ArrayList<>();
     boolean nodeByNode = world.facts().everyNode();
     if (!nodeByNode) {
       hosts().forEach((node, host) -> moves.add(databases(node, host)));
@@ -72,7 +72,7 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnWorld world) {
     return settings.does(OvnAction.DATABASES) ? settings.hosts() : Map.of();
   }
 
-  private OvnMove databases(String node, RemoteHost host) {
+  private OvnRenewalAction databases(String node, RemoteHost host) {
     boolean restarts = world.facts().everyNode();
     Change change =
         Change.of(
@@ -82,10 +82,10 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnWorld world) {
             "from before the restore",
             "new");
     OvnHost at = new OvnHost(host, world.facts());
-    return new OvnMove(change, run -> at.renew(settings.limit(), run));
+    return new OvnRenewalAction(change, run -> at.renew(settings.limit(), run));
   }
 
-  private OvnMove pods(String id, String app, Set<String> nodes) {
+  private OvnRenewalAction pods(String id, String app, Set<String> nodes) {
     Change change =
         Change.of(
                 "ovn/" + id,
@@ -94,6 +94,7 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnWorld world) {
                 "from before the restore",
                 "new")
             .withoutUndo();
-    return new OvnMove(change, run -> new OvnPods(api).renew(app, nodes, settings.limit(), run));
+    return new OvnRenewalAction(
+        change, run -> new OvnPods(api).renew(app, nodes, settings.limit(), run));
   }
 }

@@ -88,8 +88,8 @@ class ClusterChecksTest {
 
   @Test
   void checks_unknownName_isRefused() {
-    assertThat(CleanLook.checks(Set.of("dead-leaders"))).hasSize(1);
-    assertThatThrownBy(() -> CleanLook.checks(Set.of("dead-leader")))
+    assertThat(ClusterChecks.checks(Set.of("dead-leaders"))).hasSize(1);
+    assertThatThrownBy(() -> ClusterChecks.checks(Set.of("dead-leader")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("dead-leaders");
   }

@@ -117,7 +117,7 @@ final class RealRules {
     return broken;
   }
 
-  private CsrWorld world() {
+  private CsrObservation world() {
     Set<String> nodes = settings().nodes().keySet();
     return new CsrObserver(
             api,

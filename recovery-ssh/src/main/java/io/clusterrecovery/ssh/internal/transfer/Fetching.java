@@ -61,7 +61,8 @@ final class Fetching extends OutputStream {
     OptionalDouble line = speed.known();
     long left = source.size() - partial.length();
     long count = line.isPresent() ? left : Math.min(left, piece);
-    Packing packing = line.isPresent() ? source.sample().over(line.getAsDouble()) : Packing.NONE;
+    Compression packing =
+        line.isPresent() ? source.sample().over(line.getAsDouble()) : Compression.NONE;
     resumed = false;
     fetch(count, packing);
     piece = nextPiece();
@@ -72,10 +73,10 @@ final class Fetching extends OutputStream {
     return longest == 0 ? piece * GROWTH : Math.max(FIRST_PIECE, Math.min(longest, piece * GROWTH));
   }
 
-  private void fetch(long count, Packing packing) throws IOException {
+  private void fetch(long count, Compression packing) throws IOException {
     String what = "downloading " + source.path();
     long before = partial.length();
-    OutputStream unpacked = packing == Packing.NONE ? this : new Unpacking(packing, this);
+    OutputStream unpacked = packing == Compression.NONE ? this : new Unpacking(packing, this);
     Incoming incoming = new Incoming(unpacked);
     var script =
         Script.SEND.with(

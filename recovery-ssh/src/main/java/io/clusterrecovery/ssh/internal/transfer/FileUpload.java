@@ -98,7 +98,7 @@ final class FileUpload {
     PackSample taken = sample;
     if (taken == null) {
       try {
-        taken = PackSample.of(Packing.best(found.unpackers()), file.path(), found.kept());
+        taken = PackSample.of(Compression.best(found.unpackers()), file.path(), found.kept());
       } catch (IOException e) {
         throw LocalFiles.unreadable(
             file.path(), "cannot be read: " + FailureText.of(e, file.path()), failures);

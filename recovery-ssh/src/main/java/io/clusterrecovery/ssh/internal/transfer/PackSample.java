@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
  * @param ratio how many times smaller they became
  * @param speed how many bytes were packed in a second
  */
-record PackSample(Packing packing, double ratio, double speed) {
+record PackSample(Compression packing, double ratio, double speed) {
   /** What is packed costs this much more a byte on the way: encryption, and unpacking there. */
   private static final double OTHER_WORK = 1 / 600e6;
 
@@ -22,13 +22,13 @@ record PackSample(Packing packing, double ratio, double speed) {
   private static final double LEAST_GAIN = 1.1;
 
   /** Packing is not tried. */
-  static final PackSample USELESS = new PackSample(Packing.NONE, 1, 1);
+  static final PackSample USELESS = new PackSample(Compression.NONE, 1, 1);
 
   /** How many bytes are tried. */
   static final int SIZE = 4 << 20;
 
   /** Packs what follows the byte given. */
-  static PackSample of(Packing packing, Path file, long from) throws IOException {
+  static PackSample of(Compression packing, Path file, long from) throws IOException {
     ByteBuffer sample = ByteBuffer.allocate(SIZE);
     try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ)) {
       while (sample.hasRemaining() && in.read(sample, from + sample.position()) >= 0) {}
@@ -36,7 +36,8 @@ record PackSample(Packing packing, double ratio, double speed) {
     return measure(packing, sample.array(), sample.position());
   }
 
-  private static PackSample measure(Packing packing, byte[] bytes, int count) throws IOException {
+  private static PackSample measure(Compression packing, byte[] bytes, int count)
+      throws IOException {
     Counter counter = new Counter();
     packing.into(counter).close();
     counter.count = 0;
@@ -49,9 +50,9 @@ record PackSample(Packing packing, double ratio, double speed) {
   }
 
   /** {@return how to send over a line of so many bytes a second: packed, if that pays} */
-  Packing over(double line) {
+  Compression over(double line) {
     double packed = Math.max(1 / (line * ratio), 1 / speed + OTHER_WORK);
-    return packed * LEAST_GAIN <= 1 / line ? packing : Packing.NONE;
+    return packed * LEAST_GAIN <= 1 / line ? packing : Compression.NONE;
   }
 
   private static final class Counter extends OutputStream {

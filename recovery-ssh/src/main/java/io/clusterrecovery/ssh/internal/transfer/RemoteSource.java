@@ -64,9 +64,9 @@ record RemoteSource(String path, long size, String identity, String machine, Pac
   }
 
   private static PackSample sample(Reply found, long size) {
-    Packing packing = Packing.best(List.of(found.get("packer")));
+    Compression packing = Compression.best(List.of(found.get("packer")));
     double taken = Math.min(size, PackSample.SIZE);
-    return packing == Packing.NONE
+    return packing == Compression.NONE
         ? PackSample.USELESS
         : new PackSample(
             packing,

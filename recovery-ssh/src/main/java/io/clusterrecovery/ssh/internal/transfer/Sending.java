@@ -97,7 +97,7 @@ final class Sending implements Runnable {
 
   /** A line that is fast enough for neither packing nor digesting to pay will not become slower. */
   private boolean decided() {
-    boolean fast = !follows(speed.soFar()) && sample.over(speed.soFar()) == Packing.NONE;
+    boolean fast = !follows(speed.soFar()) && sample.over(speed.soFar()) == Compression.NONE;
     return fast || speed.known().isPresent();
   }
 
@@ -108,14 +108,14 @@ final class Sending implements Runnable {
   private void sendRest(FileChannel in, OutputStream out) throws IOException {
     long left = file.size() - in.position();
     double line = speed.soFar();
-    Packing packing = line > 0 ? sample.over(line) : Packing.NONE;
+    Compression packing = line > 0 ? sample.over(line) : Compression.NONE;
     boolean follow = line > 0 && follows(line);
     if (follow) {
       file.startDigest();
     }
     LOG.log(Level.DEBUG, "line {0} bytes/s, {1}, digested meanwhile: {2}", line, packing, follow);
     say(out, packing.program() + (follow ? " follow" : " after"));
-    if (packing == Packing.NONE) {
+    if (packing == Compression.NONE) {
       send(in, out, left);
     } else {
       try (OutputStream packed = packing.into(new Relay("ssh-send", out))) {

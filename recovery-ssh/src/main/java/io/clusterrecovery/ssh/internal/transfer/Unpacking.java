@@ -17,13 +17,13 @@ final class Unpacking extends OutputStream {
   private static final Logger LOG = System.getLogger(Unpacking.class.getName());
   private static final int PIPE_SIZE = 1 << 20;
 
-  private final Packing packing;
+  private final Compression packing;
   private final OutputStream to;
   private final PipedInputStream packed = new PipedInputStream(PIPE_SIZE);
   private final PipedOutputStream pipe;
   private final Thread worker;
 
-  Unpacking(Packing packing, OutputStream to) throws IOException {
+  Unpacking(Compression packing, OutputStream to) throws IOException {
     this.packing = packing;
     this.to = to;
     this.pipe = new PipedOutputStream(packed);

@@ -31,8 +31,9 @@ class PackSampleTest {
     "2.0,  30,  25, ZSTD",
     "2.0,  30,  60, NONE",
   })
-  void over_aLine_isPackedWhereThatPays(double ratio, double speed, double line, Packing expected) {
-    PackSample sample = new PackSample(Packing.ZSTD, ratio, speed * 1e6);
+  void over_aLine_isPackedWhereThatPays(
+      double ratio, double speed, double line, Compression expected) {
+    PackSample sample = new PackSample(Compression.ZSTD, ratio, speed * 1e6);
     assertThat(sample.over(line * 1e6)).isEqualTo(expected);
   }
 
@@ -42,23 +43,23 @@ class PackSampleTest {
     byte[] bytes = new byte[2_000_000];
     new Random(5).nextBytes(bytes);
     Path random = Files.write(dir.resolve("random"), bytes);
-    for (Packing packing : List.of(Packing.ZSTD, Packing.GZIP)) {
+    for (Compression packing : List.of(Compression.ZSTD, Compression.GZIP)) {
       assertThat(PackSample.of(packing, text, 0).ratio()).isGreaterThan(20);
       assertThat(PackSample.of(packing, random, 0).ratio()).isBetween(0.9, 1.01);
-      assertThat(PackSample.of(packing, random, 0).over(1_000)).isEqualTo(Packing.NONE);
+      assertThat(PackSample.of(packing, random, 0).over(1_000)).isEqualTo(Compression.NONE);
     }
   }
 
   @Test
   void of_emptyFile_isNotPacked() throws IOException {
     Path empty = Files.createFile(dir.resolve("empty"));
-    assertThat(PackSample.of(Packing.ZSTD, empty, 0).over(1e6)).isEqualTo(Packing.NONE);
+    assertThat(PackSample.of(Compression.ZSTD, empty, 0).over(1e6)).isEqualTo(Compression.NONE);
   }
 
   @Test
   void best_whatAHostHas_isZstdThenGzipThenNone() {
-    assertThat(Packing.best(List.of("gzip", "zstd"))).isEqualTo(Packing.ZSTD);
-    assertThat(Packing.best(List.of("gzip"))).isEqualTo(Packing.GZIP);
-    assertThat(Packing.best(List.of(""))).isEqualTo(Packing.NONE);
+    assertThat(Compression.best(List.of("gzip", "zstd"))).isEqualTo(Compression.ZSTD);
+    assertThat(Compression.best(List.of("gzip"))).isEqualTo(Compression.GZIP);
+    assertThat(Compression.best(List.of(""))).isEqualTo(Compression.NONE);
   }
 }

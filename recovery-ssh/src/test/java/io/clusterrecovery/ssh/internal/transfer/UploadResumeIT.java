@@ -135,17 +135,17 @@ class UploadResumeIT {
   }
 
   @ParameterizedTest
-  @EnumSource(Packing.class)
-  void upload_slowLine_isPackedByWhatTheHostHas(Packing packing) {
+  @EnumSource(Compression.class)
+  void upload_slowLine_isPackedByWhatTheHostHas(Compression packing) {
     List<String> missing = new ArrayList<>(List.of("zstd", "gzip"));
     missing.remove(packing.program());
-    if (packing == Packing.ZSTD) {
+    if (packing == Compression.ZSTD) {
       missing.clear();
     }
     missing.forEach(program -> target.inside("chmod a-x $(readlink -f /usr/bin/" + program + ")"));
     try {
       long sent = uploadOverALine();
-      if (packing == Packing.NONE) {
+      if (packing == Compression.NONE) {
         assertThat(sent).isGreaterThan(SIZE);
       } else {
         assertThat(sent).isLessThan(SIZE * 3L / 4);

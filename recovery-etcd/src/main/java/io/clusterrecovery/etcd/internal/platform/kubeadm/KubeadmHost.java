@@ -6,7 +6,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
-import io.clusterrecovery.etcd.internal.host.EtcdLook;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
@@ -52,7 +52,7 @@ record KubeadmHost(
         HostData.on(host, dataDirectory),
         seen.contains("kubeadm"),
         seen.contains("joined"),
-        EtcdLook.at(host, Optional.of(dataDirectory)).mayUse(joining.peerUrl()),
+        EtcdProcesses.at(host, Optional.of(dataDirectory)).mayUse(joining.peerUrl()),
         new KubeadmJob(host, joining.name()).exists());
   }
 

@@ -11,7 +11,7 @@ import io.clusterrecovery.Change;
 record OpenShift4Changes(String host, OpenShift4Source source) {
   private static final String RUN = "/var/lib/cluster-recovery/RUN";
 
-  Change of(OpenShift4Move move) {
+  Change of(OpenShift4Action move) {
     return switch (move) {
       case PULL -> change("pull", "pull etcd's image", "not there", "on the host");
       case SAVE -> change("save", "run cluster-backup.sh --force", "not there", RUN + "/backup");

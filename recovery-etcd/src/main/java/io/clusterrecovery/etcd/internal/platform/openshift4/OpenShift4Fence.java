@@ -6,7 +6,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.etcd.internal.host.EtcdLook;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
@@ -37,7 +37,7 @@ public final class OpenShift4Fence {
     List<String> manifests = manifests(facts);
     boolean there = manifests.stream().anyMatch(fence::mayRun);
     if (!there) {
-      EtcdLook.refuseAny(host, method, plan);
+      EtcdProcesses.refuseAny(host, method, plan);
       return nothing -> {};
     }
     Change change =

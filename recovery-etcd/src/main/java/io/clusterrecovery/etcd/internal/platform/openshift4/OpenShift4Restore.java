@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
-import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Move.START;
-import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Move.STOP;
-import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Move.USUAL_POD;
+import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.START;
+import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.STOP;
+import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.USUAL_POD;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
@@ -24,16 +24,16 @@ public final class OpenShift4Restore implements Restoration {
   private final OpenShift4Facts facts;
   private final OpenShift4Work work;
   private final boolean inPlace;
-  private final List<OpenShift4Move> moves;
+  private final List<OpenShift4Action> moves;
   private final OpenShift4Changes changes;
 
   private OpenShift4Restore(OpenShift4Order order, OpenShift4Facts facts, OpenShift4Work work) {
     this.order = order;
     this.facts = facts;
     this.work = work;
-    OpenShift4Move.Seen seen = work.seen(facts);
+    OpenShift4Action.Seen seen = work.seen(facts);
     this.inPlace = seen.inPlace();
-    this.moves = OpenShift4Move.left(seen);
+    this.moves = OpenShift4Action.left(seen);
     this.changes = new OpenShift4Changes(order.host().name(), order.source());
   }
 
@@ -72,7 +72,7 @@ public final class OpenShift4Restore implements Restoration {
     facts.release().ifPresent(release -> plan.fact("release", release.toString()));
     plan.fact("script", "/usr/local/bin/" + order.source().script());
     plan.fact("image of etcd", facts.image());
-    for (OpenShift4Move move : moves) {
+    for (OpenShift4Action move : moves) {
       if (move == STOP && !inPlace) {
         order.gate().changes().forEach(plan::change);
       }
@@ -108,7 +108,7 @@ public final class OpenShift4Restore implements Restoration {
   /** The usual pod comes after the first look at the restored etcd, unless it has to start it. */
   @Override
   public void carryOut(RunContext run) {
-    for (OpenShift4Move move : moves) {
+    for (OpenShift4Action move : moves) {
       if (move == STOP && !inPlace) {
         order.gate().pass(run, List.of(changes.of(STOP)));
       }

@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.platform.RestoreRoom;
+import io.clusterrecovery.etcd.internal.platform.RestorePrerequisites;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,18 +27,18 @@ record OpenShift4Room(String host, HostFacts facts) {
     List<Refusal> refusals = new ArrayList<>();
     boolean oneDisk = facts.runFolderOnSameDevice();
     refusals.addAll(
-        RestoreRoom.refusals(
+        RestorePrerequisites.refusals(
             host, "where etcd's data is", facts.freeBytes(), oneDisk ? kept + backup : backup));
     if (!oneDisk) {
       refusals.addAll(
-          RestoreRoom.refusals(host, "in /var/lib", facts.freeBytesOfRunFolder(), kept));
+          RestorePrerequisites.refusals(host, "in /var/lib", facts.freeBytesOfRunFolder(), kept));
     }
     return refusals;
   }
 
   /** {@return what is too small for a copy of the data in the run's folder} */
   List<Refusal> copyRefusals() {
-    return RestoreRoom.refusals(
+    return RestorePrerequisites.refusals(
         host,
         "in /var/lib/cluster-recovery",
         facts.freeBytesOfRunFolder() + facts.leftBytes(),

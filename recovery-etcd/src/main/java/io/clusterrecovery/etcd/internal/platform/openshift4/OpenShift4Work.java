@@ -13,7 +13,7 @@ import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.platform.SnapshotStaging;
-import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Move.Seen;
+import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.Seen;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Order.Backup;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodScripts;
@@ -69,7 +69,7 @@ final class OpenShift4Work {
     return folder + "/etcd-data-1";
   }
 
-  void act(OpenShift4Move move, RunContext run) {
+  void act(OpenShift4Action move, RunContext run) {
     switch (move) {
       case PULL -> pull(run);
       case SAVE -> save(run);

@@ -11,7 +11,7 @@ import java.util.List;
 record OpenShift41Changes(String host) {
   private static final String RUN = "/var/lib/cluster-recovery/RUN";
 
-  Change of(OpenShift41Move move, List<String> putBack) {
+  Change of(OpenShift41Action move, List<String> putBack) {
     return switch (move) {
       case PUT_MANIFESTS_BACK ->
           change(

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
-import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Move.RUN_SCRIPT;
+import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Action.RUN_SCRIPT;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
@@ -32,7 +32,7 @@ public final class OpenShift41Restore implements Restoration {
   private final OpenShift41Facts facts;
   private final OpenShift41Proxy proxy;
   private final RestoreScriptJob job;
-  private final List<OpenShift41Move> moves;
+  private final List<OpenShift41Action> moves;
   private final boolean inPlace;
   private final OpenShift41Changes changes;
   private final RemoteHost host;
@@ -51,8 +51,8 @@ public final class OpenShift41Restore implements Restoration {
     this.host = order.host();
     this.runFolder = runFolder;
     RestoreScriptJob.Seen seen = job.look();
-    this.moves = OpenShift41Move.left(facts, seen.state(), seen.stage());
-    this.inPlace = OpenShift41Move.isInPlace(facts, seen.state(), seen.stage());
+    this.moves = OpenShift41Action.left(facts, seen.state(), seen.stage());
+    this.inPlace = OpenShift41Action.isInPlace(facts, seen.state(), seen.stage());
     this.changes = new OpenShift41Changes(host.name());
   }
 
@@ -91,7 +91,7 @@ public final class OpenShift41Restore implements Restoration {
     moves.forEach(move -> describe(move, plan));
     List<String> forgotten =
         facts.leftovers().keySet().stream()
-            .filter(name -> !OpenShift41Move.toPutBack(facts).contains(name))
+            .filter(name -> !OpenShift41Action.toPutBack(facts).contains(name))
             .filter(name -> !facts.manifests().containsKey(name))
             .toList();
     if (!inPlace && !forgotten.isEmpty()) {
@@ -104,7 +104,7 @@ public final class OpenShift41Restore implements Restoration {
             .formatted(host.name()));
   }
 
-  private void describe(OpenShift41Move move, Plan.Builder plan) {
+  private void describe(OpenShift41Action move, Plan.Builder plan) {
     if (move == RUN_SCRIPT && !inPlace) {
       order.gate().changes().forEach(plan::change);
     }
@@ -132,7 +132,7 @@ public final class OpenShift41Restore implements Restoration {
 
   @Override
   public void carryOut(RunContext run) {
-    for (OpenShift41Move move : moves) {
+    for (OpenShift41Action move : moves) {
       switch (move) {
         case RUN_SCRIPT -> runScript(run);
         case UPLOAD -> upload(run);
@@ -145,9 +145,9 @@ public final class OpenShift41Restore implements Restoration {
     }
   }
 
-  private void act(OpenShift41Move move) {
+  private void act(OpenShift41Action move) {
     switch (move) {
-      case PUT_MANIFESTS_BACK -> putBack(OpenShift41Move.toPutBack(facts));
+      case PUT_MANIFESTS_BACK -> putBack(OpenShift41Action.toPutBack(facts));
       case TAKE_COPY_IN ->
           CopyLock.run(host, OpenShift41HostScripts.TAKE_COPY_IN, runFolder + "/etcd-data-1");
       case ARCHIVE_ASSETS ->
@@ -161,7 +161,7 @@ public final class OpenShift41Restore implements Restoration {
   private void upload(RunContext run) {
     String to = runFolder + "/snapshot.db";
     run.change(
-        change(OpenShift41Move.UPLOAD),
+        change(OpenShift41Action.UPLOAD),
         () -> SnapshotStaging.upload(order.snapshot(), host, to, run));
   }
 
@@ -242,8 +242,8 @@ public final class OpenShift41Restore implements Restoration {
     return OpenShift41State.of(OpenShift41Facts.of(host, runFolder), job.look());
   }
 
-  private Change change(OpenShift41Move move) {
-    return changes.of(move, OpenShift41Move.toPutBack(facts));
+  private Change change(OpenShift41Action move) {
+    return changes.of(move, OpenShift41Action.toPutBack(facts));
   }
 
   private void script(String script, String... arguments) {

@@ -28,7 +28,7 @@ final class OpenShift41State {
     boolean removed =
         facts.isComplete()
             || facts.hasKept()
-            || OpenShift41Move.isRemoved(script.state(), script.stage());
+            || OpenShift41Action.isRemoved(script.state(), script.stage());
     if (!removed) {
       return facts.hasData() ? "data is in /var/lib/etcd" : "there is no data in /var/lib/etcd";
     }

@@ -11,7 +11,7 @@ import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
-import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Move.Script;
+import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Action.Script;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,9 +35,9 @@ public final class OpenShift41Undo {
     OpenShift41Undo undo = new OpenShift41Undo(host, undone, plan);
     OpenShift41Facts facts = undo.facts();
     RestoreScriptJob.Seen script = undo.script();
-    for (OpenShift41UndoMove move : OpenShift41UndoMove.left(facts, script, undo.ranBefore)) {
+    for (OpenShift41UndoAction move : OpenShift41UndoAction.left(facts, script, undo.ranBefore)) {
       plan.change(undo.change(move));
-      if (move == OpenShift41UndoMove.MOVE_OUT) {
+      if (move == OpenShift41UndoAction.MOVE_OUT) {
         undo.data.refuseIfMounted(plan);
       }
     }
@@ -45,7 +45,7 @@ public final class OpenShift41Undo {
       plan.note(
           "The SDK stops the script first, and then makes only those changes that are needed.");
     }
-    return new Undo(OpenShift41UndoMove.stage(facts, script), undo::carryOut);
+    return new Undo(OpenShift41UndoAction.stage(facts, script), undo::carryOut);
   }
 
   private OpenShift41Facts facts() {
@@ -59,11 +59,11 @@ public final class OpenShift41Undo {
   private void carryOut(RunContext run) {
     if (script().state() == Script.RUNS) {
       run.change(
-          change(OpenShift41UndoMove.KILL_SCRIPT),
+          change(OpenShift41UndoAction.KILL_SCRIPT),
           () -> host.find(RestoreCommand.jobName(undone)).orElseThrow().stop());
     }
     OpenShift41Facts now = facts();
-    for (OpenShift41UndoMove move : OpenShift41UndoMove.left(now, script(), ranBefore)) {
+    for (OpenShift41UndoAction move : OpenShift41UndoAction.left(now, script(), ranBefore)) {
       run.change(change(move), () -> act(move, now));
     }
     requireAsBefore(run);
@@ -73,7 +73,7 @@ public final class OpenShift41Undo {
     data.dropAside();
   }
 
-  private void act(OpenShift41UndoMove move, OpenShift41Facts now) {
+  private void act(OpenShift41UndoAction move, OpenShift41Facts now) {
     switch (move) {
       case KILL_SCRIPT -> throw new IllegalStateException("the script runs again");
       case STOP -> {
@@ -93,7 +93,8 @@ public final class OpenShift41Undo {
   private void start(OpenShift41Facts now) {
     script(OpenShift41HostScripts.MANIFESTS_BACK, runFolder + "/manifests");
     script(
-        OpenShift41HostScripts.PUT_BACK, OpenShift41UndoMove.toPutBack(now).toArray(String[]::new));
+        OpenShift41HostScripts.PUT_BACK,
+        OpenShift41UndoAction.toPutBack(now).toArray(String[]::new));
     if (ranBefore) {
       script(OpenShift41HostScripts.START_KUBELET);
     }
@@ -117,7 +118,7 @@ public final class OpenShift41Undo {
     OpenShift41HostScripts.run(host, script, arguments);
   }
 
-  private Change change(OpenShift41UndoMove move) {
+  private Change change(OpenShift41UndoAction move) {
     return switch (move) {
       case KILL_SCRIPT ->
           data.change("kill-script", "stop etcd-snapshot-restore.sh", "running", "stopped");

@@ -31,7 +31,7 @@ record RestoreScriptJob(RemoteHost host, String name, Duration limit) {
    * @param state what it is doing
    * @param output what it has told; nothing while it runs
    */
-  record Seen(OpenShift41Move.Script state, RestoreScriptOutput output) {
+  record Seen(OpenShift41Action.Script state, RestoreScriptOutput output) {
     RestoreScriptOutput.Stage stage() {
       return output.stage();
     }
@@ -48,13 +48,13 @@ record RestoreScriptJob(RemoteHost host, String name, Duration limit) {
   Seen look() {
     Optional<DetachedCommand> there = host.find(name);
     if (there.isEmpty()) {
-      return new Seen(OpenShift41Move.Script.NOT_STARTED, new RestoreScriptOutput());
+      return new Seen(OpenShift41Action.Script.NOT_STARTED, new RestoreScriptOutput());
     }
     return there
         .get()
         .result()
-        .map(result -> new Seen(OpenShift41Move.Script.ENDED, outputOf(there.get(), result)))
-        .orElseGet(() -> new Seen(OpenShift41Move.Script.RUNS, new RestoreScriptOutput()));
+        .map(result -> new Seen(OpenShift41Action.Script.ENDED, outputOf(there.get(), result)))
+        .orElseGet(() -> new Seen(OpenShift41Action.Script.RUNS, new RestoreScriptOutput()));
   }
 
   /** A result has only the end of a long output. */

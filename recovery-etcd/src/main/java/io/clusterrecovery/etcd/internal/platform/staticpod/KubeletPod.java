@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.platform.staticpod;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdPresence;
-import io.clusterrecovery.etcd.internal.host.EtcdLook;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public record KubeletPod(RemoteHost host, String manifest) {
    * @param data etcd's data directory on the host, if it is known
    */
   public EtcdPresence presence(EtcdMember member, Optional<String> data) {
-    EtcdPresence seen = new PresenceDecision(member, EtcdLook.at(host, data)).presence();
+    EtcdPresence seen = new PresenceDecision(member, EtcdProcesses.at(host, data)).presence();
     boolean mayStart =
         seen.state() == EtcdPresence.State.STOPPED
             && host.read(manifest).isPresent()

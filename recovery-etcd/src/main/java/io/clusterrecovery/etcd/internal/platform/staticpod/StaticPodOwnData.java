@@ -24,7 +24,7 @@ import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
-import io.clusterrecovery.etcd.internal.platform.RestoreRoom;
+import io.clusterrecovery.etcd.internal.platform.RestorePrerequisites;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +71,7 @@ public final class StaticPodOwnData implements Restoration {
         .forEach(plan::refuse);
     DataMounts.judge(host, dataDir, DataFate.COPIED, plan);
     if (!restore.inPlace()) {
-      RestoreRoom.ownDataRefusals(host.name(), facts).forEach(plan::refuse);
+      RestorePrerequisites.ownDataRefusals(host.name(), facts).forEach(plan::refuse);
       ForceNewCluster.judge(host.name(), StaticPodVersion.of(host, etcd), order.learners(), plan);
     }
     restore.describe(plan);

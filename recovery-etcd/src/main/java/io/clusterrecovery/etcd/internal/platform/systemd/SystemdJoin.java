@@ -159,7 +159,7 @@ public final class SystemdJoin implements Start {
     if (fenced) {
       UnitFence.lift(host, unit);
     }
-    new CopyGuard(host, unit).start();
+    new UnitStartBlock(host, unit).start();
   }
 
   @Override

@@ -17,7 +17,7 @@ import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
-import io.clusterrecovery.etcd.internal.platform.RestoreRoom;
+import io.clusterrecovery.etcd.internal.platform.RestorePrerequisites;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ public final class SystemdOwnData implements Restoration {
       UnloadedEdit.refusal(host, seen).ifPresent(plan::refuse);
     }
     if (isToBeCopied()) {
-      RestoreRoom.ownDataRefusals(host.name(), facts).forEach(plan::refuse);
+      RestorePrerequisites.ownDataRefusals(host.name(), facts).forEach(plan::refuse);
       ForceNewCluster.judge(host.name(), program.version(), order.learners(), plan);
       program
           .version()
@@ -124,7 +124,7 @@ public final class SystemdOwnData implements Restoration {
 
   @Override
   public void carryOut(RunContext run) {
-    CopyGuard guard = new CopyGuard(host, seen.name());
+    UnitStartBlock guard = new UnitStartBlock(host, seen.name());
     if (!inPlace()) {
       order.gate().pass(run, List.of(stopping()));
       run.change(stopping(), () -> guard.stop(paths, run));

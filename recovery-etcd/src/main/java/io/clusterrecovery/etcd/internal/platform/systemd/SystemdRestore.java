@@ -97,7 +97,7 @@ public final class SystemdRestore implements Restoration {
 
   @Override
   public void carryOut(RunContext run) {
-    CopyGuard guard = new CopyGuard(host, unit);
+    UnitStartBlock guard = new UnitStartBlock(host, unit);
     if (!inPlace()) {
       aside.restore(run);
       order.gate().pass(run, List.of(stopping()));

@@ -75,7 +75,7 @@ public final class SystemdUndo {
     }
     long stopped = users.etcdIsStopped();
     data.carryOut(run);
-    CopyGuard guard = new CopyGuard(host, unit);
+    UnitStartBlock guard = new UnitStartBlock(host, unit);
     guard.lift();
     if (starts) {
       run.change(start(), guard::start);

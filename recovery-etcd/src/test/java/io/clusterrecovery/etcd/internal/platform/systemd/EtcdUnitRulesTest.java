@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.PeerNameRules;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
-import io.clusterrecovery.etcd.internal.platform.RestoreRoom;
+import io.clusterrecovery.etcd.internal.platform.RestorePrerequisites;
 import io.clusterrecovery.etcd.internal.platform.UploadedTool;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import java.net.URI;
@@ -200,11 +200,13 @@ class EtcdUnitRulesTest {
   void roomRefusals_nothingThere_allAtOnce() {
     Snapshot snapshot = SnapshotFixture.whole("00");
 
-    assertThat(RestoreRoom.refusals("h", new HostFacts("free=1000\nrun_free=1000\n"), snapshot))
+    assertThat(
+            RestorePrerequisites.refusals(
+                "h", new HostFacts("free=1000\nrun_free=1000\n"), snapshot))
         .extracting(Refusal::code)
         .containsExactly(Code.ETCD_CONFIG_UNSUPPORTED, Code.DISK_FULL, Code.DISK_FULL);
     assertThat(
-            RestoreRoom.refusals(
+            RestorePrerequisites.refusals(
                 "h", new HostFacts("data=yes\nfree=136314880\nrun_free=135266304\n"), snapshot))
         .isEmpty();
   }
@@ -213,10 +215,10 @@ class EtcdUnitRulesTest {
   void toolRefusals_noneOnTheHostAndNoneHere_areTold() {
     Path nowhere = Path.of("/nonexistent/etcdutl");
 
-    assertThat(RestoreRoom.toolRefusals("h", new RestoreTool("", false)))
+    assertThat(RestorePrerequisites.toolRefusals("h", new RestoreTool("", false)))
         .extracting(Refusal::code)
         .containsExactly(Code.TOOL_MISSING);
-    assertThat(RestoreRoom.toolRefusals("h", new RestoreTool("/t", false))).isEmpty();
+    assertThat(RestorePrerequisites.toolRefusals("h", new RestoreTool("/t", false))).isEmpty();
     assertThat(new UploadedTool(nowhere, "/run/etcdutl").refusals())
         .singleElement()
         .satisfies(r -> assertThat(r.found()).contains(nowhere.toString()));

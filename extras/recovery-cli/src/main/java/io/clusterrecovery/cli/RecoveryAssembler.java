@@ -1,0 +1,272 @@
+package io.clusterrecovery.cli;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.aws.AwsClients;
+import io.clusterrecovery.aws.DnsUpdater;
+import io.clusterrecovery.aws.LoadBalancerUpdater;
+import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
+import io.clusterrecovery.aws.LoadBalancerWitness;
+import io.clusterrecovery.cli.platform.EtcdCertificate;
+import io.clusterrecovery.cli.site.Section;
+import io.clusterrecovery.cli.site.SiteFile;
+import io.clusterrecovery.cli.site.SiteMaster;
+import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.QuorumRestorer;
+import io.clusterrecovery.k8s.ApiTunnel;
+import io.clusterrecovery.k8s.KubeAccess;
+import io.clusterrecovery.site.RecoverySite;
+import io.clusterrecovery.site.RecoverySiteBuilder;
+import io.kubernetes.client.openapi.ApiClient;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The recovery of a site, with what was said for this run.
+ *
+ * <p>etcd and the API are reached through the survivor: a load balancer may still send to lost
+ * masters, and their ports may be closed to this machine.
+ */
+final class RecoveryAssembler implements AutoCloseable {
+  private static final int ETCD_PORT = 2379;
+  private static final int API_PORT = 6443;
+
+  private final SiteFile file;
+  private final RecoveryOptions tonight;
+  private final SshOptions ssh;
+  private final SiteMaster survivor;
+  private final Map<Master, RemoteHost> hosts = new HashMap<>();
+  private @Nullable AwsClients aws;
+  private @Nullable ApiTunnel tunnel;
+  private @Nullable RecoverySite site;
+
+  private RecoveryAssembler(SiteFile file, RecoveryOptions tonight, SshOptions ssh) {
+    this.file = file;
+    this.tonight = tonight;
+    this.ssh = ssh;
+    this.survivor = tonight.survivor(file);
+  }
+
+  /**
+   * {@return the recovery} Connects to the survivor.
+   *
+   * @throws IllegalArgumentException if options and site file do not fit
+   */
+  static RecoveryAssembler open(SiteFile file, RecoveryOptions tonight, SshOptions ssh) {
+    RecoveryAssembler recovery = new RecoveryAssembler(file, tonight, ssh);
+    boolean complete = false;
+    try {
+      recovery.site = recovery.description().build();
+      complete = true;
+      return recovery;
+    } finally {
+      if (!complete) {
+        recovery.close();
+      }
+    }
+  }
+
+  /** {@return the survivor's host} */
+  RemoteHost survivor() {
+    return host(survivor.host());
+  }
+
+  /** {@return a runbook for the whole recovery} */
+  Runbook.Builder runbook() {
+    Runbook.Builder book = site().runbook("recover " + survivor.host().name());
+    tonight.apply(book);
+    return book;
+  }
+
+  /** {@return the same with a journal, which is kept on the survivor too} */
+  Runbook.Builder runbook(Path journal) {
+    return runbook().journal(journal).journalCopyOn(survivor());
+  }
+
+  /** {@return the restore alone, which can be rolled back} */
+  QuorumRestorer restorer() {
+    return site().restorer();
+  }
+
+  private RecoverySite site() {
+    if (site == null) {
+      throw new IllegalStateException("the recovery is not open");
+    }
+    return site;
+  }
+
+  private RecoverySiteBuilder description() {
+    List<Master> fresh = tonight.fresh(file);
+    Optional<Path> snapshot = tonight.source.file();
+    RecoverySiteBuilder description =
+        RecoverySite.on(tonight.platform(file))
+            .survivor(survivor.host())
+            .lost(tonight.lost.stream().map(n -> file.master(n).host()).toArray(Master[]::new))
+            .remaining(tonight.remaining(file).toArray(Master[]::new))
+            .hosts(this::host)
+            .etcd(etcd())
+            .kubernetes(kubernetes())
+            .restoring(restorer -> tonight.apply(restorer, file));
+    if (tonight.replaceMachines) {
+      description.replacingMachines();
+    } else if (fresh.isEmpty()) {
+      description.withoutNewMasters();
+    } else {
+      description.masters(fresh.toArray(Master[]::new));
+    }
+    snapshot.ifPresent(description::fromSnapshot);
+    if (tonight.requireWitness) {
+      description.requireWitness();
+    }
+    file.backups().ifPresent(description::backupsIn);
+    addPeerUrls(description, fresh);
+    if (!file.aws().keys().isEmpty()) {
+      addCloud(description, tonight.replaceMachines ? tonight.lost.size() : fresh.size());
+    }
+    return description;
+  }
+
+  private EtcdCluster etcd() {
+    Section settings = file.etcd();
+    Optional<EtcdCertificate> usual = file.platform().certificate(survivor());
+    int port = settings.port("port", ETCD_PORT);
+    return EtcdCluster.at(
+            URI.create("https://%s:%d".formatted(SiteMaster.bracketed(survivor.host()), port)))
+        .tlsFrom(
+            survivor(),
+            file(settings, "ca", usual.map(EtcdCertificate::ca)),
+            file(settings, "certificate", usual.map(EtcdCertificate::certificate)),
+            file(settings, "key", usual.map(EtcdCertificate::key)))
+        .through(survivor())
+        .build();
+  }
+
+  private static String file(Section settings, String key, Optional<String> usual) {
+    return settings.optional(key).or(() -> usual).orElseGet(() -> settings.text(key));
+  }
+
+  private ApiClient kubernetes() {
+    Section settings = file.kubernetes();
+    KubeAccess access =
+        settings
+            .path("kubeconfig")
+            .map(KubeAccess::kubeconfig)
+            .orElseGet(
+                () ->
+                    KubeAccess.onHost(
+                        survivor(),
+                        settings
+                            .optional("kubeconfigOnMaster")
+                            .orElseGet(file.platform()::kubeconfig)));
+    ApiClient client = settings.optional("context").map(access::context).orElse(access).client();
+    tunnel =
+        ApiTunnel.open(
+            survivor(), client, survivor.host().address(), settings.port("port", API_PORT));
+    return client;
+  }
+
+  /** Where the file names peer URLs, a new master takes the name of a lost one, not its address. */
+  private void addPeerUrls(RecoverySiteBuilder description, List<Master> fresh) {
+    List<SiteMaster> places = places(fresh.size());
+    if (places.stream().allMatch(place -> place.peerUrl().isEmpty())) {
+      return;
+    }
+    List<URI> urls = new ArrayList<>();
+    for (int i = 0; i < places.size(); i++) {
+      Master now = i == 0 ? survivor.host() : fresh.get(i - 1);
+      urls.add(places.get(i).peerUrlAt(now));
+    }
+    description.peerUrls(urls.toArray(URI[]::new));
+  }
+
+  private void addCloud(RecoverySiteBuilder description, int fresh) {
+    Section settings = file.aws();
+    AwsClients.Builder clients = AwsClients.fromEnvironment();
+    settings.optional("profile").ifPresent(clients::profile);
+    settings.optional("region").ifPresent(clients::region);
+    settings.url("endpoint").ifPresent(clients::endpoint);
+    AwsClients made = clients.build();
+    aws = made;
+    settings
+        .optional("zone")
+        .ifPresent(
+            zone ->
+                description.dns(
+                    DnsUpdater.on(made.route53()).zone(zone).asPort(),
+                    places(fresh).stream()
+                        .map(place -> place.dns().orElseThrow(() -> withoutRecord(place)))
+                        .toArray(String[]::new)));
+    List<String> groups = settings.texts("targetGroups");
+    if (!groups.isEmpty()) {
+      LoadBalancerUpdaterBuilder balancer = LoadBalancerUpdater.on(made.loadBalancing());
+      LoadBalancerWitness witness = LoadBalancerWitness.of(made.loadBalancing());
+      for (String arn : groups) {
+        balancer.targetGroup(arn);
+        witness = witness.targetGroup(arn);
+      }
+      description.balancer(balancer.asPort()).witness(witness);
+    }
+  }
+
+  private static IllegalArgumentException withoutRecord(SiteMaster place) {
+    return new IllegalArgumentException(
+        "the site file has a zone, but no 'dns' for master " + place.host().name());
+  }
+
+  /**
+   * {@return the survivor, then for each new master the lost one that it replaces}
+   *
+   * @param fresh how many new masters there will be
+   */
+  private List<SiteMaster> places(int fresh) {
+    if (fresh > tonight.lost.size()) {
+      throw new IllegalArgumentException(
+          "there are %d new masters, but only %d lost ones".formatted(fresh, tonight.lost.size()));
+    }
+    List<SiteMaster> places = new ArrayList<>(List.of(survivor));
+    tonight.lost.stream().limit(fresh).map(file::master).forEach(places::add);
+    return places;
+  }
+
+  private synchronized RemoteHost host(Master master) {
+    return hosts.computeIfAbsent(
+        master,
+        key ->
+            isLost(master)
+                ? ssh.lostHost(target(master), file.ssh())
+                : ssh.host(target(master), file.ssh()));
+  }
+
+  /** A new master may have the name and the address of a lost one. */
+  private boolean isLost(Master master) {
+    return tonight.lost.stream().anyMatch(name -> file.master(name).host().equals(master))
+        && !tonight.fresh(file).contains(master);
+  }
+
+  /** A new master may have the name of a lost one, and another address. */
+  private String target(Master master) {
+    return file.masters().stream()
+        .filter(known -> known.host().equals(master))
+        .map(SiteMaster::ssh)
+        .findFirst()
+        .orElseGet(() -> ssh.knows(master.name(), file.ssh()) ? master.name() : master.address());
+  }
+
+  @Override
+  public void close() {
+    if (tunnel != null) {
+      tunnel.close();
+    }
+    hosts.values().forEach(RemoteHost::close);
+    if (aws != null) {
+      aws.close();
+    }
+  }
+}

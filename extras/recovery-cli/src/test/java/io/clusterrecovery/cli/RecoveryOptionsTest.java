@@ -1,0 +1,112 @@
+package io.clusterrecovery.cli;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.cli.site.SiteFile;
+import io.clusterrecovery.etcd.OpenShift4Scripts;
+import io.clusterrecovery.site.RecoverySite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+class RecoveryOptionsTest {
+  @TempDir Path folder;
+
+  /** That file can be given once. */
+  @Test
+  void platform_secondFileOfABackup_isTheOneThatIsRestored() throws Exception {
+    RecoveryOptions tonight =
+        typed("--lost=b,c", "--snapshot=snapshot.db", "--static-resources=other/files.tar.gz");
+    OpenShift4Scripts scripts =
+        (OpenShift4Scripts)
+            tonight.platform(site("openshift4")).restoreMethod(mock(RecoverySite.class));
+
+    Path another = Path.of("another.tar.gz");
+    assertThatThrownBy(() -> scripts.staticResources(another))
+        .hasMessage(
+            "staticResources was set to '%s' already", folder.resolve("other/files.tar.gz"));
+  }
+
+  @Test
+  void platform_secondFileWhereBackupsHaveOne_isRefused() throws Exception {
+    RecoveryOptions tonight =
+        typed("--lost=b,c", "--snapshot=snapshot.db", "--static-resources=files.tar.gz");
+    SiteFile site = site("kubeadm");
+    assertThatThrownBy(() -> tonight.platform(site))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessage(
+            "a backup of the platform 'kubeadm' has one file. Leave out --static-resources");
+  }
+
+  @Test
+  void remaining_isNeitherLostNorTheSurvivor() throws Exception {
+    assertThat(typed("--lost=b,c", "--own-data").remaining(site("openshift4"))).isEmpty();
+    assertThat(typed("--lost=b", "--survivor=c", "--own-data").remaining(site("openshift4")))
+        .containsExactly(new Master("a", "10.0.0.1"));
+  }
+
+  @Test
+  void lists_withCommasAndBlanks_areTakenApart() throws Exception {
+    RecoveryOptions tonight = typed("--lost=b, c", "--own-data", "--new=d=10.0.0.4, b = 10.0.0.2");
+
+    assertThat(tonight.lost).containsExactly("b", "c");
+    assertThat(tonight.fresh(site("kubeadm")))
+        .containsExactly(new Master("d", "10.0.0.4"), new Master("b", "10.0.0.2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "d=10.0.0.313|neither an IP address nor a host name",
+        "d=|neither an IP address nor a host name",
+        "Master_3=10.0.0.4|cannot be the name of a node",
+        "d|--new takes NAME=ADDRESS",
+        "d=10.0.0.4,d=10.0.0.5|the address of d at 10.0.0.4",
+        "d=10.0.0.3|the address of c at 10.0.0.3",
+        "a=10.0.0.4|the address of a at 10.0.0.1",
+        "d=10.0.0.4,e=10.0.0.4|the address of d at 10.0.0.4"
+      })
+  void fresh_masterThatCannotJoin_isRefused(String fresh, String message) throws Exception {
+    RecoveryOptions tonight = typed("--lost=b", "--survivor=a", "--own-data", "--new=" + fresh);
+    SiteFile site = site("kubeadm");
+
+    assertThatThrownBy(() -> tonight.fresh(site))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(message);
+  }
+
+  @Test
+  void site_addressOutOfRange_isRefused() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("site.yaml"), "platform: kubeadm\nmasters: {a: 10.0.0.311}");
+
+    assertThatThrownBy(() -> SiteFile.read(file))
+        .hasMessageContaining("'10.0.0.311' is not an IP address");
+  }
+
+  private RecoveryOptions typed(String... options) {
+    CommandLine line = Recover.commandLine(folder);
+    line.parseArgs(TypedCommands.with(options, "run", "site.yaml"));
+    RunCommand run = requireNonNull(line.getSubcommands().get("run")).getCommand();
+    return run.tonight;
+  }
+
+  private SiteFile site(String platform) throws IOException {
+    return SiteFile.read(
+        Files.writeString(
+            folder.resolve("site.yaml"),
+            "platform: %s\nmasters: {a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3}\n"
+                .formatted(platform)));
+  }
+}

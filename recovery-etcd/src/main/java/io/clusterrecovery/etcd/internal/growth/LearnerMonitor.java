@@ -1,0 +1,122 @@
+package io.clusterrecovery.etcd.internal.growth;
+
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberStarter;
+import io.clusterrecovery.etcd.internal.Concurrently;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a new member and its host show, looked at once a second beside everything else: a host that
+ * has stopped answering must not hold up the promotion. Used from one thread.
+ */
+final class LearnerMonitor {
+  private static final Duration EVERY = Duration.ofSeconds(1);
+
+  /** What one look may hold up at most. */
+  private static final Duration PATIENCE = Duration.ofMillis(500);
+
+  private final EtcdEndpoints cluster;
+  private final MemberStarter.Start start;
+  private @Nullable CompletableFuture<Seen> pending;
+  private @Nullable Duration asked;
+  private volatile boolean answers;
+  private Seen last = new Seen(Optional.empty(), OptionalLong.empty(), OptionalLong.empty());
+
+  LearnerMonitor(EtcdEndpoints cluster, MemberStarter.Start start) {
+    this.cluster = cluster;
+    this.start = start;
+  }
+
+  /**
+   * What was seen last.
+   *
+   * @param failure why etcd will not come up by itself, if that is known
+   * @param received how many bytes of a database the host holds
+   * @param index the raft index that the member tells
+   */
+  record Seen(Optional<String> failure, OptionalLong received, OptionalLong index) {}
+
+  Seen at(Duration now, EtcdMember member) {
+    if (pending == null && (asked == null || now.minus(asked).compareTo(EVERY) >= 0)) {
+      asked = now;
+      pending = Concurrently.start(() -> look(member));
+      take(PATIENCE);
+    } else if (pending != null) {
+      take(Duration.ZERO);
+    }
+    return last;
+  }
+
+  /**
+   * Whether the member has taken what the cluster wrote up to that raft index. One that was never
+   * reached from here gets the benefit of the doubt.
+   */
+  boolean follows(EtcdMember member, long written) {
+    try {
+      OptionalLong index =
+          Concurrently.start(() -> index(member))
+              .completeOnTimeout(OptionalLong.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+              .get();
+      return index.isPresent() ? index.getAsLong() >= written : !answers;
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a look at " + start + " failed", e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private void take(Duration patience) {
+    CompletableFuture<Seen> look = pending;
+    if (look == null) {
+      return;
+    }
+    try {
+      last = look.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      pending = null;
+    } catch (TimeoutException e) {
+      // It is asked for again at the next look.
+    } catch (ExecutionException e) {
+      pending = null;
+      throw new IllegalStateException("a look at " + start + " failed", e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Seen look(EtcdMember member) {
+    OptionalLong index = member.started() ? index(member) : OptionalLong.empty();
+    try {
+      Optional<String> failure = member.started() ? Optional.empty() : start.failure();
+      return new Seen(failure, start.received(), index);
+    } catch (RecoveryException e) {
+      return new Seen(Optional.empty(), OptionalLong.empty(), index);
+    }
+  }
+
+  private OptionalLong index(EtcdMember member) {
+    for (var url : member.clientUrls()) {
+      try (EtcdClient client = cluster.connect(url)) {
+        EtcdClient.EndpointStatus status = client.status();
+        if (status.memberId().equals(member.id())) {
+          answers = true;
+          return OptionalLong.of(status.raftIndex());
+        }
+      } catch (EtcdCallException e) {
+        // Its own port may answer late, or not from here; what the host shows counts as well.
+      }
+    }
+    return OptionalLong.empty();
+  }
+}

@@ -1,0 +1,74 @@
+package io.clusterrecovery.etcd.internal.growth;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.members.VoterReport;
+import java.util.List;
+
+/**
+ * How reasons not to change a cluster's membership are told.
+ *
+ * @param members the members
+ */
+record MembershipRefusals(List<EtcdMember> members) {
+
+  Refusal taken(MemberToAdd add, EtcdMember by) {
+    return new Refusal(
+        Code.MEMBER_ALREADY_THERE,
+        "'%s' cannot be added at %s: '%s' is already a member, at %s."
+            .formatted(add.name(), add.peerUrl(), by.name(), by.peerUrls()),
+        "If that member is lost, replace it with replace(…). If not, correct the name or the URL of the new member.");
+  }
+
+  Refusal unhealthy(VoterReport report) {
+    return new Refusal(
+        Code.MEMBERSHIP_UNHEALTHY,
+        "Voter %s is not healthy: %s.".formatted(MemberName.label(report.voter()), report.detail()),
+        "Repair this voter before you add a member. If it is lost, replace it with replace(…).");
+  }
+
+  Refusal withoutQuorum() {
+    return new Refusal(
+        Code.MEMBERSHIP_UNHEALTHY,
+        "Too few voters are healthy, so etcd has no quorum.",
+        "Start the failed voters again. If that is not possible, restore quorum with QuorumRestorer first.");
+  }
+
+  Refusal lagging(VoterReport report, long entries) {
+    return new Refusal(
+        Code.MEMBERSHIP_UNHEALTHY,
+        "Voter %s is %d log entries behind the others."
+            .formatted(MemberName.label(report.voter()), entries),
+        "Wait until it has caught up, then plan again. If it stays behind, check its disk and network.");
+  }
+
+  Refusal inFlight(EtcdMember member) {
+    return new Refusal(
+        Code.MEMBERSHIP_UNHEALTHY,
+        "Member %s at %s is %s, but you did not ask for it."
+            .formatted(
+                MemberName.label(member),
+                member.peerUrls(),
+                member.started() ? "still a learner" : "added but never started"),
+        "Remove it with 'etcdctl member remove %s', or ask for it with add(…)."
+            .formatted(member.id()));
+  }
+
+  static Refusal alive(EtcdMember member, String sign) {
+    return new Refusal(
+        Code.LOST_MEMBER_ALIVE,
+        "Member %s (%s) is to be replaced, but %s."
+            .formatted(MemberName.given(member), member.id(), sign),
+        "If you want to replace it, stop etcd on its host first.");
+  }
+
+  Refusal unknown(String failed) {
+    String known = String.join(", ", members.stream().map(MemberName::given).toList());
+    return new Refusal(
+        Code.MEMBER_UNKNOWN,
+        "There is no member '%s'. The members are %s.".formatted(failed, known),
+        "Correct the name. If that member has been removed already, use add(…) instead.");
+  }
+}

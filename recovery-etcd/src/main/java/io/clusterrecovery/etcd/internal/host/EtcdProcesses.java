@@ -1,0 +1,162 @@
+package io.clusterrecovery.etcd.internal.host;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.internal.storage.WalHead;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Every etcd that runs on a host, whatever its program is called and whoever has started it. A
+ * running etcd holds the files of its log open for writing, and each of them begins with the id of
+ * the member (etcd, {@code server/storage/wal/wal.go}). k3s runs etcd in its own process; a pod may
+ * run an etcd of its own.
+ *
+ * @param failure why the processes could not all be seen; empty if they were
+ * @param dataFound whether the data directory that was asked for is there
+ * @param logs the logs that processes hold open
+ * @param ports the ports that something listens on in the host's own network
+ * @param starting the services that systemd is starting, or is about to start again
+ */
+public record EtcdProcesses(
+    String failure,
+    boolean dataFound,
+    List<OpenLog> logs,
+    ListeningPorts ports,
+    List<String> starting) {
+
+  /**
+   * Argument: the data directory, or nothing. Prints "log PLACE NETWORK PROGRAM HEAD" for each
+   * process that has a log open. Only links are read until a log is found, so that a file system
+   * that hangs does not hang this. A one-shot service in the middle of its work is not started
+   * again.
+   */
+  private static final String SCRIPT =
+      """
+      data=$1
+      ls /proc/1/fd >/dev/null 2>&1 || { echo "the processes of others cannot be seen"; exit 1; }
+      [ ! -d "$data/member" ] || echo data
+      own=$(readlink /proc/self/ns/net)
+      ls -ln /proc/[0-9]*/fd 2>/dev/null | sed -n \\
+        -e 's|^/proc/\\([0-9]*\\)/fd:$|process \\1|p' \\
+        -e 's|^l.w.* \\([0-9]*\\) -> .*/\\([0-9a-f]\\{16\\}-[0-9a-f]\\{16\\}\\.wal\\).*|\\1 \\2|p' |
+      while read -r fd name; do
+        [ "$fd" != process ] || { process=/proc/$name seen=; continue; }
+        [ -z "$seen" ] || continue
+        seen=yes place=elsewhere network=apart
+        [ ! "$process/fd/$fd" -ef "$data/member/wal/$name" ] || place=data
+        [ "$(readlink "$process/ns/net")" != "$own" ] || network=host
+        program=$(tr -cd 'A-Za-z0-9._-' 2>/dev/null < "$process/comm")
+        head=$(head -c 4096 "$process/fd/$fd" 2>/dev/null | base64 | tr -d '\\n')
+        echo "log $place $network ${program:-unknown} $head"
+      done
+      sed -n 's/^ *[0-9]*: [0-9A-F]*:\\([0-9A-F]\\{4\\}\\) [0-9A-F]*:0000 0A .*/port \\1/p' \\
+        /proc/net/tcp /proc/net/tcp6 2>/dev/null
+      services=$(systemctl list-units --type=service --state=activating --plain --no-legend \\
+        --no-pager 2>/dev/null) || echo "starting services that systemd does not name"
+      echo "$services" | while read -r unit rest; do
+        [ -n "$unit" ] || continue
+        [ "$(systemctl show "$unit" --property=Type)" = Type=oneshot ] || echo "starting $unit"
+      done
+      echo looked
+      """;
+
+  /**
+   * A log that a process holds open.
+   *
+   * @param program the process's name
+   * @param memberId whose log it is; empty if that could not be read
+   * @param inData whether it is in the data directory that was asked for
+   * @param inHostNetwork whether the process is in the host's own network, not in a pod's
+   */
+  record OpenLog(String program, String memberId, boolean inData, boolean inHostNetwork) {
+
+    private static OpenLog parse(String line) {
+      String[] words = line.split(" ", -1);
+      return new OpenLog(
+          words[3], owner(words[4]), words[1].equals("data"), words[2].equals("host"));
+    }
+
+    private static String owner(String head) {
+      try {
+        return WalHead.of(Base64.getDecoder().decode(head)).memberId();
+      } catch (IOException | IllegalArgumentException e) {
+        return "";
+      }
+    }
+  }
+
+  /**
+   * Looks, without changing anything.
+   *
+   * @param data etcd's data directory there, if it is known
+   */
+  public static EtcdProcesses at(RemoteHost host, Optional<String> data) {
+    return parse(host.run(Command.of("sh", "-c", SCRIPT, "sh", data.orElse("")).asRoot()));
+  }
+
+  static EtcdProcesses parse(CommandResult looked) {
+    List<String> lines = looked.wholeOut().lines().toList();
+    boolean whole = looked.succeeded() && lines.contains("looked");
+    return new EtcdProcesses(
+        whole ? "" : "the search for etcd ended with " + looked.summary(),
+        lines.contains("data"),
+        lines.stream().filter(l -> l.matches("log( \\S+){3} \\S*")).map(OpenLog::parse).toList(),
+        new ListeningPorts(
+            after("port ", lines).stream()
+                .map(port -> Integer.valueOf(port, 16))
+                .collect(Collectors.toSet())),
+        after("starting ", lines));
+  }
+
+  /**
+   * {@return whether an etcd serves that peer port, and none uses the directory that was asked for}
+   */
+  public boolean showsOtherDirectory(URI peerUrl) {
+    return showsAny() && ports.has(peerUrl.getPort()) && logs.stream().noneMatch(OpenLog::inData);
+  }
+
+  /** Whether an etcd of any cluster runs in the host's own network. */
+  boolean showsAny() {
+    return logs.stream().anyMatch(OpenLog::inHostNetwork);
+  }
+
+  /**
+   * {@return whether an etcd may run that a new member would get in the way of} One with data and
+   * ports of its own, such as kubespray's {@code etcd-events}, does not count.
+   *
+   * @param peerUrl the peer URL of the new member
+   */
+  public boolean mayUse(URI peerUrl) {
+    return !failure.isEmpty()
+        || logs.stream().anyMatch(OpenLog::inData)
+        || ports.has(peerUrl.getPort());
+  }
+
+  private static List<String> after(String word, List<String> lines) {
+    return lines.stream()
+        .filter(line -> line.startsWith(word))
+        .map(line -> line.substring(word.length()))
+        .toList();
+  }
+
+  /** Refuses a host that runs any etcd, by a method that does not find the one it knows there. */
+  public static void refuseAny(RemoteHost host, RestoreMethod method, Plan.Builder plan) {
+    EtcdProcesses look = at(host, Optional.empty());
+    if (look.showsAny() || !look.failure().isEmpty()) {
+      String may = look.showsAny() ? "runs" : "may run";
+      plan.refuse(
+          Code.ETCD_CONFIG_UNSUPPORTED,
+          "etcd %s on %s, but %s cannot stop it there.".formatted(may, host.name(), method),
+          "Stop etcd there by hand, and make sure that it does not start again after a reboot.");
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package io.clusterrecovery.etcd.internal.platform;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.host.HostFacts;
+import io.clusterrecovery.etcd.internal.host.RestoreTool;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a host must have for a restore: a data directory, room, and a tool. */
+public final class RestorePrerequisites {
+  private static final long MARGIN = 128L << 20;
+
+  private RestorePrerequisites() {}
+
+  public static List<Refusal> refusals(String host, HostFacts facts, Snapshot snapshot) {
+    List<Refusal> refusals = new ArrayList<>();
+    if (!facts.hasDataDir()) {
+      refusals.add(
+          new Refusal(
+              Code.ETCD_CONFIG_UNSUPPORTED,
+              "etcd's data directory does not exist on %s.".formatted(host),
+              "Create it with the owner and mode that etcd needs, then plan again."));
+    }
+    refusals.addAll(refusals(host, "where etcd's data is", facts.freeBytes(), 2 * snapshot.size()));
+    refusals.addAll(
+        refusals(
+            host, "in /var/lib/cluster-recovery", facts.freeBytesOfRunFolder(), snapshot.size()));
+    return refusals;
+  }
+
+  /** For a host that is to restore with what it has itself. */
+  public static List<Refusal> toolRefusals(String host, RestoreTool tool) {
+    if (!tool.path().isEmpty()) {
+      return List.of();
+    }
+    return List.of(
+        new Refusal(
+            Code.TOOL_MISSING,
+            "%s has no restore tool: neither etcdutl nor an etcdctl that can restore."
+                .formatted(host),
+            "Give an etcdutl of the same version as etcd with tools(…), and the SDK uploads it."));
+  }
+
+  /** For a copy of the data beside it. */
+  public static List<Refusal> ownDataRefusals(String host, HostFacts facts) {
+    if (!facts.hasMember()) {
+      return List.of(
+          new Refusal(
+              Code.ETCD_CONFIG_UNSUPPORTED,
+              "There is no etcd data on %s.".formatted(host),
+              "Check the data directory in etcd's settings. If it is right, restore from a snapshot."));
+    }
+    long free = facts.freeBytes() + facts.leftBytes();
+    return refusals(host, "where etcd's data is", free, facts.usedBytes());
+  }
+
+  /**
+   * {@return whether there is too little room in a place}
+   *
+   * @param where the place, as the end of a sentence
+   * @param size what is to go there; a margin is added
+   */
+  public static List<Refusal> refusals(String host, String where, long free, long size) {
+    long needed = size + MARGIN;
+    if (free >= needed) {
+      return List.of();
+    }
+    return List.of(
+        new Refusal(
+            Code.DISK_FULL,
+            "%s has %d MiB free %s, but the restore needs %d MiB."
+                .formatted(host, free >> 20, where, needed >> 20),
+            "Free some space there, for example by deleting old snapshots and logs."));
+  }
+}

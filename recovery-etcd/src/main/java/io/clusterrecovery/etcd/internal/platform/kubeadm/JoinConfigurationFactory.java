@@ -1,0 +1,100 @@
+package io.clusterrecovery.etcd.internal.platform.kubeadm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.etcd.internal.Urls;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets {@code kubeadm} on a master that works make what a new master joins with, and writes that
+ * into a {@code JoinConfiguration}.
+ *
+ * @param host the master that works
+ * @param more further settings for a new master, as YAML
+ */
+public record JoinConfigurationFactory(RemoteHost host, Function<JoiningMember, String> more)
+    implements JoinSource {
+  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+
+  @Override
+  public Optional<KubeadmMaster> master() {
+    return Optional.of(new KubeadmMaster(host));
+  }
+
+  @Override
+  public Secret settings(JoiningMember member) {
+    ObjectNode join = YAML.createObjectNode().put("kind", "JoinConfiguration");
+    return Secret.of(merged(join, member).toString());
+  }
+
+  @Override
+  public Secret configuration(JoiningMember member) {
+    List<String> made = new KubeadmMaster(host).invite(member.name());
+    ObjectNode join = YAML.createObjectNode();
+    join.put("apiVersion", "kubeadm.k8s.io/" + made.get(0)).put("kind", "JoinConfiguration");
+    ObjectNode discovery = join.putObject("discovery").putObject("bootstrapToken");
+    discovery.put("token", made.get(3)).put("apiServerEndpoint", made.get(2));
+    discovery.putArray("caCertHashes").add(made.get(4));
+    ObjectNode controlPlane = join.putObject("controlPlane").put("certificateKey", made.get(1));
+    controlPlane.putObject("localAPIEndpoint").put("advertiseAddress", Urls.host(member.peerUrl()));
+    join.putObject("nodeRegistration").put("name", member.name());
+    return Secret.of(merged(join, member).toString());
+  }
+
+  private ObjectNode merged(ObjectNode join, JoiningMember member) {
+    String text = more.apply(member);
+    if (!text.isBlank()) {
+      add(join, parsed(text));
+    }
+    return join;
+  }
+
+  private static ObjectNode parsed(String text) {
+    @Nullable Exception cause = null;
+    try {
+      if (YAML.readTree(text) instanceof ObjectNode settings) {
+        return settings;
+      }
+    } catch (IOException e) {
+      cause = e;
+    }
+    throw new RefusedException(
+        new Refusal(
+            Code.FILE_UNREADABLE,
+            "The further settings for kubeadm join are not a map in YAML%s."
+                .formatted(cause == null ? "" : ": " + FailureText.of(cause)),
+            "Give settings as in a JoinConfiguration, such as nodeRegistration: {criSocket: …}."),
+        cause);
+  }
+
+  /** Adds settings, section by section. */
+  private static void add(ObjectNode to, ObjectNode from) {
+    for (Map.Entry<String, JsonNode> field : from.properties()) {
+      if (to.get(field.getKey()) instanceof ObjectNode section
+          && field.getValue() instanceof ObjectNode more) {
+        add(section, more);
+      } else {
+        to.set(field.getKey(), field.getValue());
+      }
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "configuration made by kubeadm on " + host.name();
+  }
+}

@@ -1,0 +1,36 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.internal.hold.ControllerHold;
+
+/** When controllers wait after a restore, until somebody has seen what went back in time. */
+public enum ControllerHoldPolicy {
+  /** They start with the API server. */
+  NEVER,
+  /** They wait if the run asks somebody before each change. */
+  IF_ASKED,
+  /** They wait. */
+  ALWAYS;
+
+  /** Whether they wait in this run; also if an earlier attempt has stopped them. */
+  boolean applies(RestoreMethod method, RemoteHost host, RunContext run) {
+    return method.holdsControllers()
+        && (this == ALWAYS
+            || (this == IF_ASKED && run.asksBeforeChanges())
+            || ControllerHold.isThere(host));
+  }
+
+  /** What a plan says where they do not wait. */
+  static void warn(RestoreMethod method, Plan.Builder plan) {
+    String atOnce =
+        "Controllers start together with the API server and act on the restored state at once.";
+    if (method.holdsControllers()) {
+      plan.note(atOnce + " To look at that state first, use holdControllers().");
+    } else {
+      plan.warn(atOnce + " The SDK cannot hold them on this platform.");
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.etcd.Snapshot;
+
+/**
+ * By how much a restore raises revisions, so that no watcher ever sees one go backwards: a pure
+ * function of every revision that was seen.
+ *
+ * <p>What the dead leader had last cannot be known, so a billion is added to the highest of them,
+ * as etcd's own documentation proposes for a restore. The raft index says nothing of revisions: it
+ * starts again with each restore.
+ *
+ * @param snapshot the snapshot's own revision
+ * @param highest the highest revision seen anywhere
+ */
+record RevisionBump(long snapshot, long highest) {
+  private static final long UNSEEN = 1_000_000_000L;
+
+  /**
+   * {@return the raise for what was seen}
+   *
+   * @param members the highest revision that a member reports or the survivor's data has, 0 if none
+   * @param caller the last resource version that the caller knows of, 0 if none
+   */
+  static RevisionBump of(Snapshot snapshot, long members, long caller) {
+    long own = snapshot.contents().revision();
+    return new RevisionBump(own, Math.max(own, Math.max(members, caller)));
+  }
+
+  /** {@return what is added to the snapshot's revision} */
+  long bump() {
+    return highest - snapshot + UNSEEN;
+  }
+
+  /** A note: a survivor that starts anew may still be applying its log. */
+  void describe(Plan.Builder plan) {
+    plan.note(
+        "The snapshot has revision %d, and the highest revision seen is %d. If the restore tool can raise revisions, the restored etcd starts at revision %d."
+            .formatted(snapshot, highest, snapshot + bump()));
+  }
+}

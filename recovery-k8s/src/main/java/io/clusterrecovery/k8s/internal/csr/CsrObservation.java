@@ -1,0 +1,34 @@
+package io.clusterrecovery.k8s.internal.csr;
+
+import io.clusterrecovery.k8s.internal.nodes.KubeletSetting;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What was seen in one look.
+ *
+ * @param requests every certificate request of the cluster
+ * @param objects for each expected node that has any, the objects that go by its name
+ * @param kubelets for each node whose host was given, what runs there
+ * @param setting the setting of a kubelet of the cluster, if one could be asked
+ * @param seenFor how long each request, by its uid, has been there for certain
+ */
+record CsrObservation(
+    List<CertificateRequest> requests,
+    Map<String, List<OldObject>> objects,
+    Map<String, KubeletLook> kubelets,
+    Optional<KubeletSetting> setting,
+    Map<String, Duration> seenFor) {
+  CsrObservation {
+    requests = List.copyOf(requests);
+    objects = Map.copyOf(objects);
+    kubelets = Map.copyOf(kubelets);
+    seenFor = Map.copyOf(seenFor);
+  }
+
+  Duration seenFor(CertificateRequest request) {
+    return seenFor.getOrDefault(request.uid(), Duration.ZERO);
+  }
+}

@@ -1,0 +1,45 @@
+package io.clusterrecovery.k8s.internal.machines;
+
+import com.google.gson.JsonObject;
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.k8s.internal.api.JsonDocument;
+import java.util.Optional;
+
+/**
+ * What is done about the Machine of one lost master.
+ *
+ * @param old the Machine that is deleted; empty if it is gone
+ * @param fresh the Machine that is created; empty if a ControlPlaneMachineSet makes it
+ */
+record MachineAction(Master master, Optional<JsonObject> old, Optional<JsonObject> fresh) {
+
+  /** {@return the deletion, unless it has begun} */
+  Optional<Change> deletion() {
+    return old.filter(machine -> !JsonDocument.has(machine, "metadata", "deletionTimestamp"))
+        .map(
+            machine ->
+                Change.of(
+                        "delete-machine/" + master.name(),
+                        "delete the lost master's Machine " + name(machine),
+                        name(machine),
+                        master.toString(),
+                        fresh.isPresent() ? "gone" : "replaced by the ControlPlaneMachineSet")
+                    .withoutUndo());
+  }
+
+  Optional<Change> creation() {
+    return fresh.map(
+        machine ->
+            Change.of(
+                "create-machine/" + master.name(),
+                "create the new Machine " + name(machine),
+                name(machine),
+                "missing",
+                "like " + old.map(MachineAction::name).orElse("that of " + master.name())));
+  }
+
+  static String name(JsonObject machine) {
+    return JsonDocument.text(machine, "metadata", "name");
+  }
+}

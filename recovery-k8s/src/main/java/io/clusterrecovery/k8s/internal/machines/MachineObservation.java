@@ -1,0 +1,78 @@
+package io.clusterrecovery.k8s.internal.machines;
+
+import com.google.gson.JsonObject;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.k8s.Machine;
+import io.clusterrecovery.k8s.internal.api.ApiResource;
+import io.clusterrecovery.k8s.internal.api.JsonDocument;
+import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.api.Pages;
+import io.clusterrecovery.k8s.internal.nodes.LostNode;
+import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What there is of Machines.
+ *
+ * @param documents the Machines of the control plane
+ * @param managed whether a ControlPlaneMachineSet makes a new one for each that is deleted
+ * @param alive the names of lost nodes whose kubelets still report
+ */
+record MachineObservation(List<JsonObject> documents, boolean managed, Set<String> alive) {
+  private static final ApiResource SETS =
+      new ApiResource("machine.openshift.io", "v1", "controlplanemachinesets");
+
+  static MachineObservation of(KubeApi api, ReplacementSettings settings, Instant restoredAt) {
+    Set<String> alive = new HashSet<>();
+    for (Master master : settings.lost()) {
+      if (LostNode.readAsAllowed(api, master.name()).isAlive(restoredAt)) {
+        alive.add(master.name());
+      }
+    }
+    return new MachineObservation(machines(api), isManaged(api), alive);
+  }
+
+  static List<JsonObject> machines(KubeApi api) {
+    List<JsonObject> all =
+        ApiResource.MACHINES.isOn(api) ? Pages.all(api, ApiResource.MACHINES.path()) : List.of();
+    return all.stream()
+        .filter(machine -> MachineDocuments.ofControlPlane(machine).isPresent())
+        .toList();
+  }
+
+  /** Only an active one acts; see {@code machine/v1} of openshift/api. */
+  private static boolean isManaged(KubeApi api) {
+    return SETS.isOn(api)
+        && Pages.all(api, SETS.path()).stream()
+            .anyMatch(set -> JsonDocument.text(set, "spec", "state").equals("Active"));
+  }
+
+  /** {@return the Machine of that master from before the restore} */
+  Optional<JsonObject> old(Master master, Instant restoredAt) {
+    return documents.stream()
+        .filter(machine -> MachineDocuments.read(machine).created().isBefore(restoredAt))
+        .filter(machine -> isOf(machine, master))
+        .findFirst();
+  }
+
+  /** {@return the Machines that were made after the restore} */
+  List<Machine> fresh(Instant restoredAt) {
+    return documents.stream()
+        .map(MachineDocuments::read)
+        .filter(machine -> !machine.created().isBefore(restoredAt))
+        .toList();
+  }
+
+  List<String> names() {
+    return documents.stream().map(m -> JsonDocument.text(m, "metadata", "name")).toList();
+  }
+
+  static boolean isOf(JsonObject document, Master master) {
+    Machine machine = MachineDocuments.read(document);
+    return machine.node().equals(master.name()) || machine.internalIps().contains(master.address());
+  }
+}

@@ -1,0 +1,23 @@
+package io.clusterrecovery.k8s.internal.ovn;
+
+import io.clusterrecovery.Change;
+import io.clusterrecovery.RunContext;
+import java.util.function.Consumer;
+
+/** One change of the renewal, and how it is made. */
+record OvnRenewalAction(Change change, Consumer<RunContext> act) {
+
+  /** {@return whether this run has made it already} */
+  boolean isDone(RunContext run) {
+    return run.remembered(key()).isPresent();
+  }
+
+  void carryOut(RunContext run) {
+    run.change(change, () -> act.accept(run));
+    run.once(key(), () -> "done");
+  }
+
+  private String key() {
+    return "done/" + change.id();
+  }
+}
