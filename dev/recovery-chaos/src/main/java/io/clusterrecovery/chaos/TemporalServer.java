@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 
 /** A real server of Temporal at this machine's loopback address, with its database in a folder. */
 final class TemporalServer implements AutoCloseable {
-  /** What {@code bin/lab-install --temporal} makes. */
-  private static final String INSTALLED = "temporal-1.5.1/usr/local/bin";
+  /** What {@code bin/lab-install --temporal} makes: from conda-forge, or from source. */
+  private static final List<String> INSTALLED =
+      List.of("temporal-1.7.0/usr/local/bin", "temporal-1.5.1/usr/local/bin");
 
   private static final Duration START_LIMIT = Duration.ofMinutes(2);
   private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
@@ -89,7 +90,7 @@ final class TemporalServer implements AutoCloseable {
   private static Path program() {
     return Stream.concat(
             Stream.of(System.getenv("PATH").split(":", -1)).map(Path::of),
-            Stream.of(BenchSnapshot.cache().resolve(INSTALLED)))
+            INSTALLED.stream().map(BenchSnapshot.cache()::resolve))
         .map(each -> each.resolve("temporal"))
         .filter(Files::isExecutable)
         .findFirst()

@@ -58,10 +58,6 @@ public final class ProcessDrill {
   public static void main(String[] arguments) throws IOException {
     LibraryLogs.onlyWarnings();
     Path programs = Path.of(arguments[0]);
-    if (!Files.exists(programs.resolve("etcdutl"))) {
-      System.out.println("drill: this etcd has no etcdutl; take version 3.5 or newer");
-      System.exit(Exit.USAGE.status());
-    }
     Path reports = Files.createDirectories(Path.of(arguments[1]).toAbsolutePath());
     boolean quiet = List.of(arguments).contains("--quiet");
     System.exit(run(programs, reports, System.out, quiet).status());

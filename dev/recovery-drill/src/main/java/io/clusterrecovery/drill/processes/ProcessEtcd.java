@@ -11,6 +11,7 @@ import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -130,6 +131,7 @@ final class ProcessEtcd implements RestoreMethod, MemberStarter {
     Change restore = change("restore", "restore the snapshot beside the data", host, "none", "new");
     Change start = change("start", "start etcd", host, "its own data", "the restored data");
     String aside = runFolder(host, run);
+    boolean raises = programs.raisesRevisions();
     boolean inPlace = host.run(Command.of("sh", "-c", MOVED_IN, "sh", aside)).succeeded();
     if (!inPlace) {
       plan.change(restore);
@@ -149,13 +151,13 @@ final class ProcessEtcd implements RestoreMethod, MemberStarter {
 
       @Override
       public boolean raisesRevisions() {
-        return true;
+        return raises;
       }
 
       @Override
       public void carryOut(RunContext acting) {
         if (!inPlace) {
-          acting.change(restore, () -> restoreBeside(order, aside));
+          acting.change(restore, () -> restoreBeside(order, aside, raises));
           order.gate().pass(acting);
         }
         acting.change(start, () -> startRestored(order, aside, inPlace));
@@ -163,25 +165,27 @@ final class ProcessEtcd implements RestoreMethod, MemberStarter {
     };
   }
 
-  private void restoreBeside(Order order, String aside) {
+  private void restoreBeside(Order order, String aside, boolean raises) {
     RemoteHost host = order.host();
     String snapshot = aside + "/snapshot.db";
     host.upload(Upload.of(order.snapshot().file(), snapshot), progress -> {});
-    run(
-        host,
-        "rm -rf \"$2/restored\" && shift 2 && exec \"$@\"",
-        aside,
-        programs.etcdutl(),
-        "snapshot",
-        "restore",
-        snapshot,
-        "--data-dir=" + aside + "/restored",
-        "--name=" + order.memberName(),
-        "--initial-cluster=" + order.memberName() + "=" + order.peerUrl(),
-        "--initial-advertise-peer-urls=" + order.peerUrl(),
-        "--initial-cluster-token=" + order.token(),
-        "--bump-revision=" + order.revisionBump(),
-        "--mark-compacted");
+    List<String> restore =
+        new ArrayList<>(
+            List.of(
+                aside,
+                programs.restorer().toString(),
+                "snapshot",
+                "restore",
+                snapshot,
+                "--data-dir=" + aside + "/restored",
+                "--name=" + order.memberName(),
+                "--initial-cluster=" + order.memberName() + "=" + order.peerUrl(),
+                "--initial-advertise-peer-urls=" + order.peerUrl(),
+                "--initial-cluster-token=" + order.token()));
+    if (raises) {
+      restore.addAll(List.of("--bump-revision=" + order.revisionBump(), "--mark-compacted"));
+    }
+    run(host, "rm -rf \"$2/restored\" && shift 2 && exec \"$@\"", restore.toArray(String[]::new));
   }
 
   private void startRestored(Order order, String aside, boolean inPlace) {

@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.internal.aws;
 
 import io.clusterrecovery.testkit.internal.machine.Await;
+import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -24,12 +25,7 @@ public final class MotoServer implements AutoCloseable {
 
   /** Where {@code bin/lab-install} puts the virtual environment that moto lives in. */
   public static Path installed() {
-    String cache = System.getenv("XDG_CACHE_HOME");
-    Path base =
-        cache == null || cache.isBlank()
-            ? Path.of(System.getProperty("user.home"), ".cache")
-            : Path.of(cache);
-    return base.resolve("cluster-recovery/venv-moto-5.2.5/bin");
+    return LabPaths.cache().resolve("venv-moto-5.2.5/bin");
   }
 
   public static MotoServer start(Path bin, Path log) {

@@ -1,6 +1,6 @@
 package io.clusterrecovery.testkit.internal.lab;
 
-import io.clusterrecovery.testkit.internal.machine.LabPaths;
+import io.clusterrecovery.testkit.internal.machine.LabKubernetesVersions;
 
 /** How the masters of a lab are set up and started: one class for each platform. */
 public interface LabPlatform {
@@ -9,7 +9,7 @@ public interface LabPlatform {
 
   /** {@return the version of Kubernetes that goes with a version of etcd} */
   default String kubernetesVersion(String etcd) {
-    return LabPaths.KUBERNETES_VERSION;
+    return LabKubernetesVersions.here().usual();
   }
 
   /** {@return whether there is a Kubernetes} */

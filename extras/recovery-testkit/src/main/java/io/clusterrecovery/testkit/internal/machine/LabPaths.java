@@ -16,7 +16,6 @@ public final class LabPaths {
   /** The version of etcd that goes with the lab's Kubernetes. */
   public static final String ETCD_VERSION = "3.7.4";
 
-  public static final String KUBERNETES_VERSION = "1.37.3";
   private static final String RECIPE = "/io/clusterrecovery/testkit/rootfs/recipe.sh";
 
   private LabPaths() {}

@@ -7,6 +7,7 @@ import io.clusterrecovery.testkit.internal.lab.LabMember;
 import io.clusterrecovery.testkit.internal.lab.LabPlatform;
 import io.clusterrecovery.testkit.internal.lab.LabStarting;
 import io.clusterrecovery.testkit.internal.lab.MasterParts;
+import io.clusterrecovery.testkit.internal.machine.LabKubernetesVersions;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import io.clusterrecovery.testkit.internal.machine.Parallel;
 import java.util.List;
@@ -25,7 +26,8 @@ public final class KubeadmPlatform implements LabPlatform {
    */
   @Override
   public String kubernetesVersion(String etcd) {
-    return etcd.startsWith("3.5.") ? "1.32.13" : LabPaths.KUBERNETES_VERSION;
+    LabKubernetesVersions versions = LabKubernetesVersions.here();
+    return etcd.startsWith("3.5.") ? versions.ofEtcd35() : versions.usual();
   }
 
   @Override

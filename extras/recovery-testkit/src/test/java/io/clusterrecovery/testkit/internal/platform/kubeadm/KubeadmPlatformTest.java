@@ -7,8 +7,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class KubeadmPlatformTest {
   @ParameterizedTest
-  @CsvSource({"3.5.35, 1.32.13", "3.6.16, 1.37.3", "3.7.4, 1.37.3"})
+  @CsvSource({"3.5.35, 1.32.*", "3.6.16, 1.3[47].*", "3.7.4, 1.3[47].*"})
   void kubernetesVersion_byEtcd_isOneWhoseKubeadmStartsIt(String etcd, String kubernetes) {
-    assertThat(new KubeadmPlatform().kubernetesVersion(etcd)).isEqualTo(kubernetes);
+    assertThat(new KubeadmPlatform().kubernetesVersion(etcd)).matches(kubernetes);
   }
 }
