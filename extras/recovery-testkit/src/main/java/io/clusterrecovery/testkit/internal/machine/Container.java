@@ -1,5 +1,7 @@
 package io.clusterrecovery.testkit.internal.machine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.clusterrecovery.testkit.LabException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,31 +13,7 @@ import java.util.Optional;
 public final class Container {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
-  /**
-   * Writes down its own process id before anything else, so that whoever finds the folder after a
-   * crash finds the process, and so that it ends here when the lab is gone already; then makes and
-   * joins the cgroups given, up to "--", and becomes the rest. A group for CPUs takes nobody until
-   * it was given some.
-   */
-  private static final String LAUNCH =
-      """
-      set -eu
-      echo "$$ $(cut -d' ' -f22 /proc/$$/stat)" > "$1"
-      shift
-      while [ "$1" != -- ]; do
-        for group in "$(dirname "$1")" "$1"; do
-          mkdir -p "$group"
-          for what in cpus mems; do
-            [ ! -e "$group/cpuset.$what" ] ||
-              cat "$(dirname "$group")/cpuset.$what" > "$group/cpuset.$what"
-          done
-        done
-        echo $$ > "$1/cgroup.procs"
-        shift
-      done
-      shift
-      exec "$@"
-      """;
+  private static final String LAUNCH = new String(LabPaths.resource("launch.sh"), UTF_8);
 
   private final String machine;
   private final String name;

@@ -16,7 +16,7 @@ public final class LabPaths {
   /** The version of etcd that goes with the lab's Kubernetes. */
   public static final String ETCD_VERSION = "3.7.4";
 
-  private static final String RECIPE = "/io/clusterrecovery/testkit/rootfs/recipe.sh";
+  private static final String RESOURCES = "/io/clusterrecovery/testkit/";
 
   private LabPaths() {}
 
@@ -78,15 +78,22 @@ public final class LabPaths {
     }
   }
 
-  private static String recipeDigest() {
-    try (InputStream recipe = LabPaths.class.getResourceAsStream(RECIPE)) {
-      if (recipe == null) {
-        throw new IllegalStateException(RECIPE + " is missing from the test kit's jar");
+  /** {@return a file of the test kit's jar} */
+  static byte[] resource(String name) {
+    try (InputStream in = LabPaths.class.getResourceAsStream(RESOURCES + name)) {
+      if (in == null) {
+        throw new IllegalStateException(name + " is missing from the test kit's jar");
       }
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(recipe.readAllBytes());
-      return HexFormat.of().formatHex(digest).substring(0, 12);
+      return in.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String recipeDigest() {
+    try {
+      byte[] digest = MessageDigest.getInstance("SHA-256").digest(resource("rootfs/recipe.sh"));
+      return HexFormat.of().formatHex(digest).substring(0, 12);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e);
     }
