@@ -116,13 +116,20 @@ public final class ConsoleProgress implements EventListener {
     live.hide();
   }
 
-  /** A plan waits outside of any step, and its line must not stay on a prompt. */
-  private void waited(Event.WaitFinished event) {
+  /**
+   * Ends the line of a wait or a transfer, and shows the work around it again. A plan waits outside
+   * of any step, and its line must not stay on a prompt.
+   */
+  private void showCurrentWork(Event event) {
     if (doing.isEmpty()) {
       live.hide();
     } else {
       live.show(since(event), doing.element());
     }
+  }
+
+  private void waited(Event.WaitFinished event) {
+    showCurrentWork(event);
     if (event.outcome() != Outcome.DONE) {
       failed(event, "waiting for: " + event.awaited(), event.outcome());
     } else if (event.took().compareTo(WORTH_TELLING) > 0) {
@@ -135,6 +142,7 @@ public final class ConsoleProgress implements EventListener {
     long percent = p.total() == 0 ? 100 : 100 * p.bytes() / p.total();
     if (p.bytes() >= p.total()) {
       line(event, "  copied %s to %s".formatted(p.file(), p.host()));
+      showCurrentWork(event);
     } else {
       live.show(since(event), "copying %s to %s, %d %%".formatted(p.file(), p.host(), percent));
     }

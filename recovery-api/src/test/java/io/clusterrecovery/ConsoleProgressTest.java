@@ -82,6 +82,18 @@ class ConsoleProgressTest {
     assertThat(printed()).isEqualTo("     1 s    copied s.db to host-1\n");
   }
 
+  @Test
+  void terminal_finishedTransfer_givesTheLineBackToItsStep() {
+    ConsoleProgress console = ConsoleProgress.terminal(out);
+    console.on(new Event.StepStarted(START, "send", LIMIT));
+    console.on(transfer(1, 50));
+    console.on(transfer(2, 100));
+
+    assertThat(printed().split("copied s.db to host-1", -1)[1])
+        .contains("s  send")
+        .doesNotContain("copying");
+  }
+
   private static void restore(ConsoleProgress console, Outcome outcome) {
     String step = "restore quorum";
     console.on(new Event.StepStarted(START, step, LIMIT));
