@@ -1,0 +1,124 @@
+package io.clusterrecovery.examples;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The first Java code of the README and of the manual's pages compiles as it stands. */
+class ManualProgramsTest {
+  private static final Pattern DEPENDENCY = Pattern.compile("<artifactId>recovery-(\\w+)<");
+  private static final Pattern MODULE_ON_PATH =
+      Pattern.compile("recovery-(\\w+)(.target.[\\w-]*classes|-\\d[\\w.-]*\\.jar)$");
+
+  /** Declares the variables that a page describes in words. */
+  private static final String AROUND_STATEMENTS =
+      """
+      import io.clusterrecovery.*;
+      import io.clusterrecovery.aws.*;
+      import io.clusterrecovery.etcd.*;
+      import io.clusterrecovery.k8s.*;
+      import io.clusterrecovery.site.*;
+      import io.clusterrecovery.ssh.*;
+      import io.kubernetes.client.openapi.ApiClient;
+      import java.net.URI;
+      import java.nio.file.Path;
+      import java.time.Instant;
+
+      class Statements {
+        SshHost survivor, newHost;
+        EtcdCluster etcd;
+        ApiClient api;
+        AwsClients aws;
+        Instant restoredAt;
+
+        void run() {
+      %s
+        }
+      }
+      """;
+
+  @ParameterizedTest
+  @CsvSource({
+    "restore.md, QuorumRestorer",
+    "certificates.md, CsrApprover",
+    "dns.md, DnsUpdater",
+    "load-balancers.md, LoadBalancerUpdater",
+    "growth.md, MemberExpander"
+  })
+  void operationPage_program_compilesWithTheModulesThatThePageNames(
+      String file, String operation, @TempDir Path folder) throws IOException {
+    String page = Files.readString(Checkout.file("docs/" + file));
+    String program = firstJava(page);
+    List<String> modules = DEPENDENCY.matcher(page).results().map(m -> m.group(1)).toList();
+
+    assertThat(program).contains(operation + ".on(", "public static void main(");
+    assertThat(errors(program, modules, folder)).isEmpty();
+  }
+
+  @Test
+  void operationPage_withoutOneOfItsModules_doesNotCompile(@TempDir Path folder)
+      throws IOException {
+    String program = firstJava(Files.readString(Checkout.file("docs/restore.md")));
+
+    assertThat(errors(program, List.of("etcd"), folder)).contains("io.clusterrecovery.ssh");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "README.md",
+        "docs/cleaning.md",
+        "docs/connections.md",
+        "docs/control-plane.md",
+        "docs/whole-recovery.md"
+      })
+  void page_statements_compile(String file, @TempDir Path folder) throws IOException {
+    String program = AROUND_STATEMENTS.formatted(firstJava(Files.readString(Checkout.file(file))));
+
+    assertThat(errors(program, List.of("ssh", "etcd", "k8s", "aws", "site"), folder)).isEmpty();
+  }
+
+  private static String firstJava(String page) {
+    return page.split("```java\n", -1)[1].split("```", -1)[0];
+  }
+
+  private static String errors(String program, List<String> modules, Path folder)
+      throws IOException {
+    String name = program.split("class ", -1)[1].split(" ", -1)[0];
+    Path source = Files.writeString(folder.resolve(name + ".java"), program);
+    String[] arguments = {
+      "-proc:none", "-d", folder.toString(), "-cp", classPath(modules), source.toString()
+    };
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    int status = ToolProvider.getSystemJavaCompiler().run(null, null, output, arguments);
+    return status == 0 ? "" : "status " + status + ": " + output.toString(UTF_8);
+  }
+
+  /** {@return all libraries, and of the SDK only these modules and the API that each brings} */
+  private static String classPath(List<String> modules) {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        .filter(
+            entry -> {
+              Matcher own = MODULE_ON_PATH.matcher(entry);
+              return !own.find() || own.group(1).equals("api") || modules.contains(own.group(1));
+            })
+        .collect(joining(File.pathSeparator));
+  }
+}
