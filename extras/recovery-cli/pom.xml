@@ -51,7 +51,7 @@
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
+      <artifactId>slf4j-simple</artifactId>
     </dependency>
     <!-- Optional in recovery-aws; somebody at the prompt may need Ec2Witness. -->
     <dependency>

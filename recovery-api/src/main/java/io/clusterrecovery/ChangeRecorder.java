@@ -1,5 +1,7 @@
 package io.clusterrecovery;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.internal.journal.ChangeText;
 import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.text.Durations;
@@ -82,7 +84,7 @@ final class ChangeRecorder {
 
   RecoveryException failure(Code code, String found, String next, @Nullable Throwable cause) {
     if (untouched()) {
-      return new RefusedException(new Refusal(code, found, next), cause);
+      return refused(code, found, next, cause);
     }
     return new StepFailedException(code, found, completed(), unknown(), next, cause);
   }
@@ -91,7 +93,7 @@ final class ChangeRecorder {
     if (untouched()) {
       String found =
           "Waited %s for: %s. Last seen: %s.".formatted(Durations.words(limit), wait.name(), seen);
-      return new RefusedException(new Refusal(Code.WAIT_TIMED_OUT, found, next), null);
+      return refused(Code.WAIT_TIMED_OUT, found, next);
     }
     return new TimedOutException(wait.name(), limit, seen, completed(), unknown(), next, null);
   }

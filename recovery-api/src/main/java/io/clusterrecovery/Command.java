@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,9 +62,7 @@ public record Command(
     if (directory != null) {
       requirePassable(directory);
     }
-    if (limit.isZero() || limit.isNegative()) {
-      throw new IllegalArgumentException("limit must be more than zero, was " + limit);
-    }
+    Limits.positive("limit", limit);
     environment.keySet().forEach(Command::requireVariableName);
   }
 

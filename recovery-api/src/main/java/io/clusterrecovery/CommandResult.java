@@ -1,5 +1,7 @@
 package io.clusterrecovery;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -38,13 +40,11 @@ public record CommandResult(
    */
   public String wholeOut() {
     if (dropped > 0) {
-      throw new RefusedException(
-          new Refusal(
-              Code.FILE_TOO_LARGE,
-              "A command on a host printed %d bytes more than the SDK keeps, so its output is incomplete."
-                  .formatted(dropped),
-              "Find out why the command prints so much. For large content, write a file and download it."),
-          null);
+      throw refused(
+          Code.FILE_TOO_LARGE,
+          "A command on a host printed %d bytes more than the SDK keeps, so its output is incomplete."
+              .formatted(dropped),
+          "Find out why the command prints so much. For large content, write a file and download it.");
     }
     return out;
   }

@@ -1,5 +1,8 @@
 package io.clusterrecovery;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +26,7 @@ final class ConcurrentPlans implements AutoCloseable {
   private ConcurrentPlans(List<RecoveryStep<?>> steps, RunContext run) {
     this.steps = steps;
     this.run = run;
-    this.threads = Executors.newCachedThreadPool(ConcurrentPlans::thread);
+    this.threads = Executors.newCachedThreadPool(DaemonThreads.named("look"));
   }
 
   /** Begins to look at these. */
@@ -53,11 +56,10 @@ final class ConcurrentPlans implements AutoCloseable {
       return late(step, limit);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RefusedException(
-          new Refusal(
-              Code.INTERRUPTED,
-              "The thread was interrupted while it checked '" + step.operation() + "'.",
-              "Start again when you are ready."),
+      throw refused(
+          Code.INTERRUPTED,
+          "The thread was interrupted while it checked '" + step.operation() + "'.",
+          "Start again when you are ready.",
           e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Error error) {
@@ -75,12 +77,6 @@ final class ConcurrentPlans implements AutoCloseable {
                 .formatted(step.operation(), Durations.words(limit)),
             "Find out which host or API does not answer, then try again.")
         .build();
-  }
-
-  private static Thread thread(Runnable look) {
-    Thread thread = new Thread(look, "look");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** Whoever still looks is interrupted. */

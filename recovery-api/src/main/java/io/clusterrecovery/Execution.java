@@ -1,5 +1,7 @@
 package io.clusterrecovery;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.internal.Deadline;
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.DecisionLog;
@@ -163,7 +165,7 @@ final class Execution {
     if (left.isZero()) {
       String found = "The deadline of the run passed before step '" + step + "' started.";
       String next = "Resume the run. The resumed run gets a new deadline.";
-      throw new RefusedException(new Refusal(Code.WAIT_TIMED_OUT, found, next), null);
+      throw refused(Code.WAIT_TIMED_OUT, found, next);
     }
   }
 

@@ -4,7 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.Deadline;
 import io.clusterrecovery.internal.preflight.FleetRun;
-import io.clusterrecovery.internal.text.SetOnce;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -116,7 +117,7 @@ public final class Fleet {
      * Fleet#DEFAULT_HOST_LIMIT_SECONDS} seconds if not set.
      */
     public Builder hostLimit(Duration limit) {
-      this.hostLimit = SetOnce.value("hostLimit", this.hostLimit, positive(limit));
+      this.hostLimit = SetOnce.value("hostLimit", this.hostLimit, Limits.positive("limit", limit));
       return this;
     }
 
@@ -125,21 +126,13 @@ public final class Fleet {
      * the hosts apply.
      */
     public Builder limit(Duration limit) {
-      this.limit = SetOnce.value("limit", this.limit, positive(limit));
+      this.limit = SetOnce.value("limit", this.limit, Limits.positive("limit", limit));
       return this;
     }
 
     /** {@return the fleet; no host is contacted yet} */
     public Fleet build() {
       return new Fleet(this);
-    }
-
-    private static Duration positive(Duration limit) {
-      requireNonNull(limit, "limit");
-      if (limit.isZero() || limit.isNegative()) {
-        throw new IllegalArgumentException("limit must be more than zero, was " + limit);
-      }
-      return limit;
     }
 
     @Override

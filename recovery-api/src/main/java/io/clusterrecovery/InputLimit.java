@@ -1,5 +1,7 @@
 package io.clusterrecovery;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -59,13 +61,11 @@ public enum InputLimit {
   public void require(long size, Path file) {
     if (size > bytes()) {
       String limit = kibibytes < 1 << 10 ? kibibytes + " KiB" : (kibibytes >> 10) + " MiB";
-      throw new RefusedException(
-          new Refusal(
-              Code.FILE_TOO_LARGE,
-              "The file %s is larger than %s, the limit for %s.".formatted(file, limit, kind),
-              "Check that this is the right file. If it is, use a copy with only the entries"
-                  + " that you need."),
-          null);
+      throw refused(
+          Code.FILE_TOO_LARGE,
+          "The file %s is larger than %s, the limit for %s.".formatted(file, limit, kind),
+          "Check that this is the right file. If it is, use a copy with only the entries"
+              + " that you need.");
     }
   }
 }

@@ -1,14 +1,15 @@
 package io.clusterrecovery;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalCopier;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds and fetches copies of journals on hosts. Runs with {@link Runbook.Builder#journalCopyOn}
@@ -31,7 +32,8 @@ public final class JournalCopy {
    * @throws RecoveryException if the host cannot be asked
    */
   public static List<RunId> runsOn(RemoteHost host) {
-    CommandResult listed = host.run(Command.of("/bin/sh", "-c", LIST).asRoot());
+    CommandResult listed =
+        host.run(HostScripts.command("/bin/sh", "cluster-recovery", LIST, List.of()).asRoot());
     return listed.wholeOut().lines().map(RunId::new).sorted(newestFirst()).toList();
   }
 
@@ -71,10 +73,5 @@ public final class JournalCopy {
     try (Journal journal = Journal.openExisting(file, Clock.system())) {
       journal.entries();
     }
-  }
-
-  private static RefusedException refused(
-      Code code, String found, String next, @Nullable Exception cause) {
-    return new RefusedException(new Refusal(code, found, next), cause);
   }
 }

@@ -7,7 +7,7 @@ import io.clusterrecovery.RecoverySettings.Given;
 import io.clusterrecovery.RecoverySettings.Made;
 import io.clusterrecovery.RecoverySettings.NewMasters;
 import io.clusterrecovery.RecoverySettings.Told;
-import io.clusterrecovery.internal.text.SetOnce;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class LostMastersRecoveryBuilder<R> {
 
   /** Sets the order; {@link RecoveryOrder#GROWTH_LAST} by default. */
   public LostMastersRecoveryBuilder<R> order(RecoveryOrder order) {
-    this.order = SetOnce.value("order", this.order, requireNonNull(order, "order"));
+    this.order = SetOnce.value("order", this.order, order);
     return this;
   }
 
@@ -133,7 +133,7 @@ public final class LostMastersRecoveryBuilder<R> {
    *     over the name of a lost one
    */
   public LostMastersRecoveryBuilder<R> dns(DnsRecords dns, String... names) {
-    this.dns = SetOnce.value("dns", this.dns, requireNonNull(dns, "dns"));
+    this.dns = SetOnce.value("dns", this.dns, dns);
     this.names = List.of(names);
     return this;
   }

@@ -2,8 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -21,11 +20,6 @@ public record Master(String name, String address) {
   private static final Pattern DNS_NAME =
       Pattern.compile("(?=.{1,253}$)%1$s(\\.%1$s)*".formatted("[a-z0-9]([-a-z0-9]*[a-z0-9])?"));
 
-  /** Without leading zeros, which Kubernetes and etcd reject. */
-  private static final Pattern IPV4 =
-      Pattern.compile("%1$s(\\.%1$s){3}".formatted("(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)"));
-
-  private static final Pattern LIKE_IPV6 = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F:.]*");
   private static final Pattern LAST_LABEL_IS_NUMBER = Pattern.compile("(.*\\.)?\\d+");
 
   /** Checks for null. */
@@ -49,15 +43,7 @@ public record Master(String name, String address) {
 
   /** {@return whether the text is an IPv4 or IPv6 address, without brackets and port} */
   public static boolean isIpAddress(String text) {
-    if (!LIKE_IPV6.matcher(text).matches()) {
-      return IPV4.matcher(text).matches();
-    }
-    try {
-      // In brackets it is only parsed, and never looked up.
-      return InetAddress.getByName("[" + text + "]") != null;
-    } catch (UnknownHostException e) {
-      return false;
-    }
+    return IpAddresses.parse(text).isPresent();
   }
 
   void requireAddress() {

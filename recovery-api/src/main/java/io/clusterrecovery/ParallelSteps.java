@@ -9,8 +9,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Chains of steps that do not depend on each other, each chain on a thread of its own. When one
- * fails, the others stop at their next safe point.
+ * Runs independent chains of steps in parallel, each on its own thread. When one chain fails, the
+ * others stop at their next safe point.
  *
  * <p>The plan is that of the first step of each chain; the others are planned when they are
  * reached.

@@ -4,7 +4,8 @@ import io.clusterrecovery.internal.preflight.ClockRules;
 import io.clusterrecovery.internal.preflight.PreflightRules;
 import io.clusterrecovery.internal.preflight.PreflightScript;
 import io.clusterrecovery.internal.preflight.PreflightWants;
-import io.clusterrecovery.internal.text.SetOnce;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -171,9 +172,7 @@ public final class Preflight implements RecoveryStep<PreflightReport> {
      * Preflight#DEFAULT_SKEW_SECONDS} seconds if not set.
      */
     public Builder clockSkew(Duration most) {
-      if (most.isZero() || most.isNegative()) {
-        throw new IllegalArgumentException("clockSkew must be more than zero, was " + most);
-      }
+      Limits.positive("clockSkew", most);
       this.clockSkew = SetOnce.value("clockSkew", this.clockSkew, most);
       return this;
     }

@@ -9,7 +9,7 @@ import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.report.TimeLedger;
-import io.clusterrecovery.internal.text.SetOnce;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -426,7 +426,7 @@ public final class RunContext {
      * @throws IllegalStateException if it was already set
      */
     public Builder owner(String owner) {
-      this.owner = SetOnce.value("owner", this.owner, requireNonNull(owner, "owner"));
+      this.owner = SetOnce.value("owner", this.owner, owner);
       return this;
     }
 

@@ -6,9 +6,8 @@ import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.report.TimeLedger;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.List;
+import org.slf4j.LoggerFactory;
 
 /** What all steps of one run share. */
 record RunSettings(
@@ -22,7 +21,6 @@ record RunSettings(
     DecisionLog decisions,
     TaskLog tasks,
     TimeLedger times) {
-  private static final Logger LOG = System.getLogger(RunContext.class.getName());
 
   /** {@return the same with locks of its own, for an operation by itself} */
   RunSettings lockingByItself() {
@@ -59,7 +57,9 @@ record RunSettings(
         listener.on(event);
       }
     } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, "an event listener failed; the recovery continues", e);
+      // Not a field: without a provider, SLF4J prints a notice when it is first used.
+      LoggerFactory.getLogger(RunContext.class)
+          .warn("an event listener failed; the recovery continues", e);
     }
   }
 }

@@ -4,6 +4,7 @@ import io.clusterrecovery.RunHistory.State;
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalEntry;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -173,12 +174,12 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
     String next =
         "For a new recovery, read and accept a new plan: planResume() and resume(plan) in Java, or"
             + " 'recover run'.";
-    return new RefusedException(new Refusal(Code.RUN_ENDED, found, next), cause);
+    return Refusals.refused(Code.RUN_ENDED, found, next, cause);
   }
 
   private RefusedException refused(String found, String next) {
     String journal = settings.journalName();
     String text = "The journal " + (journal == null ? "" : journal + " ") + found + ".";
-    return new RefusedException(new Refusal(Code.JOURNAL_UNUSABLE, text, next), null);
+    return Refusals.refused(Code.JOURNAL_UNUSABLE, text, next);
   }
 }

@@ -3,7 +3,8 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.locks.Person;
-import io.clusterrecovery.internal.text.SetOnce;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -251,10 +252,7 @@ public final class Runbook {
 
     /** Sets how long the whole run may take, more than zero; 2 hours by default. */
     public Builder deadline(Duration deadline) {
-      settings.deadline = requireNonNull(deadline, "deadline");
-      if (deadline.isZero() || deadline.isNegative()) {
-        throw new IllegalArgumentException("deadline must be more than zero, was " + deadline);
-      }
+      settings.deadline = Limits.positive("deadline", deadline);
       return this;
     }
 
@@ -278,7 +276,7 @@ public final class Runbook {
      * @throws IllegalStateException if it was already set
      */
     public Builder owner(String owner) {
-      settings.owner = SetOnce.value("owner", settings.owner, requireNonNull(owner, "owner"));
+      settings.owner = SetOnce.value("owner", settings.owner, owner);
       return this;
     }
 

@@ -1,5 +1,7 @@
 package io.clusterrecovery;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -51,8 +53,7 @@ record RunbookStep<R>(
       throw e;
     } catch (RuntimeException e) {
       String found = "Step '%s' could not be created: %s.".formatted(ref.name(), FailureText.of(e));
-      throw new RefusedException(
-          new Refusal(Code.STEP_REFUSED, found, "Correct the step, then resume the run."), e);
+      throw refused(Code.STEP_REFUSED, found, "Correct the step, then resume the run.", e);
     }
   }
 
@@ -66,7 +67,7 @@ record RunbookStep<R>(
           "Step '%s' would make these changes: %s. They are outside its scope %s."
               .formatted(ref.name(), RecoveryException.listed(beyond), scope);
       String next = "If the step may make these changes, add their targets to its scope.";
-      throw new RefusedException(new Refusal(Code.OUT_OF_SCOPE, found, next), null);
+      throw refused(Code.OUT_OF_SCOPE, found, next);
     }
   }
 }

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Repeats one call that failed for a passing reason; what pauses in between is the caller's. */
+/** Retries a call after a transient failure. The caller supplies the pause between attempts. */
 final class TransientRetry<T> {
   private static final double GROWTH = 2;
   private static final double JITTER = 0.5;

@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.Limits;
 import java.time.Duration;
 
 /**
@@ -17,8 +18,8 @@ public record Wait(String name, Duration limit, Duration every) {
   /** Checks the bounds. */
   public Wait {
     requireNonNull(name, "name");
-    positive(limit, "limit");
-    positive(every, "every");
+    Limits.positive("limit", limit);
+    Limits.positive("every", every);
   }
 
   /** {@return a wait that looks every 500 ms} */
@@ -29,12 +30,5 @@ public record Wait(String name, Duration limit, Duration every) {
   /** {@return this wait with another time between two looks} */
   public Wait every(Duration pace) {
     return new Wait(name, limit, pace);
-  }
-
-  private static void positive(Duration time, String name) {
-    requireNonNull(time, name);
-    if (time.isZero() || time.isNegative()) {
-      throw new IllegalArgumentException(name + " must be more than zero, was " + time);
-    }
   }
 }

@@ -1,8 +1,4 @@
-/**
- * Time that a run has left.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Time that a run has left. */
 @NullMarked
 package io.clusterrecovery.internal;
 

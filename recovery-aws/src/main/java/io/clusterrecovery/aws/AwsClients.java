@@ -2,7 +2,7 @@ package io.clusterrecovery.aws;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.aws.internal.calls.Require;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -143,19 +143,19 @@ public final class AwsClients implements AutoCloseable {
         throw new IllegalArgumentException(
             "there is no profile '%s'; profiles: %s".formatted(name, files.profiles().keySet()));
       }
-      this.profile = Require.once("profile", profile, name);
+      this.profile = SetOnce.value("profile", profile, name);
       return this;
     }
 
     /** Sets the region, such as {@code eu-west-1}. Route 53 has no regions. */
     public Builder region(String region) {
-      this.region = Require.once("region", this.region, region);
+      this.region = SetOnce.value("region", this.region, region);
       return this;
     }
 
     /** Sends the requests of both services to this endpoint, regardless of the environment. */
     public Builder endpoint(URI endpoint) {
-      this.endpoint = Require.once("endpoint", this.endpoint, endpoint);
+      this.endpoint = SetOnce.value("endpoint", this.endpoint, endpoint);
       return this;
     }
 

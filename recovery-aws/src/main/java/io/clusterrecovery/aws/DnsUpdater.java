@@ -46,7 +46,7 @@ import software.amazon.awssdk.services.route53.Route53Client;
 public final class DnsUpdater implements RecoveryStep<DnsResult> {
   private final Route53Client route53;
   private final DnsSettings settings;
-  private final AwsRateLimiter pace = AwsRateLimiter.ofRoute53();
+  private final AwsRateLimiter rateLimiter = AwsRateLimiter.ofRoute53();
 
   DnsUpdater(Route53Client route53, DnsSettings settings) {
     this.route53 = route53;
@@ -110,7 +110,7 @@ public final class DnsUpdater implements RecoveryStep<DnsResult> {
         "put DNS back",
         route53,
         settings,
-        pace,
+        rateLimiter,
         zone -> zone.look(result.zoneId(), names),
         zone -> DnsRollback.decide(done, zone),
         DnsResult::new);
@@ -127,7 +127,7 @@ public final class DnsUpdater implements RecoveryStep<DnsResult> {
             operation(),
             route53,
             settings,
-            pace,
+            rateLimiter,
             zone -> zone.look(settings),
             zone -> DnsRules.decide(settings, zone),
             DnsResult::new)

@@ -1,6 +1,7 @@
 package io.clusterrecovery.aws;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.clusterrecovery.AddressRecord;
 import io.clusterrecovery.DnsRecords;
@@ -10,6 +11,8 @@ import io.clusterrecovery.aws.internal.dns.DnsAccepted;
 import io.clusterrecovery.aws.internal.dns.DnsNames;
 import io.clusterrecovery.aws.internal.dns.DnsSettings;
 import io.clusterrecovery.aws.internal.dns.ZoneChoice;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -129,7 +132,7 @@ public final class DnsUpdaterBuilder {
           "etcdRecords takes one or more addresses of one family, each once: " + addresses);
     }
     DnsSettings.Etcd given = new DnsSettings.Etcd(DnsNames.require(domain), addresses);
-    etcd = Require.once("etcdRecords", etcd, given);
+    etcd = SetOnce.value("etcdRecords", etcd, given);
     return this;
   }
 
@@ -185,12 +188,12 @@ public final class DnsUpdaterBuilder {
 
   /** Sets the TTL of new records in whole seconds; 60 seconds by default. */
   public DnsUpdaterBuilder ttlOfNew(Duration ttl) {
-    Require.positive("ttl", ttl);
+    Limits.positive("ttl", ttl);
     if (ttl.toMillis() % 1000 != 0 || ttl.compareTo(LONGEST_TTL) > 0) {
       throw new IllegalArgumentException(
           "a TTL must be whole seconds that fit in 31 bits, was " + ttl);
     }
-    this.ttl = Require.once("ttlOfNew", this.ttl, ttl);
+    this.ttl = SetOnce.value("ttlOfNew", this.ttl, ttl);
     return this;
   }
 
@@ -198,13 +201,13 @@ public final class DnsUpdaterBuilder {
    * Sets how long a change may take to reach all name servers of Route 53; 5 minutes by default.
    */
   public DnsUpdaterBuilder syncLimit(Duration limit) {
-    this.syncLimit = Require.once("syncLimit", this.syncLimit, Require.positive("limit", limit));
+    this.syncLimit = SetOnce.value("syncLimit", this.syncLimit, Limits.positive("limit", limit));
     return this;
   }
 
   /** Sets how long one call may take; 15 seconds by default. */
   public DnsUpdaterBuilder callLimit(Duration limit) {
-    this.callLimit = Require.once("callLimit", this.callLimit, Require.positive("limit", limit));
+    this.callLimit = SetOnce.value("callLimit", this.callLimit, Limits.positive("limit", limit));
     return this;
   }
 
@@ -217,7 +220,7 @@ public final class DnsUpdaterBuilder {
     if (limit.isNegative()) {
       throw new IllegalArgumentException("oldTtlLimit must be zero or more, was " + limit);
     }
-    this.oldTtlLimit = Require.once("oldTtlLimit", this.oldTtlLimit, limit);
+    this.oldTtlLimit = SetOnce.value("oldTtlLimit", this.oldTtlLimit, limit);
     return this;
   }
 
@@ -273,16 +276,16 @@ public final class DnsUpdaterBuilder {
         Optional.ofNullable(etcd),
         lost,
         new DnsAccepted(publicAccepted, alias, routed, severalValues, foreign),
-        Require.orElse(ttl, DEFAULT_TTL),
+        requireNonNullElse(ttl, DEFAULT_TTL),
         new DnsSettings.Limits(
-            Require.orElse(callLimit, DEFAULT_CALL_LIMIT),
-            Require.orElse(syncLimit, DEFAULT_LIMIT),
-            Require.orElse(oldTtlLimit, DEFAULT_LIMIT)),
+            requireNonNullElse(callLimit, DEFAULT_CALL_LIMIT),
+            requireNonNullElse(syncLimit, DEFAULT_LIMIT),
+            requireNonNullElse(oldTtlLimit, DEFAULT_LIMIT)),
         List.copyOf(resolvers));
   }
 
   private DnsUpdaterBuilder chosen(ZoneChoice choice) {
-    zone = Require.once("zone", zone, choice);
+    zone = SetOnce.value("zone", zone, choice);
     return this;
   }
 

@@ -1,13 +1,15 @@
 package io.clusterrecovery.aws;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.aws.internal.balancer.BalancerLimits;
 import io.clusterrecovery.aws.internal.balancer.BalancerSettings;
 import io.clusterrecovery.aws.internal.balancer.GroupRef;
 import io.clusterrecovery.aws.internal.balancer.RequireTarget;
-import io.clusterrecovery.aws.internal.calls.Require;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +83,7 @@ public final class LoadBalancerUpdaterBuilder {
    *     or given twice
    */
   public LoadBalancerUpdaterBuilder targets(String... ips) {
-    this.ips = Require.once("targets", this.ips, RequireTarget.addresses("targets", ips));
+    this.ips = SetOnce.value("targets", this.ips, RequireTarget.addresses("targets", ips));
     return this;
   }
 
@@ -95,7 +97,7 @@ public final class LoadBalancerUpdaterBuilder {
    */
   public LoadBalancerUpdaterBuilder instances(String... ids) {
     this.instances =
-        Require.once("instances", this.instances, RequireTarget.instances("instances", ids));
+        SetOnce.value("instances", this.instances, RequireTarget.instances("instances", ids));
     return this;
   }
 
@@ -108,7 +110,7 @@ public final class LoadBalancerUpdaterBuilder {
    *     twice
    */
   public LoadBalancerUpdaterBuilder leaving(String... ids) {
-    this.leaving = Require.once("leaving", leaving, RequireTarget.ids("leaving", ids));
+    this.leaving = SetOnce.value("leaving", leaving, RequireTarget.ids("leaving", ids));
     return this;
   }
 
@@ -117,7 +119,7 @@ public final class LoadBalancerUpdaterBuilder {
    * port.
    */
   public LoadBalancerUpdaterBuilder port(int port) {
-    this.port = Require.once("port", this.port, RequireTarget.port(port));
+    this.port = SetOnce.value("port", this.port, RequireTarget.port(port));
     return this;
   }
 
@@ -126,7 +128,7 @@ public final class LoadBalancerUpdaterBuilder {
    * default {@code all} if every current target has it; otherwise AWS finds the zone.
    */
   public LoadBalancerUpdaterBuilder availabilityZone(String zone) {
-    this.zone = Require.once("availabilityZone", this.zone, zone);
+    this.zone = SetOnce.value("availabilityZone", this.zone, zone);
     return this;
   }
 
@@ -139,7 +141,7 @@ public final class LoadBalancerUpdaterBuilder {
       throw new IllegalArgumentException(
           "the smallest number of healthy targets must be 1 or more, was " + healthy);
     }
-    this.floor = Require.once("floor", this.floor, healthy);
+    this.floor = SetOnce.value("floor", this.floor, healthy);
     return this;
   }
 
@@ -148,20 +150,20 @@ public final class LoadBalancerUpdaterBuilder {
    */
   public LoadBalancerUpdaterBuilder healthyLimit(Duration limit) {
     this.healthyLimit =
-        Require.once("healthyLimit", this.healthyLimit, Require.positive("limit", limit));
+        SetOnce.value("healthyLimit", this.healthyLimit, Limits.positive("limit", limit));
     return this;
   }
 
   /** Sets how long the old targets of a group may take to drain; 8 minutes by default. */
   public LoadBalancerUpdaterBuilder drainedLimit(Duration limit) {
     this.drainedLimit =
-        Require.once("drainedLimit", this.drainedLimit, Require.positive("limit", limit));
+        SetOnce.value("drainedLimit", this.drainedLimit, Limits.positive("limit", limit));
     return this;
   }
 
   /** Sets how long one look or call may take; 15 seconds by default. */
   public LoadBalancerUpdaterBuilder callLimit(Duration limit) {
-    this.callLimit = Require.once("callLimit", this.callLimit, Require.positive("limit", limit));
+    this.callLimit = SetOnce.value("callLimit", this.callLimit, Limits.positive("limit", limit));
     return this;
   }
 
@@ -224,9 +226,9 @@ public final class LoadBalancerUpdaterBuilder {
         registersOnly,
         managedAccepted,
         new BalancerLimits(
-            Require.orElse(healthyLimit, DEFAULT_HEALTHY_LIMIT),
-            Require.orElse(drainedLimit, DEFAULT_DRAINED_LIMIT),
-            Require.orElse(callLimit, DEFAULT_CALL_LIMIT)));
+            requireNonNullElse(healthyLimit, DEFAULT_HEALTHY_LIMIT),
+            requireNonNullElse(drainedLimit, DEFAULT_DRAINED_LIMIT),
+            requireNonNullElse(callLimit, DEFAULT_CALL_LIMIT)));
   }
 
   private LoadBalancerUpdaterBuilder add(GroupRef ref) {

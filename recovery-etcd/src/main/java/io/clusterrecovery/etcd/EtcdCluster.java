@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.etcd.internal.Limits;
-import io.clusterrecovery.etcd.internal.SetOnce;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.CachedTls;
 import io.clusterrecovery.etcd.internal.client.ClientCertificate;
@@ -15,6 +13,8 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.client.EtcdTls;
 import io.clusterrecovery.etcd.internal.client.JetcdClient;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,9 @@
 package io.clusterrecovery.etcd;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
@@ -45,12 +46,10 @@ public record EtcdMember(
   public static List<EtcdMember> listedOn(RemoteHost host, RestoreMethod method) {
     SurvivorData data = SurvivorData.of(host, method);
     if (data instanceof SurvivorData.Unread unread) {
-      throw new RefusedException(
-          new Refusal(
-              Code.FILE_UNREADABLE,
-              "The data of etcd on %s cannot be read: %s.".formatted(host.name(), unread.why()),
-              "Check that this host is a master, and that its etcd has data."),
-          null);
+      throw refused(
+          Code.FILE_UNREADABLE,
+          "The data of etcd on %s cannot be read: %s.".formatted(host.name(), unread.why()),
+          "Check that this host is a master, and that its etcd has data.");
     }
     return data.members();
   }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.ApiServerLease;
@@ -8,8 +9,6 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.MemberList;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
@@ -102,7 +101,7 @@ public final class EtcdStore implements ClusterStore, MemberList {
   }
 
   private static RecoveryException unusable(Code code, String found, String next) {
-    return new RefusedException(new Refusal(code, found, next), null);
+    return refused(code, found, next);
   }
 
   @Override

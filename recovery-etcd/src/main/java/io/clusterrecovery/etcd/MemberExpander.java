@@ -9,13 +9,13 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.etcd.internal.Limits;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.SetOnce;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.growth.GrowthPlanner;
 import io.clusterrecovery.etcd.internal.growth.GrowthSettings;
 import io.clusterrecovery.etcd.internal.growth.MemberToAdd;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -170,7 +170,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
       RemoteHost held = hosts.putIfAbsent(member, requireNonNull(host, "host"));
       if (held != null) {
         throw new IllegalStateException(
-            "the host of '%s' was set to '%s' already".formatted(member, held.name()));
+            "the host of '%s' was already set to '%s'".formatted(member, held.name()));
       }
       return this;
     }

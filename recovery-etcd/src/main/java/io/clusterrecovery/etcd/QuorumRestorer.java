@@ -45,14 +45,14 @@ import java.util.Optional;
  */
 public final class QuorumRestorer implements PausableRestore<RestoreResult> {
   private final RestoreSettings settings;
-  private final ControllerHoldPolicy pause;
+  private final ControllerHoldPolicy holdPolicy;
 
   /** Whether further steps follow by themselves, so that old members must stop the run. */
   private final boolean inRecovery;
 
-  QuorumRestorer(RestoreSettings settings, ControllerHoldPolicy pause, boolean inRecovery) {
+  QuorumRestorer(RestoreSettings settings, ControllerHoldPolicy holdPolicy, boolean inRecovery) {
     this.settings = settings;
-    this.pause = pause;
+    this.holdPolicy = holdPolicy;
     this.inRecovery = inRecovery;
   }
 
@@ -113,7 +113,7 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
   public QuorumRestorer pausing() {
     return new QuorumRestorer(
         settings,
-        pause == ControllerHoldPolicy.NEVER ? ControllerHoldPolicy.IF_ASKED : pause,
+        holdPolicy == ControllerHoldPolicy.NEVER ? ControllerHoldPolicy.IF_ASKED : holdPolicy,
         true);
   }
 
@@ -166,7 +166,7 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
 
   @Override
   public Prepared<RestoreResult> prepare(RunContext run) {
-    return new RestorePlanner(settings, pause, inRecovery, operation(), run).prepared();
+    return new RestorePlanner(settings, holdPolicy, inRecovery, operation(), run).prepared();
   }
 
   @Override

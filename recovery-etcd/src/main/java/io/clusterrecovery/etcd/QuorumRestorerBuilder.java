@@ -5,15 +5,15 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Witness;
-import io.clusterrecovery.etcd.internal.Limits;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.SetOnce;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.OldMembers;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +46,7 @@ public final class QuorumRestorerBuilder {
   private long lastKnownRevision;
   private Duration oldMembersWatch = OldMembers.WATCHED;
   private Duration healthyLimit = DEFAULT_HEALTHY_LIMIT;
-  private ControllerHoldPolicy pause = ControllerHoldPolicy.NEVER;
+  private ControllerHoldPolicy holdPolicy = ControllerHoldPolicy.NEVER;
   private boolean withoutSafetySnapshots;
   private @Nullable Path safetyFolder;
   private @Nullable Duration snapshotAge;
@@ -242,7 +242,7 @@ public final class QuorumRestorerBuilder {
    * kubelets would do the same.
    */
   public QuorumRestorerBuilder holdControllers() {
-    this.pause = ControllerHoldPolicy.ALWAYS;
+    this.holdPolicy = ControllerHoldPolicy.ALWAYS;
     return this;
   }
 
@@ -278,7 +278,7 @@ public final class QuorumRestorerBuilder {
     }
     if (lastKnownRevision != 0) {
       throw new IllegalStateException(
-          "lastKnownResourceVersion was set to '%d' already".formatted(lastKnownRevision));
+          "lastKnownResourceVersion was already set to '%d'".formatted(lastKnownRevision));
     }
     this.lastKnownRevision = version;
     return this;
@@ -353,7 +353,7 @@ public final class QuorumRestorerBuilder {
             SetOnce.required("member(name, peerUrl)", memberName),
             requireNonNull(peerUrl),
             newPeerUrl,
-            SetOnce.required("method(…)", method),
+            SetOnce.required("method", method),
             lost,
             memberHosts,
             lostHosts(),
@@ -369,7 +369,7 @@ public final class QuorumRestorerBuilder {
             safetyFolder == null ? defaultFolder() : safetyFolder,
             withoutSafetySnapshots,
             healthyLimit),
-        pause,
+        holdPolicy,
         false);
   }
 

@@ -103,8 +103,8 @@ public interface RestoreMethod {
    * @return whether the member runs there
    */
   default EtcdPresence presence(RemoteHost host, EtcdMember member) {
-    EtcdProcesses look = EtcdProcesses.at(host, dataDirectory(host));
-    return new PresenceDecision(member, look).presenceUnderAnyService();
+    EtcdProcesses processes = EtcdProcesses.at(host, dataDirectory(host));
+    return new PresenceDecision(member, processes).presenceUnderAnyService();
   }
 
   /**

@@ -228,7 +228,7 @@ class EtcdSignerTest {
     builder.hostname("a");
     assertThatIllegalStateException()
         .isThrownBy(() -> builder.hostname("b"))
-        .withMessage("hostname was set to 'a' already");
+        .withMessage("hostname was already set to 'a'");
   }
 
   private void leaveAPod() {

@@ -223,7 +223,7 @@ class OpenShift41MemberRecoverTest {
   void proxy_givenTwice_namesTheValueHeld() {
     assertThatIllegalStateException()
         .isThrownBy(() -> starter.proxy(PROXY).proxy(PROXY))
-        .withMessageContaining("proxy was set to");
+        .withMessageContaining("proxy was already set to");
   }
 
   private void hear(Event event) {

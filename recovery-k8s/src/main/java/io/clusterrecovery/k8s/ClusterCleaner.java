@@ -8,10 +8,10 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.ServerTime;
-import io.clusterrecovery.k8s.internal.api.SetOnce;
 import io.clusterrecovery.k8s.internal.cleaning.CleanRun;
 import io.clusterrecovery.k8s.internal.cleaning.CleanSettings;
 import io.clusterrecovery.k8s.internal.cleaning.ClusterCheck;
@@ -93,8 +93,9 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
   public Prepared<CleanReport> prepare(RunContext run) {
     ApiCalls calls = new ApiCalls(api, run);
     ServerTime time = calls.read("compare clocks", () -> ServerTime.ask(api, run.clock()));
-    ClusterChecks look = new ClusterChecks(api, settings.ahead(time.ahead(run.clock())), checks);
-    Map<ClusterCheck<?>, Diagnosis> seen = calls.read("check the cluster", look::all);
+    ClusterChecks clusterChecks =
+        new ClusterChecks(api, settings.ahead(time.ahead(run.clock())), checks);
+    Map<ClusterCheck<?>, Diagnosis> seen = calls.read("check the cluster", clusterChecks::all);
     Plan.Builder plan = Plan.of(OPERATION, api.address());
     seen.forEach(
         (check, diagnosis) -> {
@@ -105,7 +106,7 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
         });
     return new Prepared<>(
         plan.build(),
-        own -> new CleanRun(api, look, own.at("Kubernetes")).clean(seen).recordedIn(own));
+        own -> new CleanRun(api, clusterChecks, own.at("Kubernetes")).clean(seen).recordedIn(own));
   }
 
   @Override

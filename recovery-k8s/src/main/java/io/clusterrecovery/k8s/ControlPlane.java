@@ -8,11 +8,12 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
-import io.clusterrecovery.k8s.internal.api.SetOnce;
 import io.clusterrecovery.k8s.internal.api.WatchedObjects;
 import io.clusterrecovery.k8s.internal.csr.ExpectedNode;
 import io.clusterrecovery.k8s.internal.nodes.ClusterLooks;
@@ -208,7 +209,7 @@ public final class ControlPlane implements RecoveryStep<Readiness> {
 
     /** Sets how long the whole wait may take, more than zero; 15 min by default. */
     public Builder limit(Duration limit) {
-      this.limit.set(SetOnce.positive(limit, "limit"));
+      this.limit.set(Limits.positive("limit", limit));
       return this;
     }
 

@@ -8,11 +8,12 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.CsrApi;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
-import io.clusterrecovery.k8s.internal.api.SetOnce;
 import io.clusterrecovery.k8s.internal.api.WatchedObjects;
 import io.clusterrecovery.k8s.internal.csr.ClusterRequester;
 import io.clusterrecovery.k8s.internal.csr.CsrExecution;
@@ -287,13 +288,13 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
      * default. A shorter time overrides a safety check, so the plan and the report show it.
      */
     public Builder rivalWait(Duration wait) {
-      rivalWait.set(SetOnce.notNegative(wait, "rivalWait"));
+      rivalWait.set(Limits.notNegative("rivalWait", wait));
       return this;
     }
 
     /** Sets how long to wait for the client certificates, more than zero; 20 min by default. */
     public Builder clientLimit(Duration limit) {
-      clientLimit.set(SetOnce.positive(limit, "clientLimit"));
+      clientLimit.set(Limits.positive("clientLimit", limit));
       return this;
     }
 
@@ -302,7 +303,7 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
      * default.
      */
     public Builder servingLimit(Duration limit) {
-      servingLimit.set(SetOnce.positive(limit, "servingLimit"));
+      servingLimit.set(Limits.positive("servingLimit", limit));
       return this;
     }
 

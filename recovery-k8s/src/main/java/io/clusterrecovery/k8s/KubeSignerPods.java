@@ -9,6 +9,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.SignerPods;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
+import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.cleaning.SignerPod;
 import io.clusterrecovery.k8s.internal.openshift.SignerManifest;
@@ -97,10 +98,7 @@ public final class KubeSignerPods implements SignerPods {
   }
 
   private boolean delete(String uid) {
-    JsonObject preconditions = new JsonObject();
-    preconditions.addProperty("uid", uid);
-    JsonObject options = new JsonObject();
-    options.add("preconditions", preconditions);
+    JsonObject options = JsonDocument.deleteOnly(uid);
     options.addProperty("gracePeriodSeconds", GRACE_SECONDS);
     try {
       api.delete(SignerPod.PATH, options);

@@ -7,8 +7,9 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.SetOnce;
 import io.clusterrecovery.k8s.internal.machines.ReplacementPlan;
 import io.clusterrecovery.k8s.internal.machines.ReplacementSettings;
 import io.kubernetes.client.openapi.ApiClient;
@@ -121,7 +122,7 @@ public final class MachineReplacer implements RecoveryStep<List<Machine>> {
 
     /** Sets how long each new Machine may take, more than zero; 30 min by default. */
     public Builder limit(Duration limit) {
-      this.limit.set(SetOnce.positive(limit, "limit"));
+      this.limit.set(Limits.positive("limit", limit));
       return this;
     }
 

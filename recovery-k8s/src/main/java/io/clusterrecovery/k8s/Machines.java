@@ -7,6 +7,8 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.KnownObjects;
@@ -14,7 +16,6 @@ import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Listening;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
 import io.clusterrecovery.k8s.internal.api.ServerTime;
-import io.clusterrecovery.k8s.internal.api.SetOnce;
 import io.clusterrecovery.k8s.internal.api.WatchedObjects;
 import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
 import io.clusterrecovery.k8s.internal.openshift.MachineSettings;
@@ -148,7 +149,7 @@ public final class Machines implements RecoveryStep<OnCluster<List<Machine>>> {
 
     /** Sets how long to wait, more than zero; 20 min by default. */
     public Builder limit(Duration limit) {
-      this.limit.set(SetOnce.positive(limit, "limit"));
+      this.limit.set(Limits.positive("limit", limit));
       return this;
     }
 

@@ -8,8 +8,9 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.SetOnce;
 import io.clusterrecovery.k8s.internal.openshift.GrowthPlan;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
@@ -101,7 +102,7 @@ public final class OperatorGrowth implements RecoveryStep<List<MemberList.Entry>
 
     /** Sets how long the whole growth may take, more than zero; 1 h by default. */
     public Builder limit(Duration limit) {
-      this.limit.set(SetOnce.positive(limit, "limit"));
+      this.limit.set(Limits.positive("limit", limit));
       return this;
     }
 
@@ -110,7 +111,7 @@ public final class OperatorGrowth implements RecoveryStep<List<MemberList.Entry>
      * Members, revisions and reasons count as progress.
      */
     public Builder stallLimit(Duration limit) {
-      stallLimit.set(SetOnce.positive(limit, "stallLimit"));
+      stallLimit.set(Limits.positive("stallLimit", limit));
       return this;
     }
 

@@ -8,10 +8,11 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.SetOnce;
 import io.clusterrecovery.k8s.internal.openshift.Operator;
 import io.clusterrecovery.k8s.internal.openshift.RedeployRun;
 import io.clusterrecovery.k8s.internal.openshift.StalledStep;
@@ -161,7 +162,7 @@ public final class OperatorRedeployer implements RecoveryStep<OnCluster<List<Red
 
     /** Sets how long each operator may take, more than zero; 30 min by default. */
     public Builder limit(Duration limit) {
-      this.limit.set(SetOnce.positive(limit, "limit"));
+      this.limit.set(Limits.positive("limit", limit));
       return this;
     }
 

@@ -8,8 +8,9 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.SetOnce;
 import io.clusterrecovery.k8s.internal.ovn.OvnPlan;
 import io.clusterrecovery.k8s.internal.ovn.OvnSettings;
 import io.kubernetes.client.openapi.ApiClient;
@@ -129,7 +130,7 @@ public final class OvnRenewal implements RecoveryStep<List<Change>> {
 
     /** Sets how long one node may take, more than zero; 10 min by default. */
     public Builder limit(Duration limit) {
-      this.limit.set(SetOnce.positive(limit, "limit"));
+      this.limit.set(Limits.positive("limit", limit));
       return this;
     }
 

@@ -3,8 +3,9 @@ package io.clusterrecovery.k8s;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.SetOnce;
 import io.clusterrecovery.k8s.internal.openshift.GuardedStep;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class QuorumGuard {
      * more than zero; 10 min by default. API servers restart while the guard is off.
      */
     public Builder apiLimit(Duration limit) {
-      apiLimit.set(SetOnce.positive(limit, "apiLimit"));
+      apiLimit.set(Limits.positive("apiLimit", limit));
       return this;
     }
 

@@ -7,10 +7,11 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.SetOnce;
 import io.clusterrecovery.k8s.internal.openshift.StabilityRun;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
@@ -112,13 +113,13 @@ public final class StableCluster implements RecoveryStep<OnCluster<List<String>>
 
     /** Sets how long the operators must be stable without a break; 5 min by default. */
     public Builder stableFor(Duration time) {
-      stableFor.set(SetOnce.notNegative(time, "stableFor"));
+      stableFor.set(Limits.notNegative("stableFor", time));
       return this;
     }
 
     /** Sets how long the whole wait may take, more than zero; 1 h by default. */
     public Builder limit(Duration limit) {
-      this.limit.set(SetOnce.positive(limit, "limit"));
+      this.limit.set(Limits.positive("limit", limit));
       return this;
     }
 
@@ -127,7 +128,7 @@ public final class StableCluster implements RecoveryStep<OnCluster<List<String>>
      * default.
      */
     public Builder stallLimit(Duration limit) {
-      stallLimit.set(SetOnce.positive(limit, "stallLimit"));
+      stallLimit.set(Limits.positive("stallLimit", limit));
       return this;
     }
 

@@ -8,7 +8,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.internal.connection.KeepAlive;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -173,6 +173,6 @@ class AwayHostIT {
   }
 
   private static <T> CompletableFuture<T> async(Supplier<T> work) {
-    return CompletableFuture.supplyAsync(work, task -> Blocking.daemon("test", task));
+    return CompletableFuture.supplyAsync(work, task -> DaemonThreads.start("test", task));
   }
 }

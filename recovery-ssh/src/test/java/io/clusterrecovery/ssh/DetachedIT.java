@@ -11,7 +11,7 @@ import io.clusterrecovery.DetachedCommand.OutputLine;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,7 +128,8 @@ class DetachedIT {
             .mapToObj(
                 i ->
                     CompletableFuture.supplyAsync(
-                        () -> host.start("once", command), work -> Blocking.daemon("test", work)))
+                        () -> host.start("once", command),
+                        work -> DaemonThreads.start("test", work)))
             .toList();
     List<CommandResult> results =
         starts.stream().map(s -> s.join().follow(0, LIMIT, line -> {})).distinct().toList();

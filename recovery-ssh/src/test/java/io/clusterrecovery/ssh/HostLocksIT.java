@@ -14,7 +14,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.testkit.LabHost;
 import java.nio.file.Path;
 import java.util.List;
@@ -143,7 +143,7 @@ class HostLocksIT {
       @Nullable String takeOver,
       CompletableFuture<Report> mine,
       CompletableFuture<Report> others) {
-    Blocking.daemon(
+    DaemonThreads.start(
         owner,
         () -> {
           try (SshHost host = ssh(survivor);

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh;
 
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.testkit.Fault;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
@@ -85,7 +85,7 @@ public final class OneHost implements ParameterResolver {
             }
             cutConnections();
           },
-          work -> Blocking.daemon("cut", work));
+          work -> DaemonThreads.start("cut", work));
     }
 
     @Override

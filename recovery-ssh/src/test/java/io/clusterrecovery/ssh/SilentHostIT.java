@@ -10,7 +10,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -137,7 +137,7 @@ class SilentHostIT {
     private final BlockingQueue<Boolean> ended = new LinkedBlockingQueue<>();
 
     FakePeer(Peer peer) throws IOException {
-      Blocking.daemon("fake-peer", () -> serve(peer));
+      DaemonThreads.start("fake-peer", () -> serve(peer));
     }
 
     int port() {

@@ -93,7 +93,7 @@ class SshHostBuilderTest {
     SshHostBuilder builder = complete().connectLimit(Duration.ofSeconds(1));
     assertThatIllegalStateException()
         .isThrownBy(() -> builder.user("root"))
-        .withMessage("user was already set to core");
+        .withMessage("user was already set to 'core'");
     assertThatIllegalStateException().isThrownBy(() -> builder.connectLimit(Duration.ofSeconds(2)));
   }
 

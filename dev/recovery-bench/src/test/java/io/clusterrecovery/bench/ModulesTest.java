@@ -1,15 +1,23 @@
 package io.clusterrecovery.bench;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules that keep the modules apart. */
@@ -17,6 +25,8 @@ class ModulesTest {
   private static final String BASE = "io.clusterrecovery";
   private static final List<String> TOOLS =
       List.of(BASE + ".testkit..", BASE + ".examples..", BASE + ".drill..", BASE + ".bench..");
+  private static final List<String> LIBRARY =
+      List.of("api", "ssh", "etcd", "k8s", "aws", "site", "otel", "temporal", "cli");
   private static final Map<String, List<String>> CLIENTS =
       Map.of(
           "ssh", List.of("com.jcraft..", "com.github.luben.."),
@@ -99,5 +109,38 @@ class ModulesTest {
   @Test
   void library_neverSleepsForAFixedTime() {
     noClasses().should().callMethod(Thread.class, "sleep", long.class).check(CLASSES);
+  }
+
+  /** Reads the sources, because the class path of this test lacks some published modules. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          SLF4J;         System\\.(getLogger|Logger)|java\\.util\\.logging;  LibraryLogs
+          HostScripts;   sh",\\s*"-c"|of\\(\\s*"-c",;                         CommandLine LocalShell
+          Resources;     getResourceAsStream;                                 ''
+          SetOnce;       class SetOnce;                                       ''
+          Sha256;        MessageDigest\\.getInstance;                         ''
+          Certificates;  CertificateFactory;                                  ''
+          IpAddresses;   InetAddress\\.getByName;                             ''
+          DaemonThreads; setDaemon\\(;                                        LiveLine
+          """)
+  void library_doesEachCommonJobInOneWay(String way, String byHand, String exempt)
+      throws IOException {
+    Pattern pattern = Pattern.compile(byHand);
+    List<String> found = new ArrayList<>();
+    for (String module : LIBRARY) {
+      try (Stream<Path> files = Files.walk(Checkout.module(module).resolve("src/main/java"))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          if (!file.toString().contains("/internal/shared/")
+              && pattern.matcher(Files.readString(file)).find()) {
+            found.add(file.getFileName().toString().replace(".java", ""));
+          }
+        }
+      }
+    }
+
+    assertThat(found).as("classes that should use " + way).isSubsetOf(exempt.split(" ", -1));
   }
 }

@@ -86,6 +86,18 @@ class PackagesTest {
   }
 
   @Test
+  void otherModules_useOnlyTheSharedInternalsOfTheApi() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(BASE, BASE + ".internal..")
+        .should()
+        .dependOnClassesThat(
+            JavaClass.Predicates.resideInAPackage(BASE + ".internal..")
+                .and(JavaClass.Predicates.resideOutsideOfPackage(BASE + ".internal.shared")))
+        .check(CLASSES);
+  }
+
+  @Test
   void internalClasses_useNoEntryPoint() {
     noClasses()
         .that()

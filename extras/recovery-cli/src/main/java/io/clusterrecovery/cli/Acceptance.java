@@ -1,7 +1,8 @@
 package io.clusterrecovery.cli;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunbookPlan;
 import java.io.PrintWriter;
@@ -42,13 +43,11 @@ final class Acceptance {
   boolean of(RunbookPlan plan) {
     if (fingerprint != null) {
       if (!fingerprint.equals(plan.fingerprint())) {
-        throw new RefusedException(
-            new Refusal(
-                Code.PLAN_DRIFTED,
-                "The accepted plan has the fingerprint %s, but the plan of now has %s."
-                    .formatted(fingerprint, plan.fingerprint()),
-                "Read the plan above. To carry it out, give its fingerprint."),
-            null);
+        throw refused(
+            Code.PLAN_DRIFTED,
+            "The accepted plan has the fingerprint %s, but the plan of now has %s."
+                .formatted(fingerprint, plan.fingerprint()),
+            "Read the plan above. To carry it out, give its fingerprint.");
       }
       return true;
     }

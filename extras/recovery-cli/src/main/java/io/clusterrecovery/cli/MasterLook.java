@@ -1,7 +1,7 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +43,7 @@ record MasterLook(Map<String, String> found) {
    */
   static MasterLook at(RemoteHost host, String kubeconfig) {
     Map<String, String> found = new HashMap<>();
-    host.run(Command.of("sh", "-c", LOOK, "sh", kubeconfig).asRoot())
+    host.run(HostScripts.sh(LOOK, kubeconfig).asRoot())
         .wholeOut()
         .lines()
         .map(line -> line.split("=", 2))

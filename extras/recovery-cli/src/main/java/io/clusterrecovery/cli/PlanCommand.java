@@ -16,15 +16,15 @@ import picocli.CommandLine.Mixin;
     },
     description = "Show what 'recover run' would do with the same options. Changes nothing.")
 final class PlanCommand implements Callable<Integer> {
-  @Mixin RecoveryOptions tonight = new RecoveryOptions();
+  @Mixin RecoveryOptions options = new RecoveryOptions();
   @Mixin SshOptions ssh = new SshOptions();
   @Mixin PlanDetail detail = new PlanDetail();
   @Mixin Output output = new Output();
 
   @Override
   public Integer call() {
-    SiteFile site = SiteFile.read(tonight.site);
-    try (RecoveryAssembler recovery = RecoveryAssembler.open(site, tonight, ssh)) {
+    SiteFile site = SiteFile.read(options.site);
+    try (RecoveryAssembler recovery = RecoveryAssembler.open(site, options, ssh)) {
       RunbookPlan plan = recovery.runbook().build().plan();
       if (output.json) {
         output.out().println(plan.toJson());

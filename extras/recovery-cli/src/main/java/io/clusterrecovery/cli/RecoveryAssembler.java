@@ -29,7 +29,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recovery of a site, with what was said for this run.
+ * Builds the recovery from a site file and the options of one run.
  *
  * <p>etcd and the API are reached through the survivor: a load balancer may still send to lost
  * masters, and their ports may be closed to this machine.
@@ -39,7 +39,7 @@ final class RecoveryAssembler implements AutoCloseable {
   private static final int API_PORT = 6443;
 
   private final SiteFile file;
-  private final RecoveryOptions tonight;
+  private final RecoveryOptions options;
   private final SshOptions ssh;
   private final SiteMaster survivor;
   private final Map<Master, RemoteHost> hosts = new HashMap<>();
@@ -47,11 +47,11 @@ final class RecoveryAssembler implements AutoCloseable {
   private @Nullable ApiTunnel tunnel;
   private @Nullable RecoverySite site;
 
-  private RecoveryAssembler(SiteFile file, RecoveryOptions tonight, SshOptions ssh) {
+  private RecoveryAssembler(SiteFile file, RecoveryOptions options, SshOptions ssh) {
     this.file = file;
-    this.tonight = tonight;
+    this.options = options;
     this.ssh = ssh;
-    this.survivor = tonight.survivor(file);
+    this.survivor = options.survivor(file);
   }
 
   /**
@@ -59,8 +59,8 @@ final class RecoveryAssembler implements AutoCloseable {
    *
    * @throws IllegalArgumentException if options and site file do not fit
    */
-  static RecoveryAssembler open(SiteFile file, RecoveryOptions tonight, SshOptions ssh) {
-    RecoveryAssembler recovery = new RecoveryAssembler(file, tonight, ssh);
+  static RecoveryAssembler open(SiteFile file, RecoveryOptions options, SshOptions ssh) {
+    RecoveryAssembler recovery = new RecoveryAssembler(file, options, ssh);
     boolean complete = false;
     try {
       recovery.site = recovery.description().build();
@@ -81,7 +81,7 @@ final class RecoveryAssembler implements AutoCloseable {
   /** {@return a runbook for the whole recovery} */
   Runbook.Builder runbook() {
     Runbook.Builder book = site().runbook("recover " + survivor.host().name());
-    tonight.apply(book);
+    options.apply(book);
     return book;
   }
 
@@ -103,18 +103,18 @@ final class RecoveryAssembler implements AutoCloseable {
   }
 
   private RecoverySiteBuilder description() {
-    List<Master> fresh = tonight.fresh(file);
-    Optional<Path> snapshot = tonight.source.file();
+    List<Master> fresh = options.fresh(file);
+    Optional<Path> snapshot = options.source.file();
     RecoverySiteBuilder description =
-        RecoverySite.on(tonight.platform(file))
+        RecoverySite.on(options.platform(file))
             .survivor(survivor.host())
-            .lost(tonight.lost.stream().map(n -> file.master(n).host()).toArray(Master[]::new))
-            .remaining(tonight.remaining(file).toArray(Master[]::new))
+            .lost(options.lost.stream().map(n -> file.master(n).host()).toArray(Master[]::new))
+            .remaining(options.remaining(file).toArray(Master[]::new))
             .hosts(this::host)
             .etcd(etcd())
             .kubernetes(kubernetes())
-            .restoring(restorer -> tonight.apply(restorer, file));
-    if (tonight.replaceMachines) {
+            .restoring(restorer -> options.apply(restorer, file));
+    if (options.replaceMachines) {
       description.replacingMachines();
     } else if (fresh.isEmpty()) {
       description.withoutNewMasters();
@@ -122,13 +122,13 @@ final class RecoveryAssembler implements AutoCloseable {
       description.masters(fresh.toArray(Master[]::new));
     }
     snapshot.ifPresent(description::fromSnapshot);
-    if (tonight.requireWitness) {
+    if (options.requireWitness) {
       description.requireWitness();
     }
     file.backups().ifPresent(description::backupsIn);
     addPeerUrls(description, fresh);
     if (!file.aws().keys().isEmpty()) {
-      addCloud(description, tonight.replaceMachines ? tonight.lost.size() : fresh.size());
+      addCloud(description, options.replaceMachines ? options.lost.size() : fresh.size());
     }
     return description;
   }
@@ -226,12 +226,12 @@ final class RecoveryAssembler implements AutoCloseable {
    * @param fresh how many new masters there will be
    */
   private List<SiteMaster> places(int fresh) {
-    if (fresh > tonight.lost.size()) {
+    if (fresh > options.lost.size()) {
       throw new IllegalArgumentException(
-          "there are %d new masters, but only %d lost ones".formatted(fresh, tonight.lost.size()));
+          "there are %d new masters, but only %d lost ones".formatted(fresh, options.lost.size()));
     }
     List<SiteMaster> places = new ArrayList<>(List.of(survivor));
-    tonight.lost.stream().limit(fresh).map(file::master).forEach(places::add);
+    options.lost.stream().limit(fresh).map(file::master).forEach(places::add);
     return places;
   }
 
@@ -246,8 +246,8 @@ final class RecoveryAssembler implements AutoCloseable {
 
   /** A new master may have the name and the address of a lost one. */
   private boolean isLost(Master master) {
-    return tonight.lost.stream().anyMatch(name -> file.master(name).host().equals(master))
-        && !tonight.fresh(file).contains(master);
+    return options.lost.stream().anyMatch(name -> file.master(name).host().equals(master))
+        && !options.fresh(file).contains(master);
   }
 
   /** A new master may have the name of a lost one, and another address. */

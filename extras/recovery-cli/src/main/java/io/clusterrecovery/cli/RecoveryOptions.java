@@ -19,7 +19,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What a person says anew for each recovery. A site file cannot say it. */
+/** The options that the operator gives for each recovery. A site file cannot contain them. */
 final class RecoveryOptions {
   /** Between the parts of a list. */
   static final String COMMA = "\\s*,\\s*";

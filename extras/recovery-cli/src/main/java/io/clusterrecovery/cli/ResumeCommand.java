@@ -1,8 +1,9 @@
 package io.clusterrecovery.cli;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
@@ -117,11 +118,9 @@ final class ResumeCommand implements Callable<Integer> {
   }
 
   private static RefusedException ended(StoredRun run, String how) {
-    return new RefusedException(
-        new Refusal(
-            Code.RUN_ENDED,
-            "Run %s %s, so its plan counts no more.".formatted(run.name(), how),
-            "For a new recovery, use 'recover run'. It shows a new plan and asks."),
-        null);
+    return refused(
+        Code.RUN_ENDED,
+        "Run %s %s, so its plan counts no more.".formatted(run.name(), how),
+        "For a new recovery, use 'recover run'. It shows a new plan and asks.");
   }
 }

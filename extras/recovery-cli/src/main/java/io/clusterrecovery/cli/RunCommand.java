@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
       "Without new masters, only quorum is restored. Run it again with them later."
     })
 final class RunCommand implements Callable<Integer> {
-  @Mixin RecoveryOptions tonight = new RecoveryOptions();
+  @Mixin RecoveryOptions options = new RecoveryOptions();
   @Mixin SshOptions ssh = new SshOptions();
   @Mixin Acceptance acceptance = new Acceptance();
   @Mixin PlanDetail detail = new PlanDetail();
@@ -31,8 +31,8 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    SiteFile site = SiteFile.read(tonight.site);
-    try (RecoveryAssembler recovery = RecoveryAssembler.open(site, tonight, ssh)) {
+    SiteFile site = SiteFile.read(options.site);
+    try (RecoveryAssembler recovery = RecoveryAssembler.open(site, options, ssh)) {
       Recording recording = new Recording(output, acceptance.interactive());
       RunbookPlan plan = recording.asking(recovery.runbook()).build().plan();
       return recording.decide(plan, detail, acceptance, () -> run(recovery, recording, plan));
@@ -49,6 +49,6 @@ final class RunCommand implements Callable<Integer> {
   private Asked asked() {
     List<String> arguments =
         output.command.commandLine().getParseResult().originalArgs().stream().toList();
-    return new Asked(arguments, Path.of("").toAbsolutePath(), tonight.site);
+    return new Asked(arguments, Path.of("").toAbsolutePath(), options.site);
   }
 }

@@ -28,28 +28,28 @@ final class StoredRunOptions {
    */
   static RecoveryAssembler open(StoredRun run, SshOptions ssh, List<String> fresh)
       throws IOException {
-    RecoveryOptions tonight = asked(run, ssh);
+    RecoveryOptions options = asked(run, ssh);
     SiteFile site = site(run);
     List<String> corrected = fresh.isEmpty() ? run.correctedNewMasters() : fresh;
     if (!corrected.isEmpty()) {
-      tonight.fresh = corrected;
+      options.fresh = corrected;
     }
     try {
-      tonight.fresh(site);
+      options.fresh(site);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "%s. To correct it: recover resume %s --new NAME=ADDRESS"
               .formatted(FailureText.of(e), run.name()),
           e);
     }
-    return RecoveryAssembler.open(site, tonight, ssh);
+    return RecoveryAssembler.open(site, options, ssh);
   }
 
   /** {@return the recovery for a rollback} A mistake in a new master must not prevent that. */
   static RecoveryAssembler openWithoutNewMasters(StoredRun run, SshOptions ssh) throws IOException {
-    RecoveryOptions tonight = asked(run, ssh);
-    tonight.fresh = List.of();
-    return RecoveryAssembler.open(site(run), tonight, ssh);
+    RecoveryOptions options = asked(run, ssh);
+    options.fresh = List.of();
+    return RecoveryAssembler.open(site(run), options, ssh);
   }
 
   /** Also adds the run's options for SSH to those of now. */
@@ -60,7 +60,7 @@ final class StoredRunOptions {
     RunCommand command = requireNonNull(line.getSubcommands().get("run")).getCommand();
     ssh.askSudo |= command.ssh.askSudo;
     ssh.config = ssh.config == null ? command.ssh.config : ssh.config;
-    return command.tonight;
+    return command.options;
   }
 
   private static SiteFile site(StoredRun run) throws IOException {

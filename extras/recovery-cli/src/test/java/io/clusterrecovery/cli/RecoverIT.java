@@ -76,19 +76,19 @@ class RecoverIT {
     typed.recover("survivors", "master-0", "--snapshot=snapshot.db");
     assertThat(typed.out()).startsWith("recommended      master-0");
 
-    String[] tonight = {
+    String[] options = {
       "site.yaml",
       "--lost=master-1",
       "--snapshot=" + folder.resolve("snapshot.db"),
       "--new=master-2=" + fresh.address(),
     };
-    typed.recover(with(tonight, "plan", "--json"));
+    typed.recover(with(options, "plan", "--json"));
     assertThat(RunbookPlan.fromJson(typed.out()).refusals()).isEmpty();
     // First to the plan, then to the release of the controllers.
     answering(
         "yes\nno\n",
         () ->
-            assertThat(typed.status(with(tonight, "run", "--verbose")))
+            assertThat(typed.status(with(options, "run", "--verbose")))
                 .as(typed.out())
                 .isEqualTo(5));
     assertThat(typed.out()).contains("release the controllers", "What remains to do");
@@ -99,7 +99,7 @@ class RecoverIT {
     answering("no\n", () -> assertThat(typed.status("resume", run)).as(typed.out()).isEqualTo(5));
     assertThat(typed.out()).containsPattern("restore quorum +DONE");
 
-    answering("yes\nyes\n", () -> typed.recover("resume", run, tonight[3]));
+    answering("yes\nyes\n", () -> typed.recover("resume", run, options[3]));
     assertThat(typed.out()).contains("continues run", "master-2 at " + fresh.address());
 
     assertThat(typed.nodes(survivor))

@@ -48,9 +48,9 @@ class RecoverOpenShift4IT {
               "  master-1: ",
               "The usual kubeconfig on the masters is used")
           .doesNotContain("etcd:\n");
-      String[] tonight = {"site.yaml", "--lost=master-1", "--own-data"};
-      typed.recover(with(tonight, "plan"));
-      assertThat(brokenOff(survivor, () -> typed.status(with(tonight, "run")))).isEqualTo(5);
+      String[] options = {"site.yaml", "--lost=master-1", "--own-data"};
+      typed.recover(with(options, "plan"));
+      assertThat(brokenOff(survivor, () -> typed.status(with(options, "run")))).isEqualTo(5);
       typed.recover("report");
       typed.recover("resume", typed.out().split(" ", 2)[0]);
 
@@ -74,7 +74,7 @@ class RecoverOpenShift4IT {
       LabHost fourth = lab.create("master-4");
 
       typed.recover("init", "master-0", "-o", "site.yaml");
-      String[] tonight = {
+      String[] options = {
         "site.yaml",
         "--lost=master-1,master-2",
         "--snapshot=" + snapshot,
@@ -82,7 +82,7 @@ class RecoverOpenShift4IT {
         "--new=master-3=" + third.address(),
         "--new=master-4=" + fourth.address(),
       };
-      answering("yes\n", () -> typed.recover(with(tonight, "run")));
+      answering("yes\n", () -> typed.recover(with(options, "run")));
 
       assertThat(typed.nodes(survivor))
           .containsPattern("master-0 +Ready")

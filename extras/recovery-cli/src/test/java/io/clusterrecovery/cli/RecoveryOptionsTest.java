@@ -24,24 +24,24 @@ class RecoveryOptionsTest {
   /** That file can be given once. */
   @Test
   void platform_secondFileOfABackup_isTheOneThatIsRestored() throws Exception {
-    RecoveryOptions tonight =
+    RecoveryOptions options =
         typed("--lost=b,c", "--snapshot=snapshot.db", "--static-resources=other/files.tar.gz");
     OpenShift4Scripts scripts =
         (OpenShift4Scripts)
-            tonight.platform(site("openshift4")).restoreMethod(mock(RecoverySite.class));
+            options.platform(site("openshift4")).restoreMethod(mock(RecoverySite.class));
 
     Path another = Path.of("another.tar.gz");
     assertThatThrownBy(() -> scripts.staticResources(another))
         .hasMessage(
-            "staticResources was set to '%s' already", folder.resolve("other/files.tar.gz"));
+            "staticResources was already set to '%s'", folder.resolve("other/files.tar.gz"));
   }
 
   @Test
   void platform_secondFileWhereBackupsHaveOne_isRefused() throws Exception {
-    RecoveryOptions tonight =
+    RecoveryOptions options =
         typed("--lost=b,c", "--snapshot=snapshot.db", "--static-resources=files.tar.gz");
     SiteFile site = site("kubeadm");
-    assertThatThrownBy(() -> tonight.platform(site))
+    assertThatThrownBy(() -> options.platform(site))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
             "a backup of the platform 'kubeadm' has one file. Leave out --static-resources");
@@ -56,10 +56,10 @@ class RecoveryOptionsTest {
 
   @Test
   void lists_withCommasAndBlanks_areTakenApart() throws Exception {
-    RecoveryOptions tonight = typed("--lost=b, c", "--own-data", "--new=d=10.0.0.4, b = 10.0.0.2");
+    RecoveryOptions options = typed("--lost=b, c", "--own-data", "--new=d=10.0.0.4, b = 10.0.0.2");
 
-    assertThat(tonight.lost).containsExactly("b", "c");
-    assertThat(tonight.fresh(site("kubeadm")))
+    assertThat(options.lost).containsExactly("b", "c");
+    assertThat(options.fresh(site("kubeadm")))
         .containsExactly(new Master("d", "10.0.0.4"), new Master("b", "10.0.0.2"));
   }
 
@@ -77,10 +77,10 @@ class RecoveryOptionsTest {
         "d=10.0.0.4,e=10.0.0.4|the address of d at 10.0.0.4"
       })
   void fresh_masterThatCannotJoin_isRefused(String fresh, String message) throws Exception {
-    RecoveryOptions tonight = typed("--lost=b", "--survivor=a", "--own-data", "--new=" + fresh);
+    RecoveryOptions options = typed("--lost=b", "--survivor=a", "--own-data", "--new=" + fresh);
     SiteFile site = site("kubeadm");
 
-    assertThatThrownBy(() -> tonight.fresh(site))
+    assertThatThrownBy(() -> options.fresh(site))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);
   }
@@ -99,7 +99,7 @@ class RecoveryOptionsTest {
     CommandLine line = Recover.commandLine(folder);
     line.parseArgs(TypedCommands.with(options, "run", "site.yaml"));
     RunCommand run = requireNonNull(line.getSubcommands().get("run")).getCommand();
-    return run.tonight;
+    return run.options;
   }
 
   private SiteFile site(String platform) throws IOException {

@@ -62,14 +62,14 @@ class ReleasedRunIT {
   @Test
   void resume_releasedRunWithANewMaster_asksAgainAndRecovers() throws Exception {
     String address = lab.create("master-2").address();
-    String[] tonight = {
+    String[] options = {
       "site.yaml", "--lost=master-1", "--snapshot=snapshot.db", "--new=master-2=" + address
     };
     assertFieldsAreKept("survivors", "master-0", "--snapshot=snapshot.db", "--json");
-    String plan = assertFieldsAreKept(with(tonight, "plan", "--json"));
+    String plan = assertFieldsAreKept(with(options, "plan", "--json"));
     assertThat(RunbookPlan.fromJson(plan).refusals()).isEmpty();
 
-    String run = begunAndKilled(tonight);
+    String run = begunAndKilled(options);
     assertFieldsAreKept("report", "--json");
 
     // The released plan did not show the new master's address.
@@ -117,8 +117,8 @@ class ReleasedRunIT {
   }
 
   /** {@return the name of the run} At a terminal, it holds the controllers. */
-  private String begunAndKilled(String... tonight) throws Exception {
-    Process running = start(true, with(tonight, "run"));
+  private String begunAndKilled(String... options) throws Exception {
+    Process running = start(true, with(options, "run"));
     try {
       running.getOutputStream().write("yes\n".getBytes(UTF_8));
       running.getOutputStream().flush();

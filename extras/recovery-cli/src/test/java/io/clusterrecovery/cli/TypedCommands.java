@@ -63,8 +63,8 @@ final class TypedCommands implements AutoCloseable {
   }
 
   /** {@return a command with further arguments} */
-  static String[] with(String[] tonight, String... command) {
-    return Stream.concat(Stream.of(command), Stream.of(tonight)).toArray(String[]::new);
+  static String[] with(String[] options, String... command) {
+    return Stream.concat(Stream.of(command), Stream.of(options)).toArray(String[]::new);
   }
 
   /** Runs something in front of a person who types that. */

@@ -8,6 +8,7 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.StepRef;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.MemberRemover;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.EtcdSecrets;

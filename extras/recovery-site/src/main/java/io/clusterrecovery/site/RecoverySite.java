@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.LoggerFactory;
 
 /**
  * A control plane that has lost most of its masters, described so that the whole recovery can be
@@ -120,8 +121,8 @@ public final class RecoverySite implements AutoCloseable {
       return Optional.ofNullable(hosts.computeIfAbsent(master, settings.hosts()))
           .filter(host -> !host.equals(host(survivor())));
     } catch (RuntimeException e) {
-      System.getLogger(RecoverySite.class.getName())
-          .log(System.Logger.Level.DEBUG, "there is no host for the lost " + master, e);
+      LoggerFactory.getLogger(RecoverySite.class)
+          .debug("there is no host for the lost " + master, e);
       return Optional.empty();
     }
   }

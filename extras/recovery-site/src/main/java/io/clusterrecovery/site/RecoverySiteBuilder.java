@@ -11,6 +11,7 @@ import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.Witness;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.MachineReplacer;
 import io.clusterrecovery.k8s.Requester;
@@ -123,7 +124,7 @@ public final class RecoverySiteBuilder {
    *     throw
    */
   public RecoverySiteBuilder hosts(Function<Master, ? extends RemoteHost> hosts) {
-    this.hosts = SetOnce.value("hosts", this.hosts, requireNonNull(hosts, "hosts")::apply);
+    this.hosts = SetOnce.value("hosts", this.hosts, hosts::apply);
     return this;
   }
 

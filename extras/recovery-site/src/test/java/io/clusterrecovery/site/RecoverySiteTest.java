@@ -272,7 +272,7 @@ class RecoverySiteTest {
     Path other = Path.of("other.db");
     assertThatThrownBy(() -> description.fromSnapshot(other))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessage("fromSnapshot was set to 'snapshot.db' already");
+        .hasMessage("fromSnapshot was already set to 'snapshot.db'");
   }
 
   private RecoverySiteBuilder described(SitePlatform platform) {

@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit;
 
 import com.sun.net.httpserver.HttpServer;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.testkit.internal.aws.AwsBalancerConfig;
 import io.clusterrecovery.testkit.internal.aws.AwsBootstrap;
 import io.clusterrecovery.testkit.internal.aws.AwsCallLog;
@@ -12,7 +13,6 @@ import io.clusterrecovery.testkit.internal.aws.AwsRoute53;
 import io.clusterrecovery.testkit.internal.aws.AwsSettings;
 import io.clusterrecovery.testkit.internal.aws.AwsTarget;
 import io.clusterrecovery.testkit.internal.aws.AwsTargets;
-import io.clusterrecovery.testkit.internal.aws.AwsThreads;
 import io.clusterrecovery.testkit.internal.aws.AwsTimer;
 import io.clusterrecovery.testkit.internal.aws.AwsZoneChanges;
 import io.clusterrecovery.testkit.internal.aws.AwsZoneFiles;
@@ -57,8 +57,8 @@ public final class AwsSimulator implements AutoCloseable {
     this.timer = new AwsTimer(settings.clock());
     this.server = server;
     this.faults = new AwsFaultState();
-    this.requests = Executors.newCachedThreadPool(AwsThreads.named("aws-request"));
-    this.checks = Executors.newCachedThreadPool(AwsThreads.named("aws-check"));
+    this.requests = Executors.newCachedThreadPool(DaemonThreads.named("aws-request"));
+    this.checks = Executors.newCachedThreadPool(DaemonThreads.named("aws-check"));
     MotoClient client = new MotoClient(moto.uri());
     this.made = new AwsBootstrap(client, settings).run();
     AwsZoneFiles zone = new AwsZoneFiles(settings.dir());

@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit;
 
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.testkit.internal.lab.LabPki;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import java.io.BufferedReader;
@@ -130,9 +131,7 @@ public final class Bind implements AutoCloseable {
   private static Bind started(Bind bind) {
     CompletableFuture<Boolean> running = new CompletableFuture<>();
     StringBuilder said = new StringBuilder();
-    Thread reader = new Thread(() -> read(bind.named, running, said), "bind-log");
-    reader.setDaemon(true);
-    reader.start();
+    DaemonThreads.start("bind-log", () -> read(bind.named, running, said));
     try {
       if (running.get(START_LIMIT_SECONDS, TimeUnit.SECONDS)) {
         return bind;

@@ -14,7 +14,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.testkit.internal.machine.TestDigests;
+import io.clusterrecovery.internal.shared.Sha256;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +88,7 @@ interface CommandsContract extends HostContract {
       bytes[i] = (byte) (i * 31 + i / 251);
     }
     try (RemoteHost host = openHost()) {
-      String digest = TestDigests.sha256(bytes);
+      String digest = Sha256.hex(bytes);
       Command sum = Command.of("sha256sum");
       assertThat(host.run(sum.stdin(Secret.of(bytes))).out()).startsWith(digest);
       assertThat(host.run(sum.asRoot().stdin(Secret.of(bytes))).out()).startsWith(digest);

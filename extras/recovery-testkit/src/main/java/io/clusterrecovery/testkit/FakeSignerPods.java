@@ -1,10 +1,9 @@
 package io.clusterrecovery.testkit;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.SignerPods;
 import java.time.Duration;
@@ -118,8 +117,7 @@ public final class FakeSignerPods implements SignerPods {
 
   private void requireAnswer() {
     if (silent) {
-      throw new RefusedException(
-          new Refusal(Code.API_UNREACHABLE, "The fake API is silent.", "Let it speak."), null);
+      throw refused(Code.API_UNREACHABLE, "The fake API is silent.", "Let it speak.");
     }
   }
 

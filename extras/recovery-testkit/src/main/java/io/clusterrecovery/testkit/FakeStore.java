@@ -1,10 +1,10 @@
 package io.clusterrecovery.testkit;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.ApiServerLease;
 import io.clusterrecovery.ClusterStore;
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -97,8 +97,7 @@ public final class FakeStore implements ClusterStore {
 
   private void requireAnswer() {
     if (silent) {
-      throw new RefusedException(
-          new Refusal(Code.ETCD_UNREACHABLE, "The fake store is silent.", "Let it speak."), null);
+      throw refused(Code.ETCD_UNREACHABLE, "The fake store is silent.", "Let it speak.");
     }
   }
 

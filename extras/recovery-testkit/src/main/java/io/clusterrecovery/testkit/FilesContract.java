@@ -8,7 +8,7 @@ import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.testkit.internal.machine.TestDigests;
+import io.clusterrecovery.internal.shared.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ interface FilesContract extends HostContract {
       String folder = HostContract.newFolder(host);
       String to = folder + "/new folder/it's there";
       RemoteFile there = host.upload(Upload.of(file, to).mode("0640"), told::add);
-      assertThat(there).isEqualTo(new RemoteFile(to, bytes.length, TestDigests.sha256(bytes)));
+      assertThat(there).isEqualTo(new RemoteFile(to, bytes.length, Sha256.hex(bytes)));
       String look = "stat -c '%a %u %g' \"$1\"; sha256sum <\"$1\"; ls -A \"${1%/*}\"";
       assertThat(HostContract.asRoot(host, look, to))
           .isEqualTo("640 0 0\n" + there.sha256() + "  -\nit's there");
@@ -59,9 +59,9 @@ interface FilesContract extends HostContract {
       byte[] other = content(1_000_000);
       other[500_000]++;
       Files.write(file, other);
-      assertThat(host.upload(upload, progress -> {}).sha256()).isEqualTo(TestDigests.sha256(other));
+      assertThat(host.upload(upload, progress -> {}).sha256()).isEqualTo(Sha256.hex(other));
       assertThat(HostContract.asRoot(host, "sha256sum <\"$1\"", upload.to()))
-          .startsWith(TestDigests.sha256(other));
+          .startsWith(Sha256.hex(other));
       HostContract.asRoot(host, "rm -r \"$1\"", folder);
     }
   }

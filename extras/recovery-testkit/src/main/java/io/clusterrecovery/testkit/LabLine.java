@@ -1,19 +1,17 @@
 package io.clusterrecovery.testkit;
 
+import io.clusterrecovery.internal.shared.Resources;
+import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.testkit.internal.machine.Await;
 import io.clusterrecovery.testkit.internal.machine.Exec;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -70,8 +68,8 @@ public final class LabLine implements AutoCloseable {
   }
 
   private static Path program() {
-    byte[] source = source();
-    Path program = LabPaths.cache().resolve("link-" + digest(source));
+    byte[] source = Resources.text(LabLine.class, SOURCE).getBytes(StandardCharsets.UTF_8);
+    Path program = LabPaths.cache().resolve("link-" + Sha256.hex(source, 12));
     if (!Files.exists(program)) {
       compile(source, program);
     }
@@ -85,26 +83,6 @@ public final class LabLine implements AutoCloseable {
       Files.move(aside, program, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private static byte[] source() {
-    try (InputStream in = LabLine.class.getResourceAsStream(SOURCE)) {
-      if (in == null) {
-        throw new IllegalStateException(SOURCE + " is missing from the test kit's jar");
-      }
-      return in.readAllBytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static String digest(byte[] source) {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(source);
-      return HexFormat.of().formatHex(digest, 0, 6);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
     }
   }
 }

@@ -16,7 +16,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.testkit.internal.machine.TestDigests;
+import io.clusterrecovery.internal.shared.Sha256;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -167,7 +167,7 @@ class FakeHostTest implements TunnelContract {
     Path file = Files.writeString(dir.resolve("local"), "content");
     RemoteFile there = host.upload(Upload.of(file, "/srv/file"), progress -> {});
     assertThat(there)
-        .isEqualTo(new RemoteFile("/srv/file", 7, TestDigests.sha256("content".getBytes(UTF_8))));
+        .isEqualTo(new RemoteFile("/srv/file", 7, Sha256.hex("content".getBytes(UTF_8))));
     assertThat(host.download("/srv/file", dir.resolve("back"), progress -> {})).isEqualTo(there);
     assertThat(dir.resolve("back")).hasContent("content");
     assertThat(Files.getPosixFilePermissions(dir.resolve("back"))).hasSize(2);

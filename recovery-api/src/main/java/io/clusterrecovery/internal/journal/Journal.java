@@ -1,11 +1,12 @@
 package io.clusterrecovery.internal.journal;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.JournalStore;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -245,10 +246,5 @@ public final class Journal implements AutoCloseable {
       Object journal, String how, String next, @Nullable Exception cause) {
     String found = "The journal " + journal + " " + how + ".";
     return refused(Code.JOURNAL_UNUSABLE, found, next, cause);
-  }
-
-  private static RefusedException refused(
-      Code code, String found, String next, @Nullable Exception cause) {
-    return new RefusedException(new Refusal(code, found, next), cause);
   }
 }

@@ -8,6 +8,8 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
 import java.util.List;
@@ -66,12 +68,7 @@ public final class JournalCopier implements AutoCloseable {
     this.run = run;
     this.tell = tell;
     this.thread =
-        Executors.newSingleThreadExecutor(
-            work -> {
-              Thread copying = new Thread(work, "journal copy to " + host.name());
-              copying.setDaemon(true);
-              return copying;
-            });
+        Executors.newSingleThreadExecutor(DaemonThreads.named("journal copy to " + host.name()));
   }
 
   /**
@@ -110,18 +107,9 @@ public final class JournalCopier implements AutoCloseable {
       return; // a later one holds all of this
     }
     try (Secret secret = Secret.of(content)) {
-      CommandResult result =
-          host.run(
-              Command.of(
-                      "/bin/sh",
-                      "-c",
-                      SCRIPT,
-                      "cluster-recovery",
-                      folder(run),
-                      String.valueOf(content.length))
-                  .asRoot()
-                  .stdin(secret)
-                  .limit(LIMIT));
+      List<String> arguments = List.of(folder(run), String.valueOf(content.length));
+      Command copy = HostScripts.command("/bin/sh", "cluster-recovery", SCRIPT, arguments);
+      CommandResult result = host.run(copy.asRoot().stdin(secret).limit(LIMIT));
       if (!result.succeeded()) {
         throw new StepFailedException(
             Code.COMMAND_FAILED,

@@ -7,6 +7,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -79,11 +80,9 @@ final class HostLock {
    * @return empty if it says so now, else what it says instead; empty text if there is none
    */
   Optional<String> set(String expected, String wanted) {
-    CommandResult result =
-        host.run(
-            Command.of("/bin/sh", "-c", SCRIPT, "cluster-recovery", expected, wanted, FILE)
-                .asRoot()
-                .limit(LIMIT));
+    List<String> arguments = List.of(expected, wanted, FILE);
+    Command set = HostScripts.command("/bin/sh", "cluster-recovery", SCRIPT, arguments);
+    CommandResult result = host.run(set.asRoot().limit(LIMIT));
     if (result.succeeded()) {
       return Optional.empty();
     }

@@ -1,12 +1,13 @@
 package io.clusterrecovery.internal.locks;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Fleet;
 import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
@@ -118,28 +119,28 @@ public final class HostLocks {
             .observe("reading the lock", host -> new HostLock(host).seen());
     wanted.putAll(unseen);
     unseen.clear();
-    Map<String, LockAction> moves = new LinkedHashMap<>();
-    looks.results().forEach((host, seen) -> moves.put(host, rules.decide(host, seen)));
-    looks.results().forEach((host, seen) -> keep(host, seen, moves.get(host)));
+    Map<String, LockAction> actions = new LinkedHashMap<>();
+    looks.results().forEach((host, seen) -> actions.put(host, rules.decide(host, seen)));
+    looks.results().forEach((host, seen) -> keep(host, seen, actions.get(host)));
     if (plan.satisfied()) {
-      seeAgain(moves);
+      seeAgain(actions);
     }
-    return LockShown.in(plan, moves, looks.failures());
+    return LockShown.in(plan, actions, looks.failures());
   }
 
   /** What is held from before is given back by this run, also if it has nothing left to change. */
-  private void keep(String host, String seen, @Nullable LockAction move) {
+  private void keep(String host, String seen, @Nullable LockAction action) {
     RemoteHost there = wanted.get(host);
-    if (move instanceof LockAction.Keep && there != null) {
+    if (action instanceof LockAction.Keep && there != null) {
       held.put(host, new Held(there, seen));
     }
   }
 
   /** Whoever has nothing to change is not refused for another's lock; the next one may be. */
-  private void seeAgain(Map<String, LockAction> moves) {
+  private void seeAgain(Map<String, LockAction> actions) {
     wanted.forEach(
         (host, there) -> {
-          if (moves.get(host) instanceof LockAction.Refuse) {
+          if (actions.get(host) instanceof LockAction.Refuse) {
             unseen.put(host, there);
           }
         });
@@ -183,9 +184,7 @@ public final class HostLocks {
       return takenFrom(host, new HostLock(host).seen(), tell);
     } catch (RecoveryException e) {
       if (!AWAY.contains(e.code())) {
-        throw e instanceof RefusedException
-            ? e
-            : new RefusedException(new Refusal(e.code(), e.found(), e.next()), e);
+        throw e instanceof RefusedException ? e : refused(e.code(), e.found(), e.next(), e);
       }
       tell.accept(LockShown.unlocked(host.name(), e));
       return false;
@@ -196,19 +195,19 @@ public final class HostLocks {
   private boolean takenFrom(RemoteHost host, String first, Consumer<String> tell) {
     String seen = first;
     for (int i = 0; i < TRIES; i++) {
-      LockAction move = rules.decide(host.name(), seen);
-      if (move instanceof LockAction.Refuse refuse) {
+      LockAction action = rules.decide(host.name(), seen);
+      if (action instanceof LockAction.Refuse refuse) {
         throw new RefusedException(refuse.why(), null);
       }
-      if (move instanceof LockAction.Keep) {
+      if (action instanceof LockAction.Keep) {
         held.put(host.name(), new Held(host, seen));
         return false;
       }
-      String mine = entry(move).text();
+      String mine = entry(action).text();
       Optional<String> instead = new HostLock(host).set(seen, mine);
       if (instead.isEmpty()) {
         held.put(host.name(), new Held(host, mine));
-        LockShown.taken(host.name(), move).ifPresent(tell);
+        LockShown.taken(host.name(), action).ifPresent(tell);
         return true;
       }
       seen = instead.get();
@@ -217,11 +216,11 @@ public final class HostLocks {
         "The lock on %s was changed by other runs %d times in the meantime."
             .formatted(host.name(), TRIES);
     String next = "Find out who else works on this host, then run the step again.";
-    throw new RefusedException(new Refusal(Code.HOST_LOCKED, found, next), null);
+    throw refused(Code.HOST_LOCKED, found, next);
   }
 
-  private LockEntry entry(LockAction move) {
-    String from = move instanceof LockAction.TakeOver over ? over.from() : null;
+  private LockEntry entry(LockAction action) {
+    String from = action instanceof LockAction.TakeOver over ? over.from() : null;
     return new LockEntry(
         run.value(),
         operator.owner(),

@@ -3,7 +3,7 @@ package io.clusterrecovery.internal.locks;
 import io.clusterrecovery.Refusal;
 import java.util.Optional;
 
-/** What is to be done about the lock of a host before anything there is changed. */
+/** The action that a run takes on a host's lock before it changes the host. */
 sealed interface LockAction {
 
   /**

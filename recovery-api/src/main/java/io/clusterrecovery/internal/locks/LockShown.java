@@ -14,26 +14,26 @@ final class LockShown {
    * nothing needs no lock, and is not refused for one.
    */
   static Plan in(
-      Plan plan, Map<String, LockAction> moves, Map<String, RecoveryException> failures) {
+      Plan plan, Map<String, LockAction> actions, Map<String, RecoveryException> failures) {
     Plan.Builder shown = Plan.of(plan.operation(), plan.target()).addAll(plan);
-    moves.forEach((host, move) -> show(shown, host, move, plan.satisfied()));
+    actions.forEach((host, action) -> show(shown, host, action, plan.satisfied()));
     failures.forEach((host, e) -> shown.note(unlocked(host, e)));
     return shown.build();
   }
 
-  private static void show(Plan.Builder shown, String host, LockAction move, boolean satisfied) {
-    if (move instanceof LockAction.Refuse refuse) {
+  private static void show(Plan.Builder shown, String host, LockAction action, boolean satisfied) {
+    if (action instanceof LockAction.Refuse refuse) {
       if (satisfied) {
         shown.note(refuse.why().found());
       } else {
         shown.refuse(refuse.why());
       }
-    } else if (move instanceof LockAction.TakeOver over) {
+    } else if (action instanceof LockAction.TakeOver over) {
       shown.forced(forced(host, over.from()));
-    } else if (move instanceof LockAction.Keep keep) {
+    } else if (action instanceof LockAction.Keep keep) {
       keep.tookOverFrom().ifPresent(from -> shown.forced(forced(host, from)));
     } else {
-      taken(host, move).ifPresent(shown::note);
+      taken(host, action).ifPresent(shown::note);
     }
   }
 
@@ -42,12 +42,12 @@ final class LockShown {
   }
 
   /** {@return what is worth telling of a lock that is taken so} */
-  static Optional<String> taken(String host, LockAction move) {
-    if (move instanceof LockAction.TakeOver over) {
+  static Optional<String> taken(String host, LockAction action) {
+    if (action instanceof LockAction.TakeOver over) {
       String was = LockEntry.of(over.seen()).words();
       return Optional.of("%s was %s. This run has taken the lock over.".formatted(host, was));
     }
-    if (move instanceof LockAction.Take take && !take.seen().isEmpty()) {
+    if (action instanceof LockAction.Take take && !take.seen().isEmpty()) {
       String line = "%s has an old lock of run %s, which has ended. The lock is replaced.";
       return Optional.of(line.formatted(host, LockEntry.of(take.seen()).run()));
     }

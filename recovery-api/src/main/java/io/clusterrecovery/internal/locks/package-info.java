@@ -1,8 +1,4 @@
-/**
- * Locks on hosts, which keep two recoveries apart.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Locks on hosts, which keep two recoveries apart. */
 @NullMarked
 package io.clusterrecovery.internal.locks;
 

@@ -4,14 +4,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.HostState;
-import java.io.ByteArrayInputStream;
-import java.security.cert.Certificate;
+import io.clusterrecovery.internal.shared.Certificates;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,22 +49,12 @@ final class CertificateTexts {
     texts.forEach(
         (path, text) -> {
           try {
-            spans.add(span(path, parse(text.toString())));
+            spans.add(span(path, Certificates.all(text.toString().strip().getBytes(US_ASCII))));
           } catch (CertificateException e) {
             unread.add(path + ": " + FailureText.of(e));
           }
         });
     return spans;
-  }
-
-  private static List<X509Certificate> parse(String pem) throws CertificateException {
-    CertificateFactory factory = CertificateFactory.getInstance("X.509");
-    Collection<? extends Certificate> all =
-        factory.generateCertificates(new ByteArrayInputStream(pem.strip().getBytes(US_ASCII)));
-    if (all.isEmpty()) {
-      throw new CertificateException("no certificate found");
-    }
-    return all.stream().map(X509Certificate.class::cast).toList();
   }
 
   private static HostState.CertificateSpan span(String path, List<X509Certificate> all) {

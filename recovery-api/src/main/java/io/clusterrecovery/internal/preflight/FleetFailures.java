@@ -1,10 +1,10 @@
 package io.clusterrecovery.internal.preflight;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.internal.text.Durations;
@@ -29,7 +29,7 @@ final class FleetFailures {
     String next =
         "Read the stack trace and correct the cause, then try again. Please also report this error:"
             + " it should have its own code.";
-    return new RefusedException(new Refusal(Code.UNEXPECTED, found, next), cause);
+    return refused(Code.UNEXPECTED, found, next, cause);
   }
 
   static RecoveryException late(String what, RemoteHost host, Duration limit) {
@@ -45,6 +45,6 @@ final class FleetFailures {
             .formatted(host.name(), what);
     String next =
         "Set a longer limit, or check more hosts at a time. Find out which hosts were slow.";
-    return new RefusedException(new Refusal(Code.WAIT_TIMED_OUT, found, next), null);
+    return refused(Code.WAIT_TIMED_OUT, found, next);
   }
 }

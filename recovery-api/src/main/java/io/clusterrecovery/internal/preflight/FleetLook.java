@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.preflight;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ExecutionException;
@@ -42,9 +43,7 @@ final class FleetLook<T> {
       Duration end,
       Queue<FleetLook<T>> ended) {
     FleetLook<T> started = new FleetLook<>(host, look, limit, end, ended);
-    Thread thread = new Thread(started.task, "fleet-" + host.name());
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start("fleet-" + host.name(), started.task);
     return started;
   }
 

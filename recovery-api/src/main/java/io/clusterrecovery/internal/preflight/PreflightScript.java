@@ -1,13 +1,15 @@
 package io.clusterrecovery.internal.preflight;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.HostState;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -125,12 +127,12 @@ public final class PreflightScript {
   private Command command() {
     Set<String> tools = new LinkedHashSet<>(TOOLS);
     tools.addAll(wants.needs());
-    List<String> all = new ArrayList<>(List.of("-c", SCRIPT, "preflight"));
+    List<String> all = new ArrayList<>();
     all.add(String.join(" ", tools));
     all.add("" + wants.room().size());
     all.addAll(wants.room().keySet());
     all.addAll(certificates);
-    return Command.of("/bin/sh", all.toArray(String[]::new)).asRoot().limit(LIMIT);
+    return HostScripts.command("/bin/sh", "preflight", SCRIPT, all).asRoot().limit(LIMIT);
   }
 
   /** The time by one ruler for all hosts, which nobody sets back meanwhile. */
@@ -143,6 +145,6 @@ public final class PreflightScript {
     String next =
         "Correct the problem on that host. The script needs a POSIX shell, coreutils, grep, find"
             + " and sed.";
-    return new RefusedException(new Refusal(Code.COMMAND_FAILED, found, next), null);
+    return refused(Code.COMMAND_FAILED, found, next);
   }
 }

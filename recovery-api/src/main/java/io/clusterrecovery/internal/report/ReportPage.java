@@ -6,13 +6,10 @@ import io.clusterrecovery.Moment;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.TimeShare;
+import io.clusterrecovery.internal.shared.Resources;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.Html;
 import io.clusterrecovery.internal.text.UnknownEffect;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -47,7 +44,8 @@ public final class ReportPage {
 
   public static String of(Report report) {
     String title = Html.text(report.runbook() + ": " + report.outcome());
-    return PAGE.formatted(title, style(), new ReportPage(report).body());
+    return PAGE.formatted(
+        title, Resources.text(ReportPage.class, "report.css"), new ReportPage(report).body());
   }
 
   private String body() {
@@ -145,14 +143,5 @@ public final class ReportPage {
     List<Moment> moments =
         report.timeline().stream().filter(m -> m.step().equals(step.name())).toList();
     return ReportStepPart.of(step, moments);
-  }
-
-  private static String style() {
-    try (InputStream css = ReportPage.class.getResourceAsStream("report.css")) {
-      return new String(
-          Objects.requireNonNull(css, "report.css").readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException("report.css cannot be read", e);
-    }
   }
 }

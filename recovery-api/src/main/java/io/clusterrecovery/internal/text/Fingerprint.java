@@ -2,15 +2,13 @@ package io.clusterrecovery.internal.text;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /** The digest of what a plan rests on. */
 public final class Fingerprint {
-  private static final int SHOWN_BYTES = 16;
+  private static final int SHOWN_DIGITS = 32;
 
   private Fingerprint() {}
 
@@ -37,15 +35,6 @@ public final class Fingerprint {
   }
 
   private static String digest(Object content) {
-    byte[] digest = sha256().digest(Json.canonical(content).getBytes(StandardCharsets.UTF_8));
-    return HexFormat.of().formatHex(digest, 0, SHOWN_BYTES);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return Sha256.hex(Json.canonical(content).getBytes(StandardCharsets.UTF_8), SHOWN_DIGITS);
   }
 }

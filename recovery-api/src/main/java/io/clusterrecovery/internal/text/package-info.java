@@ -1,8 +1,4 @@
-/**
- * Words and tables for people.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Words and tables for people. */
 @NullMarked
 package io.clusterrecovery.internal.text;
 

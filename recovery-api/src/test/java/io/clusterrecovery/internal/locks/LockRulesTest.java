@@ -53,14 +53,14 @@ class LockRulesTest {
       boolean gone,
       @Nullable String takeOver,
       String decided) {
-    LockAction move = decide(lock(run, owner, journal), takeOver, gone);
-    assertThat(move.getClass().getSimpleName()).isEqualTo(decided);
+    LockAction action = decide(lock(run, owner, journal), takeOver, gone);
+    assertThat(action.getClass().getSimpleName()).isEqualTo(decided);
   }
 
   @Test
   void decide_refused_saysWhoSinceWhenWhereAndWhatToDo() {
-    LockAction move = decide(lock(OTHER, "bob@desk", true), "eve@desk", false);
-    Refusal why = ((LockAction.Refuse) move).why();
+    LockAction action = decide(lock(OTHER, "bob@desk", true), "eve@desk", false);
+    Refusal why = ((LockAction.Refuse) action).why();
     assertThat(why.code()).isEqualTo(Code.HOST_LOCKED);
     assertThat(why.found())
         .contains(
@@ -75,8 +75,8 @@ class LockRulesTest {
 
   @Test
   void decide_runWithoutJournal_isNotToBeResumed() {
-    LockAction move = decide(lock(OTHER, "bob@desk", false), null, false);
-    assertThat(((LockAction.Refuse) move).why().next())
+    LockAction action = decide(lock(OTHER, "bob@desk", false), null, false);
+    assertThat(((LockAction.Refuse) action).why().next())
         .doesNotContain("resume")
         .contains("takeOver");
   }
@@ -104,8 +104,8 @@ class LockRulesTest {
   @ParameterizedTest
   @ValueSource(strings = {"?", "{", "null", "{\"run\":\"other\"}", "\u0000"})
   void decide_unreadable_refusesWithoutForce(String text) {
-    LockAction move = decide(text, "bob@desk", true);
-    assertThat(((LockAction.Refuse) move).why().found()).contains("cannot be read");
+    LockAction action = decide(text, "bob@desk", true);
+    assertThat(((LockAction.Refuse) action).why().found()).contains("cannot be read");
   }
 
   private static LockAction decide(String seen, @Nullable String takeOver, boolean gone) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal;
 
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -17,7 +18,7 @@ public final class Concurrently {
   }
 
   public static <R> CompletableFuture<R> start(Supplier<R> work) {
-    return CompletableFuture.supplyAsync(work, Concurrently::onOwnThread);
+    return CompletableFuture.supplyAsync(work, DaemonThreads.perTask("recovery-etcd-look"));
   }
 
   /** Gives what the work gave, or throws what it threw. */
@@ -27,11 +28,5 @@ public final class Concurrently {
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
-  }
-
-  private static void onOwnThread(Runnable work) {
-    Thread thread = new Thread(work, "recovery-etcd-look");
-    thread.setDaemon(true);
-    thread.start();
   }
 }

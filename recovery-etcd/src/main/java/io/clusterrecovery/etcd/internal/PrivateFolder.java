@@ -3,8 +3,6 @@ package io.clusterrecovery.etcd.internal;
 import io.clusterrecovery.Printable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -17,6 +15,8 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A temporary folder for files with a cluster's secrets, which only its owner can read.
@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * the next process can tell an abandoned folder from a used one, also across containers.
  */
 public final class PrivateFolder implements AutoCloseable {
-  private static final Logger LOG = System.getLogger(PrivateFolder.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(PrivateFolder.class);
   private static final String PREFIX = "cluster-recovery-private-";
   private static final String LOCK = "lock";
 
@@ -72,7 +72,7 @@ public final class PrivateFolder implements AutoCloseable {
       try {
         create().close();
       } catch (IOException e) {
-        LOG.log(Level.DEBUG, "the temporary folder cannot be used", e);
+        LOG.debug("the temporary folder cannot be used", e);
       }
     }
   }
@@ -100,7 +100,7 @@ public final class PrivateFolder implements AutoCloseable {
     try {
       return lock.getChannel().tryLock() != null;
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "the temporary folder cannot be locked", e);
+      LOG.debug("the temporary folder cannot be locked", e);
       return false;
     }
   }
@@ -115,7 +115,7 @@ public final class PrivateFolder implements AutoCloseable {
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
-      LOG.log(Level.DEBUG, "the temporary folder cannot be listed", e);
+      LOG.debug("the temporary folder cannot be listed", e);
     }
   }
 
@@ -127,7 +127,7 @@ public final class PrivateFolder implements AutoCloseable {
         deleteEmptied(other);
       }
     } catch (IOException | IllegalStateException e) {
-      LOG.log(Level.DEBUG, Printable.line(other + " was not removed"), e);
+      LOG.debug(Printable.line(other + " was not removed"), e);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.clusterrecovery.ssh.internal;
 
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -22,7 +23,7 @@ public final class Blocking {
   public static <T> T call(String name, Duration limit, BooleanSupplier worthIt, Callable<T> call)
       throws InterruptedException, TimeoutException, ExecutionException {
     FutureTask<T> task = new FutureTask<>(call);
-    daemon(name, task);
+    DaemonThreads.start(name, task);
     long end = System.nanoTime() + limit.toNanos();
     try {
       while (true) {
@@ -39,12 +40,5 @@ public final class Blocking {
       // An interrupt makes the library give up before it asks the host for anything.
       task.cancel(true);
     }
-  }
-
-  public static Thread daemon(String name, Runnable work) {
-    Thread thread = new Thread(work, name);
-    thread.setDaemon(true);
-    thread.start();
-    return thread;
   }
 }

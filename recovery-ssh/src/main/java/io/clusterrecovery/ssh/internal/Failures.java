@@ -1,10 +1,10 @@
 package io.clusterrecovery.ssh.internal;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ public record Failures(String host) {
   }
 
   public RefusedException refused(Code code, String found, String next, @Nullable Throwable cause) {
-    return new RefusedException(new Refusal(code, host + ": " + found, next), cause);
+    return Refusals.refused(code, host + ": " + found, next, cause);
   }
 
   public StepFailedException failed(Code code, String found, String unknown, String next) {

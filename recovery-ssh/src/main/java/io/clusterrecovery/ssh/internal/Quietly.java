@@ -2,13 +2,13 @@ package io.clusterrecovery.ssh.internal;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.net.Socket;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Closes what is of no use any more. */
 public final class Quietly {
-  private static final Logger LOG = System.getLogger(Quietly.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(Quietly.class);
 
   private Quietly() {}
 
@@ -19,7 +19,7 @@ public final class Quietly {
         broken.setSoLinger(true, 0);
       }
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "a connection could not be reset", e);
+      LOG.debug("a connection could not be reset", e);
     }
     close(broken);
   }
@@ -28,7 +28,7 @@ public final class Quietly {
     try {
       unused.close();
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "could not be closed", e);
+      LOG.debug("could not be closed", e);
     }
   }
 }

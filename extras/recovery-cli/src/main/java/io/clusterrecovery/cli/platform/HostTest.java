@@ -1,7 +1,7 @@
 package io.clusterrecovery.cli.platform;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
 
 /** Short questions to a host. */
 final class HostTest {
@@ -9,6 +9,6 @@ final class HostTest {
 
   /** {@return whether a line of the shell succeeds there, run as root} */
   static boolean holds(RemoteHost host, String line) {
-    return host.run(Command.of("sh", "-c", line).asRoot()).succeeded();
+    return host.run(HostScripts.sh(line).asRoot()).succeeded();
   }
 }

@@ -1,11 +1,11 @@
 package io.clusterrecovery.cli.platform;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.cli.site.Section;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.SystemdEtcd;
+import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.site.SitePlatform;
 import java.util.List;
 
@@ -48,7 +48,7 @@ public final class SystemdCli implements CliPlatform {
 
   @Override
   public List<String> describe(RemoteHost host) {
-    String units = host.run(Command.of("sh", "-c", USERS).asRoot()).text();
+    String units = host.run(HostScripts.sh(USERS).asRoot()).text();
     return List.of(
         "  unit: " + UNIT,
         "  # These units cache etcd's content, and are restarted after a restore.",

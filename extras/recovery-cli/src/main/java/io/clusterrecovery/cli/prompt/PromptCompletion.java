@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.slf4j.LoggerFactory;
 
 /**
  * What JShell does for Tab, adapted to the SDK by two fields of JShell's own. Without them, Tab
@@ -53,8 +54,7 @@ final class PromptCompletion {
     try {
       adaptation.run();
     } catch (ReflectiveOperationException | RuntimeException e) {
-      System.getLogger(PromptCompletion.class.getName())
-          .log(System.Logger.Level.DEBUG, "Tab works as in jshell", e);
+      LoggerFactory.getLogger(PromptCompletion.class).debug("Tab works as in jshell", e);
     }
   }
 

@@ -37,7 +37,7 @@ final class ShellPath {
           "proto-google-",
           "protobuf-",
           "resilience4j-",
-          "slf4j-nop-",
+          "slf4j-simple-",
           "snakeyaml-",
           "swagger-",
           "third-party-",

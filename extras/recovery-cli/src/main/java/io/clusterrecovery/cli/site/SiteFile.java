@@ -42,7 +42,7 @@ public record SiteFile(
   static final List<String> AWS = List.of("profile", "region", "endpoint", "zone", "targetGroups");
 
   /** What a person has to say anew for each run, with the option that says so. */
-  private static final List<String> OF_TONIGHT =
+  private static final List<String> PER_RUN =
       List.of("lost", "survivor", "new", "snapshot", "force", "accept");
 
   /** Copies the list. */
@@ -72,7 +72,7 @@ public record SiteFile(
 
   private static SiteFile read(Path copy, Path origin, Predicate<String> validAddress) {
     Section top = Section.read(copy, origin);
-    for (String key : OF_TONIGHT) {
+    for (String key : PER_RUN) {
       if (top.keys().contains(key)) {
         throw top.wrong(
             key,

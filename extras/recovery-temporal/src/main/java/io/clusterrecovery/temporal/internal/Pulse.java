@@ -1,5 +1,6 @@
 package io.clusterrecovery.temporal.internal;
 
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityExecutionContext;
 import java.time.Duration;
@@ -24,11 +25,7 @@ final class Pulse {
     ActivityExecutionContext context = Activity.getExecutionContext();
     ScheduledExecutorService beat =
         Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, "pulse of " + context.getInfo().getWorkflowId());
-              thread.setDaemon(true);
-              return thread;
-            });
+            DaemonThreads.named("pulse of " + context.getInfo().getWorkflowId()));
     ScheduledFuture<?> beats =
         beat.scheduleAtFixedRate(
             () -> context.heartbeat(what), 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);

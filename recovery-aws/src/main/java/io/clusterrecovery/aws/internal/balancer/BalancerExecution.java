@@ -24,7 +24,7 @@ final class BalancerExecution {
 
   private final BalancerLimits limits;
   private final DeregistrationRules departures;
-  private final List<GroupActions> moves;
+  private final List<GroupActions> allActions;
   private final RunContext run;
   private final AwsCalls calls;
   private final BalancerCalls changes;
@@ -33,11 +33,11 @@ final class BalancerExecution {
   BalancerExecution(
       ElasticLoadBalancingV2Client elb,
       BalancerSettings settings,
-      List<GroupActions> moves,
+      List<GroupActions> allActions,
       RunContext run) {
     this.limits = settings.limits();
     this.departures = new DeregistrationRules(settings.floor());
-    this.moves = moves;
+    this.allActions = allActions;
     this.run = run;
     this.calls = AwsCalls.ofBalancing(run, limits.call(), elb);
     this.changes = new BalancerCalls(elb, run, calls);
@@ -45,13 +45,14 @@ final class BalancerExecution {
   }
 
   List<LoadBalancerResult.Updated> result() {
-    List<TargetsBefore> before = moves.stream().map(m -> TargetsBefore.of(run, m.seen())).toList();
-    moves.stream().filter(m -> !m.in().isEmpty()).forEach(changes::register);
-    moves.forEach(this::awaitIn);
-    moves.forEach(this::deregister);
+    List<TargetsBefore> before =
+        allActions.stream().map(m -> TargetsBefore.of(run, m.seen())).toList();
+    allActions.stream().filter(m -> !m.in().isEmpty()).forEach(changes::register);
+    allActions.forEach(this::awaitIn);
+    allActions.forEach(this::deregister);
     List<LoadBalancerResult.Updated> updated = new ArrayList<>();
-    for (int i = 0; i < moves.size(); i++) {
-      updated.add(before.get(i).updated(moves.get(i), settled(moves.get(i))));
+    for (int i = 0; i < allActions.size(); i++) {
+      updated.add(before.get(i).updated(allActions.get(i), settled(allActions.get(i))));
     }
     return updated;
   }

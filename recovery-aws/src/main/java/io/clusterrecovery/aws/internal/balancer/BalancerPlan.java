@@ -29,8 +29,8 @@ public final class BalancerPlan {
     new LoadBalancerResult(List.copyOf(decision.managed()), List.of())
         .remaining()
         .forEach(plan::remains);
-    decision.moves().forEach(m -> m.registrations().forEach(plan::change));
-    decision.moves().forEach(m -> m.deregistrations().forEach(plan::change));
+    decision.allActions().forEach(m -> m.registrations().forEach(plan::change));
+    decision.allActions().forEach(m -> m.deregistrations().forEach(plan::change));
     decision.refusals().forEach(plan::refuse);
     plan.takes("some minutes: AWS checks new targets, and drains old ones");
     if (settings.managedAccepted()) {
@@ -46,7 +46,7 @@ public final class BalancerPlan {
       RunContext run) {
     List<LoadBalancerResult.Group> groups =
         new ArrayList<>(
-            new BalancerExecution(elb, settings, decision.moves(), run.at("AWS")).result());
+            new BalancerExecution(elb, settings, decision.allActions(), run.at("AWS")).result());
     groups.addAll(decision.managed());
     return new LoadBalancerResult(groups, run.changed());
   }

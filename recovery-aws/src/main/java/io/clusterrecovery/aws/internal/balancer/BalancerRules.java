@@ -24,7 +24,7 @@ public final class BalancerRules {
 
   private final BalancerSettings settings;
   private final List<Refusal> refusals = new ArrayList<>();
-  private final List<GroupActions> moves = new ArrayList<>();
+  private final List<GroupActions> allActions = new ArrayList<>();
   private final List<LoadBalancerResult.ManagedByCluster> managed = new ArrayList<>();
 
   private BalancerRules(BalancerSettings settings) {
@@ -39,7 +39,7 @@ public final class BalancerRules {
    */
   public record Decision(
       List<Refusal> refusals,
-      List<GroupActions> moves,
+      List<GroupActions> allActions,
       List<LoadBalancerResult.ManagedByCluster> managed) {}
 
   public static Decision decide(BalancerSettings settings, BalancersSeen seen) {
@@ -47,7 +47,7 @@ public final class BalancerRules {
     rules.refusals.addAll(seen.unknown());
     internalFirst(seen.groups()).forEach(rules::group);
     return new Decision(
-        List.copyOf(rules.refusals), List.copyOf(rules.moves), List.copyOf(rules.managed));
+        List.copyOf(rules.refusals), List.copyOf(rules.allActions), List.copyOf(rules.managed));
   }
 
   static List<GroupSeen> internalFirst(List<GroupSeen> groups) {
@@ -63,11 +63,11 @@ public final class BalancerRules {
     List<Refusal> unsuited = new GroupSuitability(settings).refusals(group);
     refusals.addAll(unsuited);
     if (unsuited.isEmpty()) {
-      move(group);
+      actions(group);
     }
   }
 
-  private void move(GroupSeen group) {
+  private void actions(GroupSeen group) {
     List<Integer> ports = settings.port().map(List::of).orElseGet(() -> portsInUse(group));
     if (ports.size() > 1) {
       refusals.add(
@@ -78,12 +78,12 @@ public final class BalancerRules {
       return;
     }
     int port = ports.isEmpty() ? group.port() : ports.get(0);
-    GroupActions move =
-        moves(
+    GroupActions actions =
+        allActions(
             group, settings.wanted(group.type()).stream().map(id -> new Target(id, port)).toList());
-    List<TargetSeen> unnamed = unnamed(move.out(), move.named());
+    List<TargetSeen> unnamed = unnamed(actions.out(), actions.named());
     if (unnamed.isEmpty()) {
-      moves.add(move);
+      allActions.add(actions);
     } else {
       refusals.add(unnamed(group.name(), unnamed));
     }
@@ -114,7 +114,7 @@ public final class BalancerRules {
         .toList();
   }
 
-  private GroupActions moves(GroupSeen group, List<Target> wanted) {
+  private GroupActions allActions(GroupSeen group, List<Target> wanted) {
     List<Registration> in =
         wanted.stream()
             .filter(t -> group.targets().registeredAmong(List.of(t)).isEmpty())

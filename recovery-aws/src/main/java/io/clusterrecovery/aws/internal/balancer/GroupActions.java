@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What is to be done to one target group.
+ * The registrations and deregistrations that one target group needs.
  *
  * @param seen the group as it was when this was decided
  * @param wanted every target that shall be registered in the end
- * @param awaited those of them that must be healthy before any other leaves, and in the end
- * @param in what is to be registered
- * @param out those present to be deregistered, exactly as they are registered
- * @param named the ids of those that may leave even while they serve
- * @param alone whether in the end nothing is registered besides the wanted
+ * @param awaited the wanted targets that must be healthy before another target leaves, and in the
+ *     end
+ * @param in the targets to register
+ * @param out the targets to deregister, exactly as they are registered
+ * @param named the ids of the targets that may leave even while they serve
+ * @param alone whether only the wanted targets are registered in the end
  */
 record GroupActions(
     GroupSeen seen,

@@ -16,7 +16,7 @@ final class RollbackRules {
   private final int floor;
   private final List<LoadBalancerResult.Updated> done;
   private final List<Refusal> refusals = new ArrayList<>();
-  private final List<GroupActions> moves = new ArrayList<>();
+  private final List<GroupActions> allActions = new ArrayList<>();
 
   private RollbackRules(int floor, List<LoadBalancerResult.Updated> done) {
     this.floor = floor;
@@ -29,7 +29,7 @@ final class RollbackRules {
     rules.refusals.addAll(seen.unknown());
     BalancerRules.internalFirst(seen.groups()).forEach(rules::group);
     return new BalancerRules.Decision(
-        List.copyOf(rules.refusals), List.copyOf(rules.moves), List.of());
+        List.copyOf(rules.refusals), List.copyOf(rules.allActions), List.of());
   }
 
   private void group(GroupSeen group) {
@@ -38,17 +38,17 @@ final class RollbackRules {
     if (update.isEmpty()) {
       return;
     }
-    GroupActions move = moves(group, update.get());
-    TargetList staying = group.targets().besides(move.leaving());
-    long healthy = staying.healthy().stream().filter(t -> !move.awaited().contains(t)).count();
-    if (!move.out().isEmpty() && healthy + move.awaited().size() < floor) {
-      refusals.add(tooFew(group, move, floor));
+    GroupActions actions = allActions(group, update.get());
+    TargetList staying = group.targets().besides(actions.leaving());
+    long healthy = staying.healthy().stream().filter(t -> !actions.awaited().contains(t)).count();
+    if (!actions.out().isEmpty() && healthy + actions.awaited().size() < floor) {
+      refusals.add(tooFew(group, actions, floor));
     }
-    moves.add(move);
+    allActions.add(actions);
   }
 
   // What was healthy when it left has to be so again before what replaced it leaves.
-  private static GroupActions moves(GroupSeen group, LoadBalancerResult.Updated update) {
+  private static GroupActions allActions(GroupSeen group, LoadBalancerResult.Updated update) {
     List<TargetSeen> out = group.targets().registeredAmong(update.registered());
     List<Target> returning = update.deregistered().stream().map(Registration::target).toList();
     List<Target> awaited =
@@ -69,11 +69,11 @@ final class RollbackRules {
     return new GroupActions(group, wanted, awaited, in, out, named, true);
   }
 
-  private static Refusal tooFew(GroupSeen group, GroupActions move, int floor) {
+  private static Refusal tooFew(GroupSeen group, GroupActions actions, int floor) {
     return new Refusal(
         Code.LAST_HEALTHY_TARGET,
         "The rollback would leave target group %s with fewer than %d healthy targets: %s would be deregistered."
-            .formatted(group.name(), floor, move.leaving()),
+            .formatted(group.name(), floor, actions.leaving()),
         "Keep the target group as it is, or first register other healthy targets.");
   }
 }

@@ -31,14 +31,14 @@ public record TargetsBefore(List<Registration> registered) {
   }
 
   /** What became of the group, now that the moves were carried out. */
-  LoadBalancerResult.Updated updated(GroupActions moves, TargetList now) {
+  LoadBalancerResult.Updated updated(GroupActions allActions, TargetList now) {
     List<Target> before = registered.stream().map(Registration::target).toList();
     List<Target> present = now.registered().stream().map(TargetSeen::target).toList();
     return new LoadBalancerResult.Updated(
-        moves.arn(),
-        moves.name(),
+        allActions.arn(),
+        allActions.name(),
         now.healthy(),
-        moves.wanted().stream().filter(t -> !before.contains(t)).toList(),
+        allActions.wanted().stream().filter(t -> !before.contains(t)).toList(),
         registered.stream().filter(r -> !present.contains(r.target())).toList());
   }
 

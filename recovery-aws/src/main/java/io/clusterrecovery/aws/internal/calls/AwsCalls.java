@@ -42,21 +42,25 @@ public final class AwsCalls {
   private final Duration limit;
   private final String service;
   private final AwsClient client;
-  private final AwsRateLimiter pace;
+  private final AwsRateLimiter rateLimiter;
   private final BoundedCall bounded = new BoundedCall();
 
   private AwsCalls(
-      RunContext run, Duration limit, String service, AwsClient client, AwsRateLimiter pace) {
+      RunContext run,
+      Duration limit,
+      String service,
+      AwsClient client,
+      AwsRateLimiter rateLimiter) {
     this.run = run;
     this.limit = limit;
     this.service = service;
     this.client = client;
-    this.pace = pace;
+    this.rateLimiter = rateLimiter;
   }
 
   public static AwsCalls ofRoute53(
-      RunContext run, Duration limit, Route53Client client, AwsRateLimiter pace) {
-    return new AwsCalls(run, limit, "Route 53", client, pace);
+      RunContext run, Duration limit, Route53Client client, AwsRateLimiter rateLimiter) {
+    return new AwsCalls(run, limit, "Route 53", client, rateLimiter);
   }
 
   public static AwsCalls ofBalancing(
@@ -140,7 +144,7 @@ public final class AwsCalls {
 
   private <T> Supplier<T> bounded(Function<AwsRequestOverrideConfiguration, T> attempt) {
     return () -> {
-      pace.take(run);
+      rateLimiter.take(run);
       Duration left = run.within(limit);
       Duration most = left.compareTo(SHORTEST) < 0 ? SHORTEST : left;
       AwsRequestOverrideConfiguration bound =

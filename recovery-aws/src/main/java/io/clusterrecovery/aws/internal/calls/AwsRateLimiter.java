@@ -7,9 +7,8 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.AbortedException;
 
 /**
- * Keeps the calls of one operation below what an account is allowed, by the clock of its run. One
- * pace is shared by all calls of an operation; other operations, and other programs, have their
- * own, so being throttled is still expected. Thread-safe.
+ * Keeps the calls of one operation below the account's rate limit, by the clock of its run. Other
+ * operations and other programs share that limit, so AWS may still throttle a call. Thread-safe.
  */
 public final class AwsRateLimiter {
   private final Duration apart;

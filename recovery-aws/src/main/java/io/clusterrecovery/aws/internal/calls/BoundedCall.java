@@ -1,6 +1,7 @@
 package io.clusterrecovery.aws.internal.calls;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -24,13 +25,12 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 final class BoundedCall {
   private final ExecutorService threads =
       new ThreadPoolExecutor(
-          0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), BoundedCall::thread);
-
-  private static Thread thread(Runnable calls) {
-    Thread thread = new Thread(calls, "aws-call");
-    thread.setDaemon(true);
-    return thread;
-  }
+          0,
+          Integer.MAX_VALUE,
+          1,
+          TimeUnit.SECONDS,
+          new SynchronousQueue<>(),
+          DaemonThreads.named("aws-call"));
 
   <T> T within(Duration limit, Supplier<T> call) {
     Future<T> task = threads.submit(call::get);

@@ -2,24 +2,21 @@ package io.clusterrecovery.aws.internal.calls;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.Inet6Address;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.regex.Pattern;
 
 /** Addresses as literals; no name is ever resolved here. */
 public final class Ip {
-  private static final Pattern IPV6 = Pattern.compile("(?=.*:)[0-9a-fA-F:][0-9a-fA-F:.]*");
 
   private Ip() {}
 
   /** The address in the one spelling that addresses are compared in. */
   public static String require(String ip) {
     requireNonNull(ip, "ip");
-    if (Require.isIpv4(ip)) {
+    if (IpAddresses.isIpv4(ip)) {
       return ip;
     }
-    if (IPV6.matcher(ip).matches() && parsed(ip) instanceof Inet6Address address) {
+    if (IpAddresses.parse(ip).orElse(null) instanceof Inet6Address address) {
       return shortened(address.getAddress());
     }
     throw new IllegalArgumentException("'" + ip + "' is not an IPv4 or IPv6 address");
@@ -32,17 +29,9 @@ public final class Ip {
 
   /** As {@link #require} spells it; whatever is no address stays as it is. */
   public static String normal(String text) {
-    return IPV6.matcher(text).matches() && parsed(text) instanceof Inet6Address address
+    return IpAddresses.parse(text).orElse(null) instanceof Inet6Address address
         ? shortened(address.getAddress())
         : text;
-  }
-
-  private static @org.jspecify.annotations.Nullable InetAddress parsed(String literal) {
-    try {
-      return InetAddress.getByName(literal);
-    } catch (UnknownHostException e) {
-      return null;
-    }
   }
 
   // RFC 5952: the longest run of zeros, of two groups or more, becomes two colons.

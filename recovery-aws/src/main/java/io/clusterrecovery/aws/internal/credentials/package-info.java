@@ -1,8 +1,4 @@
-/**
- * Where a client's credentials come from, and what helps if they fail.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Where a client's credentials come from, and what helps if they fail. */
 @NullMarked
 package io.clusterrecovery.aws.internal.credentials;
 

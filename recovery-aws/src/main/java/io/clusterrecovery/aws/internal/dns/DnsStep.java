@@ -17,7 +17,7 @@ public final class DnsStep<T> implements RecoveryStep<T> {
   private final String operation;
   private final Route53Client route53;
   private final DnsSettings settings;
-  private final AwsRateLimiter pace;
+  private final AwsRateLimiter rateLimiter;
   private final Function<DnsZone, ZoneSeen> look;
   private final Function<ZoneSeen, DnsDecision> decide;
   private final Function<DnsOutcome, T> result;
@@ -26,14 +26,14 @@ public final class DnsStep<T> implements RecoveryStep<T> {
       String operation,
       Route53Client route53,
       DnsSettings settings,
-      AwsRateLimiter pace,
+      AwsRateLimiter rateLimiter,
       Function<DnsZone, ZoneSeen> look,
       Function<ZoneSeen, DnsDecision> decide,
       Function<DnsOutcome, T> result) {
     this.operation = operation;
     this.route53 = route53;
     this.settings = settings;
-    this.pace = pace;
+    this.rateLimiter = rateLimiter;
     this.look = look;
     this.decide = decide;
     this.result = result;
@@ -63,7 +63,7 @@ public final class DnsStep<T> implements RecoveryStep<T> {
   }
 
   private AwsCalls calls(RunContext run) {
-    return AwsCalls.ofRoute53(run, settings.limits().call(), route53, pace);
+    return AwsCalls.ofRoute53(run, settings.limits().call(), route53, rateLimiter);
   }
 
   private Plan plan(ZoneSeen zone, DnsDecision decision) {

@@ -1,8 +1,4 @@
-/**
- * Records of Route 53: looked at, decided upon, changed in batches, read back.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Records of Route 53: looked at, decided upon, changed in batches, read back. */
 @NullMarked
 package io.clusterrecovery.aws.internal.dns;
 

@@ -37,7 +37,7 @@ class BalancerRulesTest {
         .extracting(Refusal::code)
         .containsExactly(Code.TARGET_GROUP_UNSUPPORTED);
     assertThat(decision.refusals().get(0).found()).contains(why);
-    assertThat(decision.moves()).isEmpty();
+    assertThat(decision.allActions()).isEmpty();
   }
 
   @Test
@@ -107,12 +107,14 @@ class BalancerRulesTest {
   void decide_registersOnly_leavesAllInAndAwaitsNothing() {
     GroupSeen group = Seen.group("g", "10.0.0.2:6443/healthy 10.0.0.3:6443/unhealthy");
 
-    GroupActions move =
-        BalancerRules.decide(Seen.settings(null, true), Seen.all(group)).moves().get(0);
+    GroupActions actions =
+        BalancerRules.decide(Seen.settings(null, true), Seen.all(group)).allActions().get(0);
 
-    assertThat(move.in()).extracting(Registration::target).containsExactly(Seen.target("10.0.0.1"));
-    assertThat(move.out()).isEmpty();
-    assertThat(move.awaited()).isEmpty();
+    assertThat(actions.in())
+        .extracting(Registration::target)
+        .containsExactly(Seen.target("10.0.0.1"));
+    assertThat(actions.out()).isEmpty();
+    assertThat(actions.awaited()).isEmpty();
   }
 
   @Test
@@ -136,24 +138,26 @@ class BalancerRulesTest {
     GroupSeen both =
         Seen.group("both", "10.0.0.3:6443/healthy@all 10.0.0.3:6444/unhealthy@us-east-1a");
 
-    List<GroupActions> moves = decide(6443, outside, inside, both).moves();
+    List<GroupActions> allActions = decide(6443, outside, inside, both).allActions();
 
-    assertThat(moves)
+    assertThat(allActions)
         .extracting(m -> m.in().get(0).availabilityZone())
         .containsExactly("all", "", "");
   }
 
   @Test
   void decide_groupsInAnyOrder_internalOnesComeFirst() {
-    List<GroupActions> moves =
+    List<GroupActions> allActions =
         decide(
                 null,
                 Seen.group("external", "ip", false, Set.of(), ""),
                 Seen.group("second", "ip", true, Set.of(), ""),
                 Seen.group("third", "ip", true, Set.of(), ""))
-            .moves();
+            .allActions();
 
-    assertThat(moves).extracting(GroupActions::name).containsExactly("second", "third", "external");
+    assertThat(allActions)
+        .extracting(GroupActions::name)
+        .containsExactly("second", "third", "external");
   }
 
   // The installer of OpenShift marks its load balancers as owned, and nobody keeps their targets.
@@ -171,7 +175,7 @@ class BalancerRulesTest {
 
     assertThat(decision.managed()).hasSize(kept ? 1 : 0);
     assertThat(decision.refusals()).hasSize(kept ? 0 : 1);
-    assertThat(decision.moves()).isEmpty();
+    assertThat(decision.allActions()).isEmpty();
   }
 
   private static BalancerRules.Decision decide(@Nullable Integer port, GroupSeen... groups) {
@@ -182,7 +186,7 @@ class BalancerRulesTest {
     if (!decision.refusals().isEmpty()) {
       return "refused";
     }
-    return decision.moves().stream()
+    return decision.allActions().stream()
         .flatMap(
             m -> (in ? m.in().stream().map(Registration::target).toList() : m.leaving()).stream())
         .map(Target::toString)

@@ -40,10 +40,10 @@ class RollbackRulesTest {
           .containsExactly(Code.LAST_HEALTHY_TARGET);
       return;
     }
-    GroupActions move = decision.moves().get(0);
-    assertThat(ids(move.in().stream().map(Registration::target).toList())).isEqualTo(in);
-    assertThat(ids(move.leaving())).isEqualTo(out);
-    assertThat(ids(move.awaited())).isEqualTo(await);
+    GroupActions actions = decision.allActions().get(0);
+    assertThat(ids(actions.in().stream().map(Registration::target).toList())).isEqualTo(in);
+    assertThat(ids(actions.leaving())).isEqualTo(out);
+    assertThat(ids(actions.awaited())).isEqualTo(await);
   }
 
   @Test
@@ -54,9 +54,10 @@ class RollbackRulesTest {
 
   @Test
   void decide_targetOfSomebodyElse_stays() {
-    GroupActions move = decide(1, "keep/healthy new/healthy other/healthy", false).moves().get(0);
+    GroupActions actions =
+        decide(1, "keep/healthy new/healthy other/healthy", false).allActions().get(0);
 
-    assertThat(ids(move.wanted())).isEqualTo("old keep other");
+    assertThat(ids(actions.wanted())).isEqualTo("old keep other");
   }
 
   private static BalancerRules.Decision decide(int floor, String now, boolean wasHealthy) {

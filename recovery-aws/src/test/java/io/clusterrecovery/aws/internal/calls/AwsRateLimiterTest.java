@@ -17,11 +17,11 @@ class AwsRateLimiterTest {
 
   @Test
   void take_callsInARow_queueBehindEachOther() {
-    AwsRateLimiter pace = AwsRateLimiter.ofRoute53();
+    AwsRateLimiter rateLimiter = AwsRateLimiter.ofRoute53();
     RunContext run = RunContext.builder().clock(new Recording()).build();
 
     for (int i = 0; i < 40; i++) {
-      pace.take(run);
+      rateLimiter.take(run);
     }
 
     // No time passes by this clock, so each call is let in 340 ms after the one before it.
@@ -33,25 +33,25 @@ class AwsRateLimiterTest {
 
   @Test
   void take_byAnotherClock_beginsAnew() {
-    AwsRateLimiter pace = AwsRateLimiter.ofRoute53();
-    pace.take(RunContext.standalone());
+    AwsRateLimiter rateLimiter = AwsRateLimiter.ofRoute53();
+    rateLimiter.take(RunContext.standalone());
 
-    pace.take(RunContext.builder().clock(new Recording()).build());
+    rateLimiter.take(RunContext.builder().clock(new Recording()).build());
 
     assertThat(pauses).isEmpty();
   }
 
   @Test
   void take_interrupted_isAbortedWithTheFlagSet() {
-    AwsRateLimiter pace = AwsRateLimiter.ofRoute53();
+    AwsRateLimiter rateLimiter = AwsRateLimiter.ofRoute53();
     RunContext run = RunContext.standalone();
-    pace.take(run);
+    rateLimiter.take(run);
     Thread.currentThread().interrupt();
 
     assertThatThrownBy(
             () -> {
-              pace.take(run);
-              pace.take(run);
+              rateLimiter.take(run);
+              rateLimiter.take(run);
             })
         .isInstanceOf(AbortedException.class);
     assertThat(Thread.interrupted()).isTrue();

@@ -1,9 +1,12 @@
 package io.clusterrecovery.etcd.internal.caches;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -81,10 +84,9 @@ public record CachingProcesses(long now, List<CachingProcess> all) {
   }
 
   public static CachingProcesses on(RemoteHost host) {
-    CommandResult listed = HostFile.must(host, Command.of("sh", "-c", LIST).asRoot());
-    return parse(listed.wholeOut())
-        .orElseThrow(
-            () -> HostFile.failed(host, "the search for processes that cache etcd's data", listed));
+    String action = "the search for processes that cache etcd's data";
+    CommandResult listed = runScript(host, action, LIST);
+    return parse(listed.wholeOut()).orElseThrow(() -> HostCommands.failed(host, action, listed));
   }
 
   /** {@return what was printed, or nothing if the host did not look} */
@@ -121,15 +123,14 @@ public record CachingProcesses(long now, List<CachingProcess> all) {
 
   /** {@return when a process was started, in the kernel's ticks; 0 if there is none} */
   public static long startOf(RemoteHost host, String pid) {
-    Command command = Command.of("sh", "-c", START, "sh", pid).asRoot();
-    return Long.parseLong(HostFile.must(host, command).text());
+    return Long.parseLong(
+        runScript(host, "reading the start of process " + pid, START, pid).text());
   }
 
   /** Ends these at once: none of them has a state that could be lost. */
   public static void end(RemoteHost host, List<CachingProcess> processes) {
-    String[] each = processes.stream().map(p -> p.pid() + ":" + p.started()).toArray(String[]::new);
-    List<String> arguments =
-        Stream.concat(Stream.of("-c", END, "sh"), Arrays.stream(each)).toList();
-    HostFile.must(host, Command.of("sh", arguments.toArray(String[]::new)).asRoot());
+    List<String> each = processes.stream().map(p -> p.pid() + ":" + p.started()).toList();
+    runChecked(
+        host, "ending the processes that cache etcd's data", HostScripts.sh(END, each).asRoot());
   }
 }

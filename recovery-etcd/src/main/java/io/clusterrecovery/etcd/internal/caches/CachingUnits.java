@@ -1,8 +1,9 @@
 package io.clusterrecovery.etcd.internal.caches;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -21,7 +22,7 @@ public final class CachingUnits {
   private CachingUnits() {}
 
   public static List<CacheHolder> on(RemoteHost host) {
-    return parse(HostFile.must(host, LIST).out());
+    return parse(runChecked(host, "listing the units of systemd", LIST).out());
   }
 
   /** Reads blocks of properties with an empty line between them. */

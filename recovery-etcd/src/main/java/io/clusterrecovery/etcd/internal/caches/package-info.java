@@ -1,8 +1,4 @@
-/**
- * What caches etcd's content on a host, and its restart.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** What caches etcd's content on a host, and its restart. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.caches;
 

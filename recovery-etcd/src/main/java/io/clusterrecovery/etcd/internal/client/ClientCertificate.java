@@ -1,13 +1,13 @@
 package io.clusterrecovery.etcd.internal.client;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
-import java.io.ByteArrayInputStream;
+import io.clusterrecovery.internal.shared.Certificates;
 import java.io.IOException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
@@ -22,16 +22,12 @@ public record ClientCertificate(X509Certificate certificate) {
    */
   public static ClientCertificate of(EtcdTls tls) {
     try {
-      CertificateFactory factory = CertificateFactory.getInstance("X.509");
-      byte[] pem = tls.clientCertificate();
-      return new ClientCertificate(
-          (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(pem)));
+      return new ClientCertificate(Certificates.first(tls.clientCertificate()));
     } catch (IOException | CertificateException e) {
-      throw new RefusedException(
-          new Refusal(
-              Code.ETCD_ACCESS_DENIED,
-              "The client certificate of %s cannot be read: %s.".formatted(tls, FailureText.of(e)),
-              "Give a certificate as a PEM file."),
+      throw refused(
+          Code.ETCD_ACCESS_DENIED,
+          "The client certificate of %s cannot be read: %s.".formatted(tls, FailureText.of(e)),
+          "Give a certificate as a PEM file.",
           e);
     }
   }

@@ -2,10 +2,10 @@ package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.InputLimit;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.Refusals;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
@@ -190,9 +190,7 @@ public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles {
   }
 
   private static RefusedException refused(String found) {
-    return new RefusedException(
-        new Refusal(
-            Code.ETCD_ACCESS_DENIED, found, "Correct the path, or the owner and mode of the file."),
-        null);
+    return Refusals.refused(
+        Code.ETCD_ACCESS_DENIED, found, "Correct the path, or the owner and mode of the file.");
   }
 }

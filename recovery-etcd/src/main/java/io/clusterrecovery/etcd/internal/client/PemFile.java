@@ -4,15 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
-import java.io.ByteArrayInputStream;
+import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,9 +68,7 @@ record PemFile(String name, List<PemObject> blocks) {
 
   private X509Certificate certificate(PemObject block) {
     try {
-      return (X509Certificate)
-          CertificateFactory.getInstance("X.509")
-              .generateCertificate(new ByteArrayInputStream(block.getContent()));
+      return Certificates.first(block.getContent());
     } catch (CertificateException e) {
       throw refused("The file " + name + " has a damaged certificate.", "Copy the file again.", e);
     }
@@ -146,7 +143,7 @@ record PemFile(String name, List<PemObject> blocks) {
   }
 
   static RefusedException refused(String found, String next, @Nullable Exception cause) {
-    return new RefusedException(new Refusal(Code.ETCD_ACCESS_DENIED, found, next), cause);
+    return Refusals.refused(Code.ETCD_ACCESS_DENIED, found, next, cause);
   }
 
   @Override

@@ -3,10 +3,10 @@ package io.clusterrecovery.etcd.internal.client;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.OwnerOnly;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -105,8 +105,7 @@ public final class SnapshotSaving {
 
   private RefusedException refused(
       Code code, String found, String next, @org.jspecify.annotations.Nullable Exception cause) {
-    return new RefusedException(
-        new Refusal(code, "The snapshot %s was not saved: %s.".formatted(file, found), next),
-        cause);
+    return Refusals.refused(
+        code, "The snapshot %s was not saved: %s.".formatted(file, found), next, cause);
   }
 }

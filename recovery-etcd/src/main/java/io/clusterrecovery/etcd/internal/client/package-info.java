@@ -1,8 +1,4 @@
-/**
- * One endpoint of etcd, and how it is reached.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** One endpoint of etcd, and how it is reached. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.client;
 

@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.internal.growth.MembershipAction.Refuse;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.InnerSteps;
 import java.util.List;
 
 /** Looks at a new host and at the cluster once more, for a second try. */
@@ -17,11 +18,11 @@ record GrowthAgain(GrowthSettings settings, ClusterCalls calls, RunContext run) 
     Plan.Builder plan = Plan.of("grow etcd", add.name());
     MemberStarter.Start start =
         settings.starter().prepareStart(add.joining(Stage.NEW, reports), run, plan);
-    List<MembershipAction> moves = MembershipForecast.of(reports, List.of(add));
-    if (moves.get(moves.size() - 1) instanceof Refuse refuse) {
+    List<MembershipAction> actions = MembershipForecast.of(reports, List.of(add));
+    if (actions.get(actions.size() - 1) instanceof Refuse refuse) {
       refuse.why().forEach(plan::refuse);
     }
-    GrowthExecution.requireNone(plan.build().refusals(), run);
-    return MemberGrowth.of(add, Stage.NEW, start, moves);
+    InnerSteps.requireNone(plan.build().refusals(), run);
+    return MemberGrowth.of(add, Stage.NEW, start, actions);
   }
 }

@@ -3,7 +3,6 @@ package io.clusterrecovery.etcd.internal.growth;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
@@ -16,6 +15,7 @@ import io.clusterrecovery.etcd.internal.growth.GrowthUndo.Ended;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.InnerSteps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,14 +63,15 @@ public final class GrowthExecution {
     return readBack();
   }
 
-  private void remove(MembershipAction.Remove move) {
-    requireNext(move);
-    requireNone(new ReplacedMembers(settings.adds()).signsOfLife(List.of(move.member())), run);
+  private void remove(MembershipAction.Remove action) {
+    requireNext(action);
+    InnerSteps.requireNone(
+        new ReplacedMembers(settings.adds()).signsOfLife(List.of(action.member())), run);
     run.change(
-        move.change().orElseThrow(),
+        action.change().orElseThrow(),
         () -> {
-          replacing(move.member()).forEach(add -> remember(move.member(), add));
-          new DeadMember(calls, move.member(), run).remove();
+          replacing(action.member()).forEach(add -> remember(action.member(), add));
+          new DeadMember(calls, action.member(), run).remove();
         });
     readBack();
   }
@@ -87,7 +88,8 @@ public final class GrowthExecution {
   /** What was decided a while ago is decided again, of what is there now. */
   private void requireNext(MembershipAction planned) {
     MembershipAction now = MembershipDecision.next(observer().reports(), settings.adds());
-    requireNone(now instanceof MembershipAction.Refuse refuse ? refuse.why() : List.of(), run);
+    InnerSteps.requireNone(
+        now instanceof MembershipAction.Refuse refuse ? refuse.why() : List.of(), run);
     if (!now.change().equals(planned.change())) {
       throw run.failure(
           Code.CONCURRENT_CHANGE,
@@ -95,14 +97,6 @@ public final class GrowthExecution {
               .formatted(MembershipAction.words(planned), MembershipAction.words(now)),
           "Find out who changes this cluster's membership, then run the step again.",
           null);
-    }
-  }
-
-  /** Ends a growth that is under way, by the first of what speaks against going on. */
-  public static void requireNone(List<Refusal> refusals, RunContext run) {
-    if (!refusals.isEmpty()) {
-      Refusal first = refusals.get(0);
-      throw run.failure(first.code(), first.found(), first.next(), null);
     }
   }
 
@@ -120,7 +114,8 @@ public final class GrowthExecution {
     }
     Membership membership = readBack();
     if (growth.add().addedByStarter()) {
-      requireNone(NewMemberListingRules.of(growth.add(), membership.members()).refusals(), run);
+      InnerSteps.requireNone(
+          NewMemberListingRules.of(growth.add(), membership.members()).refusals(), run);
     }
     return grown;
   }
@@ -132,7 +127,7 @@ public final class GrowthExecution {
       growth.start().awaitReady();
     }
     growth.start().clearing().ifPresent(c -> run.change(c, growth.start()::clear));
-    List<MembershipAction> left = new ArrayList<>(growth.moves());
+    List<MembershipAction> left = new ArrayList<>(growth.actions());
     if (left.get(0) instanceof MembershipAction.Add add) {
       requireNext(add);
       if (!growth.add().addedByStarter()) {
@@ -141,7 +136,7 @@ public final class GrowthExecution {
       }
     }
     try {
-      left.forEach(move -> carryOut(move, growth, steps));
+      left.forEach(action -> carryOut(action, growth, steps));
       return Optional.empty();
     } catch (RecoveryException e) {
       if (e.code() == Code.INTERRUPTED) {
@@ -163,16 +158,16 @@ public final class GrowthExecution {
     }
   }
 
-  private void carryOut(MembershipAction move, MemberGrowth growth, LearnerCalls steps) {
+  private void carryOut(MembershipAction action, MemberGrowth growth, LearnerCalls steps) {
     run.change(
-        move.change().orElseThrow(),
+        action.change().orElseThrow(),
         () -> {
-          if (move instanceof MembershipAction.Add) {
+          if (action instanceof MembershipAction.Add) {
             growth.start().add();
-          } else if (move instanceof MembershipAction.Start) {
+          } else if (action instanceof MembershipAction.Start) {
             growth.start().start(initialCluster(growth));
           }
-          if (move.leadsToVote()) {
+          if (action.leadsToVote()) {
             new GrowthWatch(settings, growth, steps, run).untilVote(settings.syncLimit());
           }
         });

@@ -49,7 +49,7 @@ public final class GrowthPlanner {
 
   public Prepared<Membership> prepared() {
     Optional<List<VoterReport>> reports = look(this::settledReports);
-    List<MembershipAction> moves = reports.map(this::moves).orElse(List.of());
+    List<MembershipAction> actions = reports.map(this::actions).orElse(List.of());
     List<MemberGrowth> growths = new ArrayList<>();
     Map<String, String> machines = reports.isPresent() ? machines() : Map.of();
     for (MemberToAdd add : settings.adds()) {
@@ -57,13 +57,13 @@ public final class GrowthPlanner {
       if (stage == Stage.NEW || stage == Stage.UNSTARTED) {
         look(() -> identity(add, staying(reports.orElse(List.of())), machines));
       }
-      look(() -> growth(add, stage, reports.orElse(List.of()), moves)).ifPresent(growths::add);
+      look(() -> growth(add, stage, reports.orElse(List.of()), actions)).ifPresent(growths::add);
     }
     plan.takes("about 20 s for each new member");
-    growths.sort(Comparator.comparingInt(g -> g.firstOf(moves)));
-    moves.forEach(move -> move.change().ifPresent(plan::change));
+    growths.sort(Comparator.comparingInt(g -> g.firstOf(actions)));
+    actions.forEach(action -> action.change().ifPresent(plan::change));
     List<MembershipAction.Remove> removals =
-        moves.stream()
+        actions.stream()
             .flatMap(m -> m instanceof MembershipAction.Remove r ? Stream.of(r) : Stream.empty())
             .toList();
     return new Prepared<>(
@@ -72,23 +72,24 @@ public final class GrowthPlanner {
   }
 
   /** What would be done; the last of it may be why nothing is. */
-  private List<MembershipAction> moves(List<VoterReport> reports) {
+  private List<MembershipAction> actions(List<VoterReport> reports) {
     reports.forEach(r -> plan.fact("voter " + MemberName.label(r.voter()), r.shown()));
     MembershipRules rules = new MembershipRules(reports, settings.adds());
     rules.againstReplacing(w -> wasReplaced(w, reports)).forEach(plan::refuse);
     look(() -> new ReplacedMembers(settings.adds()).signsOfLife(rules.dead()))
         .ifPresent(signs -> signs.forEach(plan::refuse));
-    List<MembershipAction> moves = MembershipForecast.of(reports, settings.adds());
-    for (MembershipAction move : moves) {
-      if (move instanceof MembershipAction.Refuse refuse) {
+    List<MembershipAction> actions = MembershipForecast.of(reports, settings.adds());
+    for (MembershipAction action : actions) {
+      if (action instanceof MembershipAction.Refuse refuse) {
         refuse.why().forEach(plan::refuse);
-      } else if (move instanceof MembershipAction.Add add && add.role() == EtcdMember.Role.VOTER) {
+      } else if (action instanceof MembershipAction.Add add
+          && add.role() == EtcdMember.Role.VOTER) {
         noteVoter(add);
-      } else if (move instanceof MembershipAction.Complete && moves.size() == 1) {
+      } else if (action instanceof MembershipAction.Complete && actions.size() == 1) {
         rules.inFlight().forEach(why -> plan.note(why.found()));
       }
     }
-    return moves;
+    return actions;
   }
 
   private boolean wasReplaced(MemberToAdd add, List<VoterReport> reports) {
@@ -199,10 +200,10 @@ public final class GrowthPlanner {
   }
 
   private MemberGrowth growth(
-      MemberToAdd add, Stage stage, List<VoterReport> reports, List<MembershipAction> moves) {
+      MemberToAdd add, Stage stage, List<VoterReport> reports, List<MembershipAction> actions) {
     JoiningMember joining = add.joining(stage, reports);
     MemberStarter.Start start = settings.starter().prepareStart(joining, run, plan);
     start.clearing().ifPresent(plan::change);
-    return MemberGrowth.of(add, stage, start, moves);
+    return MemberGrowth.of(add, stage, start, actions);
   }
 }

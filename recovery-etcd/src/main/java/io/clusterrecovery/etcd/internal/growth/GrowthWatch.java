@@ -30,7 +30,7 @@ final class GrowthWatch {
   private final Duration stallLimit;
   private final RunContext run;
   private final LearnerProgress catchUp;
-  private final LearnerMonitor look;
+  private final LearnerMonitor monitor;
   private @Nullable Duration writtenAt;
   private Poll<Long> written = Poll.notYet("nothing written");
 
@@ -41,7 +41,7 @@ final class GrowthWatch {
     this.stallLimit = settings.stallLimit();
     this.run = run;
     this.catchUp = new LearnerProgress(stallLimit, now());
-    this.look = new LearnerMonitor(EtcdEndpoints.of(settings.cluster()), growth.start());
+    this.monitor = new LearnerMonitor(EtcdEndpoints.of(settings.cluster()), growth.start());
   }
 
   /** Returns when the member votes. */
@@ -80,7 +80,7 @@ final class GrowthWatch {
   /** The host is looked at after the promotion was tried: a look takes time. */
   private Poll<String> underWay(LearnerCalls.Found found, String why) {
     EtcdMember member = found.member();
-    LearnerMonitor.Seen seen = look.at(now(), member);
+    LearnerMonitor.Seen seen = monitor.at(now(), member);
     catchUp.sees(
         new Sight(
             member.started(), seen.received(), found.total(), seen.index(), found.leaderIndex()),
@@ -120,7 +120,7 @@ final class GrowthWatch {
       writtenAt = now();
       written = steps.written();
     }
-    return written instanceof Poll.Done<Long> index && look.follows(member, index.value());
+    return written instanceof Poll.Done<Long> index && monitor.follows(member, index.value());
   }
 
   /** etcd that only crashes will not get in sync, however long one waits. */

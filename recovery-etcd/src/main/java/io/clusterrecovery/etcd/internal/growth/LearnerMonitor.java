@@ -17,8 +17,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a new member and its host show, looked at once a second beside everything else: a host that
- * has stopped answering must not hold up the promotion. Used from one thread.
+ * Polls a new member and its host once a second in the background, so that a host that has stopped
+ * answering does not delay the promotion. Used from one thread.
  */
 final class LearnerMonitor {
   private static final Duration EVERY = Duration.ofSeconds(1);

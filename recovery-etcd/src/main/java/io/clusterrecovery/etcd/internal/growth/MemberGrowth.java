@@ -11,33 +11,33 @@ import java.util.List;
  * @param add the member
  * @param stage how far it has come already
  * @param start how its etcd is started
- * @param moves what is left to be done for it
+ * @param actions what is left to be done for it
  */
 record MemberGrowth(
-    MemberToAdd add, Stage stage, MemberStarter.Start start, List<MembershipAction> moves) {
+    MemberToAdd add, Stage stage, MemberStarter.Start start, List<MembershipAction> actions) {
 
   /** Copies the list. */
   MemberGrowth {
-    moves = List.copyOf(moves);
+    actions = List.copyOf(actions);
   }
 
   /** The growth by a member, of all moves that are planned. */
   static MemberGrowth of(
       MemberToAdd add, Stage stage, MemberStarter.Start start, List<MembershipAction> planned) {
     return new MemberGrowth(
-        add, stage, start, planned.stream().filter(move -> move.isFor(add)).toList());
+        add, stage, start, planned.stream().filter(action -> action.isFor(add)).toList());
   }
 
   /** Where its first move is among all of them; at the end if it has none. */
   int firstOf(List<MembershipAction> planned) {
-    return moves.isEmpty() ? planned.size() : planned.indexOf(moves.get(0));
+    return actions.isEmpty() ? planned.size() : planned.indexOf(actions.get(0));
   }
 
   /** The change after which it counts for quorum. */
   Change vote() {
-    return moves.stream()
+    return actions.stream()
         .filter(MembershipAction::leadsToVote)
-        .flatMap(move -> move.change().stream())
+        .flatMap(action -> action.change().stream())
         .findFirst()
         .orElseThrow();
   }

@@ -46,10 +46,10 @@ public record MemberRemoval(EtcdEndpoints cluster, String failed, String operati
 
   static List<Refusal> refusals(List<VoterReport> reports, EtcdMember member) {
     List<Refusal> refusals = new ArrayList<>(new MembershipAgreement(reports).refusals());
-    MembershipRefusals words = new MembershipRefusals(MembershipRules.members(reports));
+    MembershipRefusals reasons = new MembershipRefusals(MembershipRules.members(reports));
     long healthy = reports.stream().filter(VoterReport::isHealthy).count();
     if (healthy < new Quorum(reports.size()).needed()) {
-      refusals.add(words.withoutQuorum());
+      refusals.add(reasons.withoutQuorum());
     }
     for (VoterReport report : reports) {
       boolean itself = report.voter().id().equals(member.id());
@@ -61,7 +61,7 @@ public record MemberRemoval(EtcdEndpoints cluster, String failed, String operati
                     .formatted(MemberName.given(member), member.id()),
                 "If you want to remove it, stop etcd on its host first."));
       } else if (!itself && !report.isHealthy()) {
-        refusals.add(words.unhealthy(report));
+        refusals.add(reasons.unhealthy(report));
       }
     }
     return refusals;

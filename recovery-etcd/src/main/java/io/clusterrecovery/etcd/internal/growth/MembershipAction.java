@@ -8,7 +8,7 @@ import io.clusterrecovery.etcd.internal.members.Quorum;
 import java.util.List;
 import java.util.Optional;
 
-/** What is to be done next to a cluster's membership, or why nothing may be. */
+/** The next change of a cluster's membership, or the reasons to refuse one. */
 sealed interface MembershipAction {
 
   /** All is as wanted. */
@@ -99,8 +99,8 @@ sealed interface MembershipAction {
     return Optional.empty();
   }
 
-  static String words(MembershipAction move) {
-    return move.change().map(Change::toString).orElse("no change");
+  static String words(MembershipAction action) {
+    return action.change().map(Change::toString).orElse("no change");
   }
 
   /** {@return whether the member counts for quorum once it is done} */

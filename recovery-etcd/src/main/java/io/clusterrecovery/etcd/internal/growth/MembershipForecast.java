@@ -25,28 +25,28 @@ final class MembershipForecast {
 
   /** All moves; the last one says that it is complete, or why it would not be. */
   static List<MembershipAction> of(List<VoterReport> reports, List<MemberToAdd> wanted) {
-    List<MembershipAction> moves = new ArrayList<>();
+    List<MembershipAction> actions = new ArrayList<>();
     List<VoterReport> now = reports;
-    MembershipAction move = MembershipDecision.next(now, wanted);
-    moves.add(move);
-    while (move.change().isPresent()) {
-      now = after(move, now);
-      move = MembershipDecision.next(now, wanted);
-      moves.add(move);
+    MembershipAction action = MembershipDecision.next(now, wanted);
+    actions.add(action);
+    while (action.change().isPresent()) {
+      now = after(action, now);
+      action = MembershipDecision.next(now, wanted);
+      actions.add(action);
     }
-    return moves;
+    return actions;
   }
 
   /** What voters will report once a move has gone well. */
-  static List<VoterReport> after(MembershipAction move, List<VoterReport> reports) {
+  static List<VoterReport> after(MembershipAction action, List<VoterReport> reports) {
     List<EtcdMember> members = new ArrayList<>(MembershipRules.members(reports));
-    if (move instanceof MembershipAction.Remove remove) {
+    if (action instanceof MembershipAction.Remove remove) {
       members.remove(remove.member());
-    } else if (move instanceof MembershipAction.Add add) {
+    } else if (action instanceof MembershipAction.Add add) {
       members.add(member(add.wanted(), "", add.role()));
-    } else if (move instanceof MembershipAction.Start start) {
+    } else if (action instanceof MembershipAction.Start start) {
       members.replaceAll(m -> start.wanted().isListedAs(m) ? member(start.wanted(), m) : m);
-    } else if (move instanceof MembershipAction.Promote promote) {
+    } else if (action instanceof MembershipAction.Promote promote) {
       members.replaceAll(
           m ->
               promote.wanted().isListedAs(m)
@@ -55,18 +55,21 @@ final class MembershipForecast {
     }
     return members.stream()
         .filter(EtcdMember::votes)
-        .map(voter -> report(voter, members, reports, move))
+        .map(voter -> report(voter, members, reports, action))
         .toList();
   }
 
   private static VoterReport report(
-      EtcdMember voter, List<EtcdMember> members, List<VoterReport> before, MembershipAction move) {
+      EtcdMember voter,
+      List<EtcdMember> members,
+      List<VoterReport> before,
+      MembershipAction action) {
     Optional<VoterReport> known =
         before.stream().filter(r -> r.voter().peerUrls().equals(voter.peerUrls())).findFirst();
     Health health =
         known
             .filter(r -> r.voter().started())
-            .map(r -> health(r, move))
+            .map(r -> health(r, action))
             .orElse(voter.started() ? Health.HEALTHY : Health.SILENT);
     List<EtcdMember> listed = health == Health.SILENT ? List.of() : members;
     return new VoterReport(
@@ -74,8 +77,8 @@ final class MembershipForecast {
   }
 
   /** Without quorum only that is started which quorum lacks. */
-  private static Health health(VoterReport before, MembershipAction move) {
-    boolean started = move instanceof MembershipAction.Start start && start.role() == Role.VOTER;
+  private static Health health(VoterReport before, MembershipAction action) {
+    boolean started = action instanceof MembershipAction.Start start && start.role() == Role.VOTER;
     boolean back = started && before.health() == Health.WITHOUT_QUORUM;
     return back ? Health.HEALTHY : before.health();
   }

@@ -8,7 +8,7 @@ import io.clusterrecovery.etcd.internal.members.VoterReport;
 import java.util.List;
 
 /**
- * How reasons not to change a cluster's membership are told.
+ * Builds the refusals of a change to a cluster's membership.
  *
  * @param members the members
  */

@@ -27,13 +27,13 @@ final class MembershipRules {
   private final List<VoterReport> reports;
   private final List<MemberToAdd> wanted;
   private final List<EtcdMember> members;
-  private final MembershipRefusals words;
+  private final MembershipRefusals reasons;
 
   MembershipRules(List<VoterReport> reports, List<MemberToAdd> wanted) {
     this.reports = reports;
     this.wanted = wanted;
     this.members = members(reports);
-    this.words = new MembershipRefusals(members);
+    this.reasons = new MembershipRefusals(members);
   }
 
   /** The members as the first voter that answers lists them. */
@@ -94,7 +94,7 @@ final class MembershipRules {
     }
     List<Refusal> besides = againstGrowth();
     if (refusals.isEmpty() && besides.isEmpty()) {
-      return List.of(words.withoutQuorum());
+      return List.of(reasons.withoutQuorum());
     }
     return Stream.concat(refusals.stream(), besides.stream()).toList();
   }
@@ -116,7 +116,7 @@ final class MembershipRules {
     return members.stream()
         .filter(m -> !m.started() || !m.votes())
         .filter(m -> wanted.stream().noneMatch(w -> w.isListedAs(m)) && !dead.contains(m))
-        .map(words::inFlight)
+        .map(reasons::inFlight)
         .toList();
   }
 
@@ -128,10 +128,10 @@ final class MembershipRules {
     reports.stream()
         .filter(r -> !r.isHealthy() && !dead.contains(r.voter()) && !isToStart(r.voter()))
         .filter(r -> !(awaited && r.health() == Health.WITHOUT_QUORUM))
-        .forEach(r -> refusals.add(words.unhealthy(r)));
+        .forEach(r -> refusals.add(reasons.unhealthy(r)));
     reports.stream()
         .filter(this::lags)
-        .forEach(r -> refusals.add(words.lagging(r, furthest() - index(r))));
+        .forEach(r -> refusals.add(reasons.lagging(r, furthest() - index(r))));
     return refusals;
   }
 
@@ -170,11 +170,11 @@ final class MembershipRules {
         staying.stream().filter(m -> m.name().equals(add.name())).findFirst();
     Optional<EtcdMember> sameUrl = byPeerUrl(staying, add.peerUrl());
     if (sameName.isPresent() && !sameName.equals(sameUrl)) {
-      return Optional.of(words.taken(add, sameName.get()));
+      return Optional.of(reasons.taken(add, sameName.get()));
     }
     return sameUrl
         .filter(m -> m.started() && !m.name().equals(add.name()))
-        .map(m -> words.taken(add, m));
+        .map(m -> reasons.taken(add, m));
   }
 
   private Optional<Refusal> replaced(MemberToAdd add) {
@@ -195,7 +195,7 @@ final class MembershipRules {
         .filter(w -> w.replaces().isPresent() && isNew(w) && !canHaveBeenRemoved())
         .filter(w -> members.stream().noneMatch(w::replaces))
         .filter(removedBefore.negate())
-        .map(w -> words.unknown(w.replaces().orElseThrow()))
+        .map(w -> reasons.unknown(w.replaces().orElseThrow()))
         .toList();
   }
 

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
@@ -27,7 +28,7 @@ record ReplacedMember(String clusterId, String id, String name) {
 
   /** Those that any run has written down on a host. */
   static List<ReplacedMember> on(RemoteHost host) {
-    return HostFile.must(host, Command.of("sh", "-c", READ).asRoot())
+    return runScript(host, "reading the record of the replaced member", READ)
         .wholeOut()
         .lines()
         .flatMap(line -> parse(line).stream())
@@ -40,7 +41,7 @@ record ReplacedMember(String clusterId, String id, String name) {
   }
 
   static void forget(RemoteHost host) {
-    HostFile.must(host, Command.of("sh", "-c", FORGET).asRoot());
+    runScript(host, "removing the record of the replaced member", FORGET);
   }
 
   /** Whether a caller means it by that name or id. */

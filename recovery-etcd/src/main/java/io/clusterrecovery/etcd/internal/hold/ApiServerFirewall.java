@@ -1,18 +1,20 @@
 package io.clusterrecovery.etcd.internal.hold;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
+import io.clusterrecovery.internal.shared.HostScripts;
 
 /**
- * Keeps other hosts from the API server of a survivor. Their kubelets would end pods that the
+ * Blocks other hosts' access to the survivor's API server. Their kubelets would end pods that the
  * restored state does not have, and controllers in pods would act on that state too. Kubelets that
  * cannot reach the API leave their pods alone.
  *
- * <p>A service of systemd does that by rules of iptables, so that it holds after a reboot too. The
- * machine that runs the SDK, as the host sees it, is let in.
+ * <p>A systemd service sets the iptables rules, so they survive a reboot. The rules allow the
+ * address from which the SDK connects to the host.
  */
 final class ApiServerFirewall {
   private static final String SERVICE = "cluster-recovery-api-door.service";
@@ -78,7 +80,7 @@ final class ApiServerFirewall {
 
   /** {@return whether the host has what this takes} */
   boolean canClose() {
-    return host.run(Command.of("sh", "-c", "command -v iptables && iptables -w -S INPUT").asRoot())
+    return host.run(HostScripts.sh("command -v iptables && iptables -w -S INPUT").asRoot())
         .succeeded();
   }
 
@@ -88,17 +90,17 @@ final class ApiServerFirewall {
             .filter(value -> value.matches("[1-9][0-9]*"))
             .findFirst()
             .orElse("6443");
-    String client = host.run(Command.of("sh", "-c", "echo \"${SSH_CONNECTION%% *}\"")).text();
+    String client = host.run(HostScripts.sh("echo \"${SSH_CONNECTION%% *}\"")).text();
     HostFile.write(host, SCRIPT, Secret.of(RULES.formatted(port, client)));
     String unit = SERVICE_TEXT.formatted(HeldControllers.RECORD, SCRIPT, SCRIPT);
     HostFile.write(host, UNIT, Secret.of(unit));
-    HostFile.must(
+    runScript(
         host,
-        Command.of("sh", "-c", "systemctl daemon-reload && systemctl enable --now " + SERVICE)
-            .asRoot());
+        "closing the API server's firewall",
+        "systemctl daemon-reload && systemctl enable --now " + SERVICE);
   }
 
   void open() {
-    HostFile.must(host, Command.of("sh", "-c", OPEN).asRoot());
+    runScript(host, "opening the API server's firewall", OPEN);
   }
 }

@@ -1,7 +1,8 @@
 package io.clusterrecovery.etcd.internal.hold;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Change;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
@@ -11,7 +12,6 @@ import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses.CachingProcess;
 import io.clusterrecovery.etcd.internal.caches.HostCaches;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
@@ -33,19 +33,19 @@ public final class ControllerHold {
   private final RemoteHost host;
   private final HeldControllers found;
   private final ApiServerFlags server;
-  private final boolean door;
+  private final boolean firewall;
   private final Supplier<List<String>> lost;
 
   private ControllerHold(
       RemoteHost host,
       HeldControllers found,
       ApiServerFlags server,
-      boolean door,
+      boolean firewall,
       Supplier<List<String>> lost) {
     this.host = host;
     this.found = found;
     this.server = server;
-    this.door = door;
+    this.firewall = firewall;
     this.lost = lost;
   }
 
@@ -80,8 +80,9 @@ public final class ControllerHold {
   }
 
   private static Stream<String> manifests(RemoteHost host, String folder) {
-    Command list = Command.of("sh", "-c", HoldScripts.MANIFESTS, "sh", folder).asRoot();
-    return HostFile.must(host, list).out().lines();
+    return runScript(host, "listing the manifests of static pods", HoldScripts.MANIFESTS, folder)
+        .out()
+        .lines();
   }
 
   /** Adds to a plan what waits, and warns of what the SDK cannot hold. */
@@ -96,7 +97,7 @@ public final class ControllerHold {
       plan.warn(
           "The SDK found no API server on %s. API servers on other hosts serve the restored state at once, and kubelets end pods that it does not have: stop these API servers before the restore."
               .formatted(host.name()));
-    } else if (!door) {
+    } else if (!firewall) {
       plan.warn(
           "%s has no working iptables, so the SDK cannot keep other hosts from the API. Their kubelets end pods that the restored state does not have. Install iptables there, or close the API's port yourself."
               .formatted(host.name()));
@@ -111,7 +112,7 @@ public final class ControllerHold {
     String controllers = found.isEmpty() ? "controllers" : found.names();
     return Change.of(
         "hold/controllers@" + host.name(),
-        door
+        firewall
             ? "stop %s, and keep other hosts from the API".formatted(controllers)
             : "stop " + controllers,
         host.name(),
@@ -129,15 +130,18 @@ public final class ControllerHold {
             found.manifests(),
             lost.get())
         .writeTo(host);
-    if (door) {
+    if (firewall) {
       new ApiServerFirewall(host).close(server);
     }
     for (String unit : found.units()) {
       String dropIn = dropIn(unit);
-      HostFile.must(
+      runScript(
           host,
-          Command.of("sh", "-c", HoldScripts.HOLD_UNIT, "sh", unit, dropIn, HeldControllers.RECORD)
-              .asRoot());
+          "holding the unit " + unit,
+          HoldScripts.HOLD_UNIT,
+          unit,
+          dropIn,
+          HeldControllers.RECORD);
       SystemdStop.await(unit, host, run);
     }
     if (!found.manifests().isEmpty()) {

@@ -1,7 +1,8 @@
 package io.clusterrecovery.etcd.internal.hold;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Change;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Decision;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
@@ -13,7 +14,6 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import java.time.Duration;
 import java.util.List;
@@ -99,12 +99,11 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
     }
     for (String unit : held.units()) {
       String dropIn = ControllerHold.dropIn(unit);
-      HostFile.must(
-          host, Command.of("sh", "-c", HoldScripts.RELEASE_UNIT, "sh", unit, dropIn).asRoot());
+      runScript(host, "releasing the unit " + unit, HoldScripts.RELEASE_UNIT, unit, dropIn);
     }
     String kept = RunFolder.of(new RunId(held.run())) + "/controllers-released.json";
     String move = "mkdir -p \"$(dirname \"$2\")\" && mv -T \"$1\" \"$2\"";
-    HostFile.must(host, Command.of("sh", "-c", move, "sh", HeldControllers.RECORD, kept).asRoot());
+    runScript(host, "archiving the record of held controllers", move, HeldControllers.RECORD, kept);
   }
 
   private void release(HeldControllers held, RunContext run) {

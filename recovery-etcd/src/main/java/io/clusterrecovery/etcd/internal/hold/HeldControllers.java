@@ -1,15 +1,14 @@
 package io.clusterrecovery.etcd.internal.hold;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.internal.JsonText;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ManifestMoves;
 import java.io.IOException;
@@ -59,19 +58,18 @@ record HeldControllers(
     try {
       return JSON.readValue(text, HeldControllers.class);
     } catch (IOException e) {
-      throw new RefusedException(
-          new Refusal(
-              Code.FILE_UNREADABLE,
-              "%s on %s is damaged. It tells which controllers wait there."
-                  .formatted(RECORD, host.name()),
-              "Move the manifests in %s back to the kubelet's folder, then delete that file."
-                  .formatted(ASIDE)),
+      throw refused(
+          Code.FILE_UNREADABLE,
+          "%s on %s is damaged. It tells which controllers wait there."
+              .formatted(RECORD, host.name()),
+          "Move the manifests in %s back to the kubelet's folder, then delete that file."
+              .formatted(ASIDE),
           e);
     }
   }
 
   void writeTo(RemoteHost host) {
-    HostFile.write(host, RECORD, Secret.of(json()));
+    HostFile.write(host, RECORD, Secret.of(JsonText.of(JSON, this)));
   }
 
   ManifestMoves moves(RemoteHost host) {
@@ -88,13 +86,5 @@ record HeldControllers(
         ", ",
         Stream.concat(units.stream(), manifests.stream().map(m -> m.replaceFirst("\\.[^.]*$", "")))
             .toList());
-  }
-
-  private String json() {
-    try {
-      return JSON.writeValueAsString(this);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a record of texts can be written as JSON", e);
-    }
   }
 }

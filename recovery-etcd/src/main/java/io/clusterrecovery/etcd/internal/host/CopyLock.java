@@ -1,11 +1,14 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
-import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Lets one script at a time copy etcd's data on a host.
@@ -37,10 +40,10 @@ public final class CopyLock {
   private CopyLock() {}
 
   /** Runs a script that is safe to repeat, as root, when earlier ones have ended. */
-  public static void run(RemoteHost host, String script, String... arguments) {
-    Stream<String> locked = Stream.of("-c", HOLD, "sh", FILE, "sh", "-c", script, "sh");
-    String[] all = Stream.concat(locked, Stream.of(arguments)).toArray(String[]::new);
-    HostFile.must(host, Command.of("sh", all).asRoot().limit(LIMIT));
+  public static void run(RemoteHost host, String action, String script, String... arguments) {
+    List<String> locked = new ArrayList<>(List.of(FILE));
+    locked.addAll(HostScripts.sh(script, List.of(arguments)).arguments());
+    runChecked(host, action, HostScripts.sh(HOLD, locked).asRoot().limit(LIMIT));
   }
 
   /** {@return why nothing can be rolled back while a script has the lock} */

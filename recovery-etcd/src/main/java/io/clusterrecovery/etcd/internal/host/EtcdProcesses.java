@@ -1,12 +1,14 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import static io.clusterrecovery.etcd.internal.host.HostAnswers.after;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Base64;
@@ -15,10 +17,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Every etcd that runs on a host, whatever its program is called and whoever has started it. A
- * running etcd holds the files of its log open for writing, and each of them begins with the id of
- * the member (etcd, {@code server/storage/wal/wal.go}). k3s runs etcd in its own process; a pod may
- * run an etcd of its own.
+ * The etcd processes on a host, found by their open files and not by the program's name. A running
+ * etcd holds the files of its log open for writing, and each of them begins with the id of the
+ * member (etcd, {@code server/storage/wal/wal.go}). k3s runs etcd in its own process; a pod may run
+ * an etcd of its own.
  *
  * @param failure why the processes could not all be seen; empty if they were
  * @param dataFound whether the data directory that was asked for is there
@@ -100,7 +102,7 @@ public record EtcdProcesses(
    * @param data etcd's data directory there, if it is known
    */
   public static EtcdProcesses at(RemoteHost host, Optional<String> data) {
-    return parse(host.run(Command.of("sh", "-c", SCRIPT, "sh", data.orElse("")).asRoot()));
+    return parse(host.run(HostScripts.sh(SCRIPT, data.orElse("")).asRoot()));
   }
 
   static EtcdProcesses parse(CommandResult looked) {
@@ -141,18 +143,11 @@ public record EtcdProcesses(
         || ports.has(peerUrl.getPort());
   }
 
-  private static List<String> after(String word, List<String> lines) {
-    return lines.stream()
-        .filter(line -> line.startsWith(word))
-        .map(line -> line.substring(word.length()))
-        .toList();
-  }
-
   /** Refuses a host that runs any etcd, by a method that does not find the one it knows there. */
   public static void refuseAny(RemoteHost host, RestoreMethod method, Plan.Builder plan) {
-    EtcdProcesses look = at(host, Optional.empty());
-    if (look.showsAny() || !look.failure().isEmpty()) {
-      String may = look.showsAny() ? "runs" : "may run";
+    EtcdProcesses processes = at(host, Optional.empty());
+    if (processes.showsAny() || !processes.failure().isEmpty()) {
+      String may = processes.showsAny() ? "runs" : "may run";
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
           "etcd %s on %s, but %s cannot stop it there.".formatted(may, host.name(), method),

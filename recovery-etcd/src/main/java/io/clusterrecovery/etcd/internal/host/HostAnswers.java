@@ -39,4 +39,12 @@ public final class HostAnswers {
   public List<String> all(String key) {
     return values.getOrDefault(key, List.of());
   }
+
+  /** {@return the rest of each line that begins with a prefix, with its blanks} */
+  public static List<String> after(String prefix, List<String> lines) {
+    return lines.stream()
+        .filter(line -> line.startsWith(prefix))
+        .map(line -> line.substring(prefix.length()))
+        .toList();
+  }
 }

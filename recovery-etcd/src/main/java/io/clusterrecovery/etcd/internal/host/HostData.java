@@ -1,10 +1,12 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
@@ -46,7 +48,7 @@ public sealed interface HostData {
   /** Looks, without changing anything. */
   static HostData on(RemoteHost host, String dataDirectory) {
     CommandResult looked =
-        HostFile.must(host, Command.of("sh", "-c", SCRIPT, "sh", dataDirectory).asRoot());
+        runScript(host, "the check of etcd's data directory", SCRIPT, dataDirectory);
     String text = looked.text();
     if (text.startsWith("log ")) {
       return of(text.substring("log ".length()));
@@ -57,8 +59,7 @@ public sealed interface HostData {
   /** How many bytes of a database are there, those that are still coming included. */
   static OptionalLong received(RemoteHost host, String dataDirectory) {
     String script = "du -s -B1 -- \"$1/member/snap\" 2>/dev/null | cut -f1";
-    CommandResult size =
-        host.run(Command.of("sh", "-c", script, "sh", dataDirectory).asRoot().limit(LOOK_LIMIT));
+    CommandResult size = host.run(HostScripts.sh(script, dataDirectory).asRoot().limit(LOOK_LIMIT));
     return size.text().matches("\\d{1,18}")
         ? OptionalLong.of(Long.parseLong(size.text()))
         : OptionalLong.empty();

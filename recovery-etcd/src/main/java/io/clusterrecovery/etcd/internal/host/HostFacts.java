@@ -1,10 +1,12 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -64,11 +66,11 @@ public final class HostFacts {
   }
 
   public static HostFacts of(RemoteHost host, String dataDir, String name, String runFolder) {
-    Command script = Command.of("sh", "-c", SCRIPT, "sh", dataDir, name, runFolder).asRoot();
-    CommandResult result = HostFile.must(host, script);
+    CommandResult result =
+        runScript(host, "the check of etcd's data", SCRIPT, dataDir, name, runFolder);
     HostFacts facts = new HostFacts(result.wholeOut());
     if (!facts.answers.is("looked")) {
-      throw HostFile.failed(host, "the check of etcd's data", result);
+      throw HostCommands.failed(host, "the check of etcd's data", result);
     }
     return facts;
   }
@@ -160,16 +162,9 @@ public final class HostFacts {
         || addresses().stream().map(HostFacts::inFull).anyMatch(wanted::equals);
   }
 
-  /** An IPv6 address can be written in many ways. In brackets, Java never looks a name up. */
+  /** An IPv6 address can be written in many ways. */
   private static String inFull(String address) {
-    if (!address.contains(":")) {
-      return address;
-    }
-    try {
-      return InetAddress.getByName("[" + address.replaceFirst("%.*", "") + "]").getHostAddress();
-    } catch (UnknownHostException e) {
-      return address;
-    }
+    return IpAddresses.parseHost(address).map(InetAddress::getHostAddress).orElse(address);
   }
 
   /** Whether the name resolves, and to nothing but addresses of this host. */

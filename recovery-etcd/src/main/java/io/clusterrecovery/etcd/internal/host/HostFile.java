@@ -1,14 +1,12 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
-import io.clusterrecovery.CommandResult;
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.StepFailedException;
-import java.util.List;
+import io.clusterrecovery.internal.shared.HostScripts;
 
-/** Small things done to files on a host as root, each verified by its exit status at least. */
+/** Writes small files on a host as root. */
 public final class HostFile {
   private static final String WRITE =
       "umask 077 && mkdir -p \"$(dirname \"$1\")\" && cat > \"$1.part\" && sync \"$1.part\""
@@ -18,36 +16,6 @@ public final class HostFile {
 
   /** Writes a file aside and renames it, mode 0600; its folder is made if it is missing. */
   public static void write(RemoteHost host, String path, Secret content) {
-    must(host, Command.of("sh", "-c", WRITE, "sh", path).asRoot().stdin(content));
-  }
-
-  /** Runs a command that must succeed for the step to go on, and whose output must be whole. */
-  public static CommandResult must(RemoteHost host, Command command) {
-    CommandResult result = host.run(command);
-    if (!result.succeeded()) {
-      throw failed(host, command.toString(), result);
-    }
-    if (result.dropped() > 0) {
-      throw new StepFailedException(
-          Code.FILE_TOO_LARGE,
-          "On %s, '%s' printed %d bytes more than the SDK keeps, so its output is incomplete."
-              .formatted(host.name(), command, result.dropped()),
-          List.of(),
-          "nothing",
-          "Find out on that host why the command prints so much, then run the step again.",
-          null);
-    }
-    return result;
-  }
-
-  public static StepFailedException failed(RemoteHost host, String command, CommandResult result) {
-    String firstLine = command.lines().findFirst().orElse("");
-    return new StepFailedException(
-        Code.COMMAND_FAILED,
-        "On %s, '%s' ended with %s.".formatted(host.name(), firstLine, result.summary()),
-        List.of(),
-        firstLine,
-        "Correct the cause on that host, then run the step again.",
-        null);
+    runChecked(host, "writing " + path, HostScripts.sh(WRITE, path).asRoot().stdin(content));
   }
 }

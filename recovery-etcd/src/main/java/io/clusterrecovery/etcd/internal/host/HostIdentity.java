@@ -1,9 +1,12 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,9 +45,8 @@ public record HostIdentity(
   public static HostIdentity of(RemoteHost host, List<EtcdMember> members) {
     Set<String> names = new HashSet<>();
     members.forEach(m -> urls(m).forEach(url -> names.add(Urls.host(url))));
-    List<String> arguments = new ArrayList<>(List.of("-c", SCRIPT, "sh"));
-    arguments.addAll(names.stream().sorted().toList());
-    return parse(HostFile.must(host, Command.of("sh", arguments.toArray(String[]::new))).out());
+    Command identify = HostScripts.sh(SCRIPT, names.stream().sorted().toList());
+    return parse(runChecked(host, "reading the host's names and addresses", identify).out());
   }
 
   static HostIdentity parse(String printed) {

@@ -1,7 +1,9 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -58,16 +60,16 @@ public record ManifestMoves(RemoteHost host, String folder, String aside) {
       """;
 
   public void aside(List<String> names) {
-    move(ASIDE, names);
+    move("moving manifests aside", ASIDE, names);
   }
 
   public void back(List<String> names) {
-    move(BACK, names);
+    move("moving manifests back", BACK, names);
   }
 
-  private void move(String script, List<String> names) {
-    List<String> all = new ArrayList<>(List.of("-c", script, "sh", folder, aside));
+  private void move(String action, String script, List<String> names) {
+    List<String> all = new ArrayList<>(List.of(folder, aside));
     all.addAll(names);
-    HostFile.must(host, Command.of("sh", all.toArray(String[]::new)).asRoot());
+    runChecked(host, action, HostScripts.sh(script, all).asRoot());
   }
 }

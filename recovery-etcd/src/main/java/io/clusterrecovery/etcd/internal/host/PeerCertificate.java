@@ -1,17 +1,15 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import io.netty.util.NetUtil;
-import java.io.ByteArrayInputStream;
+import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import java.net.InetAddress;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Whose a certificate says it is.
@@ -45,11 +43,7 @@ public record PeerCertificate(List<String> names, boolean selfSigned) {
   /** The first of a file of them; empty if there is none that can be read. */
   public static Optional<PeerCertificate> parse(byte[] pem) {
     try {
-      return Optional.of(
-          of(
-              (X509Certificate)
-                  CertificateFactory.getInstance("X.509")
-                      .generateCertificate(new ByteArrayInputStream(pem))));
+      return Optional.of(of(Certificates.first(pem)));
     } catch (CertificateException e) {
       return Optional.empty();
     }
@@ -57,13 +51,11 @@ public record PeerCertificate(List<String> names, boolean selfSigned) {
 
   /** Whether it is for that name or address, as TLS has it. */
   boolean isFor(String host) {
-    byte @Nullable [] address = NetUtil.createByteArrayFromIpAddressString(host);
+    Optional<InetAddress> address = IpAddresses.parseHost(host);
     return names.stream()
-        .anyMatch(name -> address == null ? fits(name, host) : isSame(address, name));
-  }
-
-  private static boolean isSame(byte[] address, String name) {
-    return Arrays.equals(address, NetUtil.createByteArrayFromIpAddressString(name));
+        .anyMatch(
+            name ->
+                address.isEmpty() ? fits(name, host) : address.equals(IpAddresses.parseHost(name)));
   }
 
   /** A wildcard stands for one label. */

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  * a member that has left and joined again.
  *
  * @param member the member
- * @param look what its host shows
+ * @param processes what its host shows
  */
-public record PresenceDecision(EtcdMember member, EtcdProcesses look) {
+public record PresenceDecision(EtcdMember member, EtcdProcesses processes) {
 
   /** The answer where nothing but what the look shows can start the member. */
   public EtcdPresence presence() {
@@ -35,19 +35,19 @@ public record PresenceDecision(EtcdMember member, EtcdProcesses look) {
   /** The answer where any service of the host may be what runs the member. */
   public EtcdPresence presenceUnderAnyService() {
     EtcdPresence seen = presence();
-    return seen.state() != EtcdPresence.State.STOPPED || look.starting().isEmpty()
+    return seen.state() != EtcdPresence.State.STOPPED || processes.starting().isEmpty()
         ? seen
         : EtcdPresence.mayRun(
             "a service that starts at this moment may run the member: "
-                + String.join(", ", look.starting()));
+                + String.join(", ", processes.starting()));
   }
 
   private Optional<String> doubt() {
-    if (!look.failure().isEmpty()) {
-      return Optional.of(look.failure());
+    if (!processes.failure().isEmpty()) {
+      return Optional.of(processes.failure());
     }
     return ports()
-        .filter(look.ports()::has)
+        .filter(processes.ports()::has)
         .findFirst()
         .map("something listens on its port %d"::formatted)
         .or(
@@ -59,7 +59,7 @@ public record PresenceDecision(EtcdMember member, EtcdProcesses look) {
 
   /** A port of a pod's own network says nothing of the port by which others reach it. */
   private boolean mayBeElsewhere(OpenLog log) {
-    return !log.inHostNetwork() && !look.dataFound();
+    return !log.inHostNetwork() && !processes.dataFound();
   }
 
   private Stream<Integer> ports() {
@@ -71,7 +71,7 @@ public record PresenceDecision(EtcdMember member, EtcdProcesses look) {
   }
 
   private Optional<String> held(Predicate<OpenLog> which, String words) {
-    return look.logs().stream()
+    return processes.logs().stream()
         .filter(which)
         .map(OpenLog::program)
         .sorted()

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
@@ -49,7 +51,10 @@ public final class SystemdRestart {
     if (!before.isTransient()) {
       host.run(Command.of("systemctl", "kill", "--signal=SIGKILL", unit).asRoot());
     }
-    HostFile.must(host, Command.of("systemctl", "restart", "--no-block", unit).asRoot());
+    runChecked(
+        host,
+        "restarting " + unit,
+        Command.of("systemctl", "restart", "--no-block", unit).asRoot());
     return before.id();
   }
 
@@ -63,7 +68,12 @@ public final class SystemdRestart {
     static Started of(RemoteHost host, String unit) {
       String properties =
           "--property=InvocationID,ActiveEnterTimestampMonotonic,ActiveState,Transient";
-      String shown = HostFile.must(host, Command.of("systemctl", "show", unit, properties)).out();
+      String shown =
+          runChecked(
+                  host,
+                  "reading the state of " + unit,
+                  Command.of("systemctl", "show", unit, properties))
+              .out();
       String invocation = value(shown, "InvocationID");
       String since = value(shown, "ActiveEnterTimestampMonotonic");
       return new Started(

@@ -1,5 +1,8 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
@@ -22,7 +25,8 @@ public final class SystemdStop {
   private SystemdStop() {}
 
   public static void andAwait(String unit, RemoteHost host, RunContext run) {
-    HostFile.must(host, Command.of("systemctl", "stop", "--no-block", unit).asRoot());
+    runChecked(
+        host, "stopping " + unit, Command.of("systemctl", "stop", "--no-block", unit).asRoot());
     await(unit, host, run);
   }
 
@@ -32,7 +36,7 @@ public final class SystemdStop {
    * to write: without quorum nothing is committed.
    */
   public static void withoutQuorum(String unit, RemoteHost host, RunContext run) {
-    HostFile.must(host, Command.of("sh", "-c", KILL, "sh", unit).asRoot());
+    runScript(host, "killing " + unit, KILL, unit);
     await(unit, host, run);
   }
 

@@ -1,9 +1,11 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +32,9 @@ public record SystemdUnit(
 
   public static SystemdUnit of(RemoteHost host, String name) {
     String shown =
-        HostFile.must(
+        runChecked(
                 host,
+                "reading the unit " + name,
                 Command.of(
                     "systemctl",
                     "show",
@@ -62,7 +65,7 @@ public record SystemdUnit(
   public static Command start(String unit) {
     String script =
         "systemctl reset-failed \"$1\" 2>/dev/null; exec systemctl start --no-block \"$1\"";
-    return Command.of("sh", "-c", script, "sh", unit).asRoot();
+    return HostScripts.sh(script, unit).asRoot();
   }
 
   public boolean exists() {

@@ -1,8 +1,4 @@
-/**
- * One host: its etcd, its files, its units and pods, its certificates.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** One host: its etcd, its files, its units and pods, its certificates. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.host;
 

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.members;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RecoveryException;
@@ -7,7 +9,6 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.Concurrently;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public record LostHost(RemoteHost host, boolean uncheckedAccepted) {
 
   private Optional<Refusal> logIn() {
     try {
-      HostFile.must(host, Command.of("true").asRoot());
+      runChecked(host, "the test of the login", Command.of("true").asRoot());
       return Optional.empty();
     } catch (RecoveryException e) {
       return Optional.of(new Refusal(e.code(), e.found(), e.next()));

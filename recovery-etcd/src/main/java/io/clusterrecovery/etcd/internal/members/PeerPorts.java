@@ -1,14 +1,15 @@
 package io.clusterrecovery.etcd.internal.members;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,22 +63,19 @@ public final class PeerPorts {
     if (urls.isEmpty()) {
       return Map.of();
     }
-    List<String> arguments = new ArrayList<>(List.of("-c", SCRIPT, "bash"));
+    List<String> arguments = new ArrayList<>();
     for (URI url : urls) {
       arguments.add(Urls.host(url));
       arguments.add(String.valueOf(Urls.port(url)));
     }
-    CommandResult result =
-        from.run(Command.of("bash", arguments.toArray(String[]::new)).limit(LIMIT));
+    CommandResult result = from.run(HostScripts.bash(SCRIPT, arguments).limit(LIMIT));
     List<String> lines = result.wholeOut().lines().toList();
     if (!lines.contains("asked")) {
-      throw new RefusedException(
-          new Refusal(
-              Code.TOOL_MISSING,
-              "%s cannot check the peer ports of the other members: %s."
-                  .formatted(from.name(), result.summary()),
-              "Install bash, timeout and getent on that host, because the SDK uses them to check the other members."),
-          null);
+      throw refused(
+          Code.TOOL_MISSING,
+          "%s cannot check the peer ports of the other members: %s."
+              .formatted(from.name(), result.summary()),
+          "Install bash, timeout and getent on that host, because the SDK uses them to check the other members.");
     }
     Map<URI, PeerPort> ports = new HashMap<>();
     for (int i = 0; i < urls.size(); i++) {

@@ -1,9 +1,9 @@
 package io.clusterrecovery.etcd.internal.members;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -106,11 +106,10 @@ public record QuorumObserver(
       return Optional.of(new Survivor(listed, status, answer));
     } catch (EtcdCallException e) {
       if (e.kind() == EtcdCallException.Kind.ACCESS_DENIED) {
-        throw new RefusedException(
-            new Refusal(
-                Code.ETCD_ACCESS_DENIED,
-                "etcd does not accept this client: " + FailureText.of(e) + ".",
-                "Check the certificates given with tls(ca, cert, key)."),
+        throw refused(
+            Code.ETCD_ACCESS_DENIED,
+            "etcd does not accept this client: " + FailureText.of(e) + ".",
+            "Check the certificates given with tls(ca, cert, key).",
             e);
       }
       return Optional.empty();

@@ -11,8 +11,6 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Concurrently;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Who can tell from outside whether the host of a member is on.
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param hosts which host a member is on, where the caller said so, by the member's name or id
  */
 public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
-  private static final Logger LOG = System.getLogger(Witnesses.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(Witnesses.class);
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final Duration RESOLVING = Duration.ofSeconds(5);
   private static final int LOOKUPS = 3;
@@ -124,7 +124,7 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
             .map(line -> line.split("\\s+", 2)[0])
             .distinct();
       } catch (RecoveryException unresolved) {
-        LOG.log(Level.DEBUG, "the address of " + host + " was not found", unresolved);
+        LOG.debug("the address of " + host + " was not found", unresolved);
       }
     }
     return Stream.empty();

@@ -1,8 +1,4 @@
-/**
- * What the members say, and whether quorum is lost.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** What the members say, and whether quorum is lost. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.members;
 

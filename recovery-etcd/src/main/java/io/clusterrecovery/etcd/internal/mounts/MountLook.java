@@ -1,8 +1,10 @@
 package io.clusterrecovery.etcd.internal.mounts;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.etcd.internal.host.HostAnswers.after;
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -58,7 +60,7 @@ public final class MountLook {
 
   public static DataMounts at(RemoteHost host, String dataDirectory) {
     String shown = run(host, TABLES, List.of(dataDirectory));
-    List<BootMount> fstab = MountTables.ofFstab(after("fstab ", shown));
+    List<BootMount> fstab = MountTables.ofFstab(after("fstab ", shown.lines().toList()));
     List<BootMount> configured =
         Stream.concat(fstab.stream(), MountTables.ofUnits(shown, fstab).stream()).toList();
     List<String> paths =
@@ -67,19 +69,21 @@ public final class MountLook {
     List<BootMount> atBoot = new ArrayList<>();
     for (BootMount mount : configured) {
       int number = atBoot.size() + 1;
-      List<String> places = after("via %d ".formatted(number), walked);
+      List<String> places = after("via %d ".formatted(number), walked.lines().toList());
       atBoot.add(mount.leading(places, end(number, walked)));
     }
     return new DataMounts(
         dataDirectory,
         end(0, walked),
-        after("mount ", shown).stream().map(MountTables::mountPoint).toList(),
+        after("mount ", shown.lines().toList()).stream().map(MountTables::mountPoint).toList(),
         atBoot,
-        after("link ", shown).stream().map(MountLook::link).toList());
+        after("link ", shown.lines().toList()).stream().map(MountLook::link).toList());
   }
 
   private static String end(int number, String walked) {
-    return after("end %d ".formatted(number), walked).stream().findFirst().orElse("/");
+    return after("end %d ".formatted(number), walked.lines().toList()).stream()
+        .findFirst()
+        .orElse("/");
   }
 
   private static DataMounts.Link link(String printed) {
@@ -87,16 +91,10 @@ public final class MountLook {
     return new DataMounts.Link(printed.substring(0, tab), printed.substring(tab + 1));
   }
 
-  private static List<String> after(String key, String lines) {
-    return lines
-        .lines()
-        .filter(line -> line.startsWith(key))
-        .map(line -> line.substring(key.length()))
-        .toList();
-  }
-
   private static String run(RemoteHost host, String script, List<String> arguments) {
-    Stream<String> all = Stream.concat(Stream.of("-c", script, "sh"), arguments.stream());
-    return HostFile.must(host, Command.of("sh", all.toArray(String[]::new)).asRoot()).out();
+
+    return runChecked(
+            host, "reading the mounts of etcd's data", HostScripts.sh(script, arguments).asRoot())
+        .out();
   }
 }

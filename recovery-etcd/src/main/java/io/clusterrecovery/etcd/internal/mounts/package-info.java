@@ -1,8 +1,4 @@
-/**
- * What is mounted or linked below etcd's data, and whether an operation can carry it along.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** What is mounted or linked below etcd's data, and whether an operation can carry it along. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.mounts;
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.internal.shared.HostScripts;
 
 /**
  * What is done to the data directory, each safe to repeat. Arguments, unless it says otherwise:
@@ -146,12 +147,12 @@ public final class DataDirectoryScripts {
   }
 
   private static Command move(RestorePaths paths, String to, String what, String wanted) {
-    return Command.of("sh", "-c", MOVE, "sh", paths.dataDir(), to, what, wanted).asRoot();
+    return HostScripts.sh(MOVE, paths.dataDir(), to, what, wanted).asRoot();
   }
 
   /** The command that writes down how a unit is. */
   public static Command noteUnit(String unit, String file) {
-    return Command.of("sh", "-c", NOTE_UNIT, "sh", unit, file).asRoot();
+    return HostScripts.sh(NOTE_UNIT, unit, file).asRoot();
   }
 
   /** Whether that file says that the unit ran. */
@@ -164,7 +165,6 @@ public final class DataDirectoryScripts {
 
   /** The command that runs one of those for data and restored data. */
   static Command command(String script, RestorePaths paths) {
-    return Command.of("sh", "-c", script, "sh", paths.dataDir(), paths.restored(), paths.oldData())
-        .asRoot();
+    return HostScripts.sh(script, paths.dataDir(), paths.restored(), paths.oldData()).asRoot();
   }
 }

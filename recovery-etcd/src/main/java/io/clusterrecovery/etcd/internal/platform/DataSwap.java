@@ -1,10 +1,11 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import java.util.List;
 
@@ -34,15 +35,20 @@ public record DataSwap(RemoteHost host, RestorePaths paths, HostFacts facts) {
 
   /** Proves that there is new data, and gives it the owner of the data directory. */
   public void own() {
-    script(DataDirectoryScripts.OWN);
+    runScript("setting the owner of the restored data", DataDirectoryScripts.OWN);
   }
 
   /** Moves the old data aside, if there is any, and the new data to its place. */
   public void carryOut(RunContext run) {
     if (facts.hasMember()) {
-      run.change(moveAside(), () -> HostFile.must(host, DataDirectoryScripts.moveAside(paths)));
+      run.change(
+          moveAside(),
+          () ->
+              runChecked(
+                  host, "moving etcd's old data aside", DataDirectoryScripts.moveAside(paths)));
     }
-    run.change(moveIn(), () -> script(DataDirectoryScripts.MOVE_IN));
+    run.change(
+        moveIn(), () -> runScript("moving the restored data in", DataDirectoryScripts.MOVE_IN));
   }
 
   /** {@return where the data is now, in words; looks at the host anew} */
@@ -50,8 +56,8 @@ public record DataSwap(RemoteHost host, RestorePaths paths, HostFacts facts) {
     return HostFacts.of(host, paths.dataDir(), "localhost", paths.runFolder()).whereDataIs(paths);
   }
 
-  private void script(String script) {
-    HostFile.must(host, DataDirectoryScripts.command(script, paths));
+  private void runScript(String action, String script) {
+    runChecked(host, action, DataDirectoryScripts.command(script, paths));
   }
 
   private Change moveAside() {

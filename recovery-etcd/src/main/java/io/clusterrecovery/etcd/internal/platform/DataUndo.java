@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -10,7 +12,6 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Undo.Stage;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.mounts.MountLook;
@@ -86,7 +87,9 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
       run.change(moveOut(), this::moveRestoredOut);
     }
     if (isMoved()) {
-      run.change(moveBack(), () -> script(DataDirectoryScripts.MOVE_BACK));
+      run.change(
+          moveBack(),
+          () -> runScript("moving etcd's old data back", DataDirectoryScripts.MOVE_BACK));
     }
   }
 
@@ -94,13 +97,21 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
   public void moveRestoredOut() {
     String what = "restored, moved aside by a rollback";
     CopyLock.run(
-        host, DataDirectoryScripts.MOVE, paths.dataDir(), paths.restored() + "-undone", what);
+        host,
+        "moving the restored data aside",
+        DataDirectoryScripts.MOVE,
+        paths.dataDir(),
+        paths.restored() + "-undone",
+        what);
   }
 
   /** Removes what was never moved in, and the tool that a restore may have left. */
   public void dropAside() {
-    script(DataDirectoryScripts.DROP_ASIDE);
-    HostFile.must(host, Command.of("rm", "-f", "--", paths.tool()).asRoot());
+    runScript("removing unused restored data", DataDirectoryScripts.DROP_ASIDE);
+    runChecked(
+        host,
+        "removing the uploaded restore tool",
+        Command.of("rm", "-f", "--", paths.tool()).asRoot());
   }
 
   /** Whether the unit that runs etcd, or its pod, ran before the restore stopped it. */
@@ -108,8 +119,8 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
     return DataDirectoryScripts.ranBefore(host, paths.unitState());
   }
 
-  private void script(String script) {
-    HostFile.must(host, DataDirectoryScripts.command(script, paths));
+  private void runScript(String action, String script) {
+    runChecked(host, action, DataDirectoryScripts.command(script, paths));
   }
 
   private Change moveOut() {

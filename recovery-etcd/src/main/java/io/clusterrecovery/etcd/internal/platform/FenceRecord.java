@@ -1,9 +1,9 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Change;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import java.util.Optional;
 
 /** What a run leaves in its folder on a host whose static pods it keeps from starting. */
@@ -23,7 +23,7 @@ public final class FenceRecord {
 
   /** {@return the folder of the run that has fenced a host, if one has} */
   public static Optional<String> runFolder(RemoteHost host) {
-    String folder = HostFile.must(host, Command.of("sh", "-c", FIND).asRoot()).text();
+    String folder = runScript(host, "the search for an earlier fence", FIND).text();
     return Optional.of(folder).filter(found -> !found.isEmpty());
   }
 

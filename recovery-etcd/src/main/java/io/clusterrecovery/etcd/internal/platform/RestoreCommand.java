@@ -6,6 +6,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -81,10 +82,11 @@ public final class RestoreCommand {
 
   /** The command that restores into that data directory. */
   public static Command of(RestoreTool tool, String dataDir, List<String> arguments) {
-    List<String> script = new ArrayList<>(List.of("-c", WRITING_EARLY, "restore"));
-    script.addAll(List.of(dataDir + "/member/snap/db", tool.path()));
-    script.addAll(arguments);
-    script.addAll(List.of("--data-dir", dataDir));
-    return Command.of("sh", script.toArray(String[]::new)).asRoot().env("ETCDCTL_API", "3");
+    List<String> all = new ArrayList<>(List.of(dataDir + "/member/snap/db", tool.path()));
+    all.addAll(arguments);
+    all.addAll(List.of("--data-dir", dataDir));
+    return HostScripts.command("sh", "restore", WRITING_EARLY, all)
+        .asRoot()
+        .env("ETCDCTL_API", "3");
   }
 }

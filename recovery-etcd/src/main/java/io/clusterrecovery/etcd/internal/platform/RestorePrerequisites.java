@@ -8,7 +8,7 @@ import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a host must have for a restore: a data directory, room, and a tool. */
+/** Checks that a host has a data directory, enough disk space and a tool for a restore. */
 public final class RestorePrerequisites {
   private static final long MARGIN = 128L << 20;
 

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Command;
@@ -39,7 +40,10 @@ public final class RestoredRevision {
   }
 
   public static void remove(RemoteHost host, RunId run) {
-    HostFile.must(host, Command.of("rm", "-f", "--", path(run)).asRoot());
+    runChecked(
+        host,
+        "removing the record of the restored revision",
+        Command.of("rm", "-f", "--", path(run)).asRoot());
   }
 
   private static String path(RunId run) {

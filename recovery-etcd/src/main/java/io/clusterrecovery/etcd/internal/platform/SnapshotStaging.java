@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -14,7 +16,6 @@ import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import java.nio.file.Path;
@@ -156,7 +157,10 @@ public final class SnapshotStaging {
     Optional<DetachedCommand> earlier = host.find(name);
     if (earlier.isEmpty() || failed(earlier.get())) {
       earlier.ifPresent(DetachedCommand::remove);
-      HostFile.must(host, Command.of("rm", "-rf", "--", paths.restored()).asRoot());
+      runChecked(
+          host,
+          "removing the data of an earlier attempt",
+          Command.of("rm", "-rf", "--", paths.restored()).asRoot());
     }
     RestoredRevision.write(host, run.runId(), RestoredRevision.of(order, tool));
     DetachedCommand job = host.start(name, RestoreCommand.of(order, tool, paths).limit(LIMIT));

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -7,8 +9,8 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +45,7 @@ public record UploadedTool(Path file, String path) {
   /** Brings it there and looks at what it can do on that host. */
   public RestoreTool install(RemoteHost host, RunContext run) {
     host.upload(Upload.of(file, path).mode("0700"), run::transferred);
-    CommandResult probed = host.run(Command.of("sh", "-c", PROBE, "sh", path).asRoot());
+    CommandResult probed = host.run(HostScripts.sh(PROBE, path).asRoot());
     if (!probed.succeeded() || !probed.wholeOut().contains("restores")) {
       throw run.failure(
           Code.TOOL_MISSING,
@@ -55,6 +57,6 @@ public record UploadedTool(Path file, String path) {
   }
 
   void remove(RemoteHost host) {
-    HostFile.must(host, Command.of("rm", "-f", "--", path).asRoot());
+    runChecked(host, "removing " + path, Command.of("rm", "-f", "--", path).asRoot());
   }
 }

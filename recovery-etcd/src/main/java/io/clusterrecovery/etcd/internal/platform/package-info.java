@@ -1,8 +1,4 @@
-/**
- * What every platform needs: a snapshot beside the data, data moved in and out.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** What every platform needs: a snapshot beside the data, data moved in and out. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.platform;
 

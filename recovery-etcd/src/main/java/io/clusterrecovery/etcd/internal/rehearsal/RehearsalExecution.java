@@ -1,5 +1,8 @@
 package io.clusterrecovery.etcd.internal.rehearsal;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -10,7 +13,6 @@ import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.RehearsalResult;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotContents;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
 import io.clusterrecovery.etcd.internal.platform.SnapshotStaging;
@@ -119,8 +121,7 @@ public final class RehearsalExecution {
   private void bringServer() {
     if (brought.etcd().isEmpty()) {
       String copy = "umask 077 && cp -- \"$1\" \"$2\" && chmod 0700 \"$2\"";
-      HostFile.must(
-          host, Command.of("sh", "-c", copy, "sh", look.etcd(), RehearsalFolder.ETCD).asRoot());
+      runScript(host, "copying the etcd program", copy, look.etcd(), RehearsalFolder.ETCD);
       return;
     }
     Upload program = Upload.of(brought.etcd().get(), RehearsalFolder.ETCD).mode("0700");
@@ -164,7 +165,12 @@ public final class RehearsalExecution {
 
   private String firstLine(String program, String argument) {
     Command asked = Command.of(program, argument).asRoot().env("ETCDCTL_API", "3");
-    return HostFile.must(host, asked).out().lines().findFirst().orElse("unknown").strip();
+    return runChecked(host, "asking " + program + " for its version", asked)
+        .out()
+        .lines()
+        .findFirst()
+        .orElse("unknown")
+        .strip();
   }
 
   /**

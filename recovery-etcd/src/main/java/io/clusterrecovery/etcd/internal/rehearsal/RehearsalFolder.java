@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.rehearsal;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
 import java.util.List;
 
@@ -63,13 +63,13 @@ final class RehearsalFolder {
   }
 
   void claim(RunId run) {
-    script(CLAIM, run.value());
+    runScript(host, "creating " + PATH, CLAIM, PATH, run.value());
   }
 
   /** Ends what runs of an earlier one and removes what it left, but for the snapshot. */
   void clean() {
     end();
-    script(CLEAN, "keeping");
+    runScript(host, "cleaning " + PATH, CLEAN, PATH, "keeping");
   }
 
   /** Ends what runs and removes everything, also when this thread was told to stop. */
@@ -80,7 +80,7 @@ final class RehearsalFolder {
           new RehearsalChanges(host.name()).remove(),
           () -> {
             end();
-            script(CLEAN, "nothing");
+            runScript(host, "cleaning " + PATH, CLEAN, PATH, "nothing");
           });
     } finally {
       if (interrupted) {
@@ -93,9 +93,5 @@ final class RehearsalFolder {
     for (String name : List.of(RESTORE_JOB, ETCD_JOB)) {
       RestoreCommand.end(host, name);
     }
-  }
-
-  private void script(String script, String argument) {
-    HostFile.must(host, Command.of("sh", "-c", script, "sh", PATH, argument).asRoot());
   }
 }

@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.rehearsal;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
@@ -128,11 +128,10 @@ record RehearsalKeys(Path folder) implements AutoCloseable {
   }
 
   private static RefusedException unmade(String why, Exception cause) {
-    return new RefusedException(
-        new Refusal(
-            Code.UNEXPECTED,
-            "The SDK could not create a certificate for the rehearsal: " + why,
-            "Make sure that this user can write to the folder for temporary files."),
+    return refused(
+        Code.UNEXPECTED,
+        "The SDK could not create a certificate for the rehearsal: " + why,
+        "Make sure that this user can write to the folder for temporary files.",
         cause);
   }
 }

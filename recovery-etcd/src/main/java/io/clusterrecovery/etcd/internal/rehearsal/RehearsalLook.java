@@ -1,17 +1,18 @@
 package io.clusterrecovery.etcd.internal.rehearsal;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,8 +72,8 @@ public record RehearsalLook(
           """;
 
   public static RehearsalLook at(RemoteHost host) {
-    Command script = Command.of("sh", "-c", SCRIPT, "sh", RehearsalFolder.PATH).asRoot();
-    CommandResult looked = HostFile.must(host, script);
+    CommandResult looked =
+        runScript(host, "the search for the etcd program", SCRIPT, RehearsalFolder.PATH);
     Map<String, String> seen =
         looked
             .wholeOut()
@@ -83,7 +84,7 @@ public record RehearsalLook(
     String folder = seen.get("folder");
     String etcd = seen.get("etcd");
     if (folder == null || etcd == null) {
-      throw HostFile.failed(host, "the search for the etcd program", looked);
+      throw HostCommands.failed(host, "the search for the etcd program", looked);
     }
     HostFacts facts = HostFacts.of(host, "/nonexistent", "localhost", RehearsalFolder.PATH);
     return new RehearsalLook(

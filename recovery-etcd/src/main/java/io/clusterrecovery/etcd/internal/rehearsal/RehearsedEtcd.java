@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.rehearsal;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.DetachedCommand;
@@ -11,9 +13,9 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.serving.ServingFailure;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +72,8 @@ final class RehearsedEtcd {
   /** Starts the program in the scratch directory on the data there. */
   void start() {
     keys.give(host);
-    List<String> ports = HostFile.must(host, Command.of("sh", "-c", PORTS)).out().lines().toList();
+    List<String> ports =
+        runChecked(host, "listing the ports in use", HostScripts.sh(PORTS)).out().lines().toList();
     endpoint = URI.create("https://127.0.0.1:" + ports.get(0));
     String peer = "https://127.0.0.1:" + ports.get(1);
     List<String> arguments = new ArrayList<>();

@@ -1,8 +1,4 @@
-/**
- * A restore that is tried on a host without touching its etcd.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** A restore that is tried on a host without touching its etcd. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.rehearsal;
 

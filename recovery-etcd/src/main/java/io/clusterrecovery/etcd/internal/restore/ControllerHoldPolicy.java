@@ -6,7 +6,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 
-/** When controllers wait after a restore, until somebody has seen what went back in time. */
+/** Decides whether controllers stay stopped after a restore until the operator releases them. */
 public enum ControllerHoldPolicy {
   /** They start with the API server. */
   NEVER,

@@ -1,10 +1,11 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.ServerFiles;
-import java.util.ArrayList;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,10 @@ final class HostEncryptionLook {
 
   static HostEncryption of(RemoteHost host) {
     List<String> seen =
-        HostFile.must(host, Command.of("sh", "-c", LOOK).asRoot()).out().lines().toList();
+        runScript(host, "reading the API server's encryption settings", LOOK)
+            .out()
+            .lines()
+            .toList();
     if (!seen.contains("looked")) {
       return new HostEncryption.Unread("the search for the API server's flags printed nothing");
     }
@@ -84,9 +88,8 @@ final class HostEncryptionLook {
         .plugins()
         .forEach(
             (name, endpoint) -> {
-              List<String> ask = new ArrayList<>(List.of("-c", ASK, "sh"));
-              ask.addAll(files.places(endpoint.replaceFirst("^unix://", "")));
-              if (host.run(Command.of("sh", ask.toArray(String[]::new)).asRoot())
+              List<String> places = files.places(endpoint.replaceFirst("^unix://", ""));
+              if (host.run(HostScripts.sh(ASK, places).asRoot())
                   .wholeOut()
                   .lines()
                   .anyMatch("silent"::equals)) {
@@ -97,9 +100,6 @@ final class HostEncryptionLook {
   }
 
   private static Optional<String> first(String key, List<String> seen) {
-    return seen.stream()
-        .filter(line -> line.startsWith(key))
-        .map(line -> line.substring(key.length()))
-        .findFirst();
+    return HostAnswers.after(key, seen).stream().findFirst();
   }
 }

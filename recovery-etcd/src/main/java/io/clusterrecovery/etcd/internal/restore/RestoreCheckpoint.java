@@ -7,6 +7,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.JsonText;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +28,7 @@ record RestoreCheckpoint(String source, List<EtcdMember> members) {
 
   /** Keeps it, unless this run has kept one already. */
   void keep(RunContext run) {
-    run.once(KEY, this::json);
+    run.once(KEY, () -> JsonText.of(JSON, this));
   }
 
   /** What this run kept, if it has begun to act. */
@@ -46,14 +47,6 @@ record RestoreCheckpoint(String source, List<EtcdMember> members) {
             "This run started to restore from %s, but now it is told to restore from %s."
                 .formatted(source, given.id()),
             "Resume the run with the source that it started with, or start a new run."));
-  }
-
-  private String json() {
-    try {
-      return JSON.writeValueAsString(this);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a record of texts can be written as JSON", e);
-    }
   }
 
   private static RestoreCheckpoint parse(String json) {

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
@@ -12,7 +14,6 @@ import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.internal.ChangesWithTasks;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import java.time.Duration;
@@ -117,7 +118,10 @@ record RestoreExecution(
    */
   private void remember(VerifiedEtcd verified, RunContext run) {
     String copy = RunFolder.of(run.runId()) + "/snapshot.db";
-    HostFile.must(settings.survivor(), Command.of("rm", "-f", "--", copy).asRoot());
+    runChecked(
+        settings.survivor(),
+        "removing the uploaded snapshot",
+        Command.of("rm", "-f", "--", copy).asRoot());
     new RestoreRecord(
             run.runId().value(),
             settings.memberName(),

@@ -1,13 +1,16 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,15 +67,18 @@ record RestoreMarker(RunId run, String begunAt, Undoing undoing) {
       """;
 
   static void begin(RemoteHost host, RunId run) {
-    HostFile.must(host, script(BEGIN, run));
+    runChecked(host, "recording the start of the restore", script(BEGIN, run));
   }
 
   static void undoing(RemoteHost host, RunId run) {
-    HostFile.must(host, script(": > \"$1/undoing\" && sync \"$1\"", run));
+    runChecked(
+        host,
+        "recording the start of the rollback",
+        script(": > \"$1/undoing\" && sync \"$1\"", run));
   }
 
   static void undone(RemoteHost host, RunId run) {
-    HostFile.must(host, script(UNDO, run));
+    runChecked(host, "recording the end of the rollback", script(UNDO, run));
   }
 
   /** {@return why a run must not go on with its restore: somebody has rolled it back} */
@@ -90,7 +96,7 @@ record RestoreMarker(RunId run, String begunAt, Undoing undoing) {
 
   /** The restores that have begun on a host, the oldest first. */
   static List<RestoreMarker> on(RemoteHost host) {
-    CommandResult listed = HostFile.must(host, Command.of("sh", "-c", LIST).asRoot());
+    CommandResult listed = runScript(host, "the search for unfinished restores", LIST);
     return listed.wholeOut().lines().sorted().map(RestoreMarker::parse).toList();
   }
 
@@ -100,6 +106,6 @@ record RestoreMarker(RunId run, String begunAt, Undoing undoing) {
   }
 
   private static Command script(String script, RunId run) {
-    return Command.of("sh", "-c", script, "sh", RunFolder.of(run)).asRoot();
+    return HostScripts.sh(script, RunFolder.of(run)).asRoot();
   }
 }

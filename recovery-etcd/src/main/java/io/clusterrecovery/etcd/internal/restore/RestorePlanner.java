@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks at snapshot, members and host, and makes the plan of a restore. */
 public final class RestorePlanner {
   private final RestoreSettings settings;
-  private final ControllerHoldPolicy pause;
+  private final ControllerHoldPolicy holdPolicy;
   private final boolean inRecovery;
   private final RunContext run;
   private final Plan.Builder plan;
@@ -49,12 +49,12 @@ public final class RestorePlanner {
    */
   public RestorePlanner(
       RestoreSettings settings,
-      ControllerHoldPolicy pause,
+      ControllerHoldPolicy holdPolicy,
       boolean inRecovery,
       String operation,
       RunContext run) {
     this.settings = settings;
-    this.pause = pause;
+    this.holdPolicy = holdPolicy;
     this.inRecovery = inRecovery;
     this.run = run;
     this.plan = Plan.of(operation, settings.memberName() + " on " + settings.survivor().name());
@@ -223,7 +223,7 @@ public final class RestorePlanner {
 
   /** The gate stops them, once quorum is proven lost. */
   private boolean isHolding(RestoreGate gate) {
-    if (!pause.applies(settings.method(), settings.survivor(), run)) {
+    if (!holdPolicy.applies(settings.method(), settings.survivor(), run)) {
       ControllerHoldPolicy.warn(settings.method(), plan);
       return false;
     }

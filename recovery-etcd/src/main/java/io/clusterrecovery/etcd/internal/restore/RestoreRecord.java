@@ -1,17 +1,18 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.internal.JsonText;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ record RestoreRecord(
         "for f in /var/lib/cluster-recovery/*/"
             + NAME
             + "; do [ -f \"$f\" ] && cat \"$f\" && echo; done; true";
-    CommandResult result = host.run(Command.of("sh", "-c", script).asRoot());
+    CommandResult result = host.run(HostScripts.sh(script).asRoot());
     return result.wholeOut().lines().flatMap(line -> parse(line).stream()).toList();
   }
 
@@ -64,8 +65,10 @@ record RestoreRecord(
    * seen them.
    */
   static long highestRevision(RemoteHost host, RunId except) {
-    Command script = Command.of("sh", "-c", REVISIONS, "sh", RunFolder.of(except)).asRoot();
-    return highestRevision(HostFile.must(host, script).out());
+    return highestRevision(
+        runScript(
+                host, "reading the revisions of earlier restores", REVISIONS, RunFolder.of(except))
+            .out());
   }
 
   static long highestRevision(String printed) {
@@ -82,7 +85,7 @@ record RestoreRecord(
 
   void writeTo(RemoteHost host) {
     String path = RunFolder.of(new RunId(run)) + "/" + NAME;
-    HostFile.write(host, path, Secret.of(json()));
+    HostFile.write(host, path, Secret.of(JsonText.of(JSON, this)));
   }
 
   boolean describes(String memberName, RestoreSource source) {
@@ -91,14 +94,6 @@ record RestoreRecord(
 
   Instant verified() {
     return Instant.parse(verifiedAt);
-  }
-
-  private String json() {
-    try {
-      return new String(JSON.writeValueAsBytes(this), UTF_8);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a record of texts can be written as JSON", e);
-    }
   }
 
   private static Optional<RestoreRecord> parse(String line) {

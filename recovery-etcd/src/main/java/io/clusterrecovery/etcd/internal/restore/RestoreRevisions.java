@@ -17,12 +17,13 @@ import java.util.List;
  * The revisions of one restore: where they start, how far they are bumped, and what people must do
  * if they may go back.
  *
- * @param raise the revision of the source, and the highest one on record
+ * @param revisionBump the revision of the source, and the highest one on record
  * @param ownData whether the source is the survivor's own data, which no tool bumps
  * @param blind whether neither the cluster nor the caller tells the last revision
  * @param kubernetes whether Kubernetes uses this etcd
  */
-record RestoreRevisions(RevisionBump raise, boolean ownData, boolean blind, boolean kubernetes) {
+record RestoreRevisions(
+    RevisionBump revisionBump, boolean ownData, boolean blind, boolean kubernetes) {
 
   /** A resumed run may no longer see what the first attempt saw, so the run keeps the figures. */
   static RestoreRevisions of(
@@ -69,12 +70,12 @@ record RestoreRevisions(RevisionBump raise, boolean ownData, boolean blind, bool
   }
 
   long bump() {
-    return raise.bump();
+    return revisionBump.bump();
   }
 
   void describe(Restoration restoration, Plan.Builder plan) {
     if (!ownData) {
-      raise.describe(plan);
+      revisionBump.describe(plan);
     }
     if (restoration.inPlace()) {
       return;
@@ -95,14 +96,14 @@ record RestoreRevisions(RevisionBump raise, boolean ownData, boolean blind, bool
 
   /** A tool that was uploaded may have bumped them after all. */
   void resolveIfBumped(VerifiedEtcd verified, RunContext run) {
-    if (!ownData && verified.revision() >= raise.snapshot() + raise.bump()) {
+    if (!ownData && verified.revision() >= revisionBump.snapshot() + revisionBump.bump()) {
       run.resolved(restartWatchers(kubernetes));
     }
   }
 
   /** {@return the revision that the restored etcd has at least} */
   long lowest(RemoteHost survivor, RunId run) {
-    return Math.max(raise.snapshot(), RestoredRevision.read(survivor, run).orElse(0L));
+    return Math.max(revisionBump.snapshot(), RestoredRevision.read(survivor, run).orElse(0L));
   }
 
   /** {@return the task after revisions may have gone back} */

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
@@ -154,12 +156,11 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
               : Set.of();
       return new RollbackRules.Seen(HostDatabase.read(host, directory).current(), written);
     } catch (IOException e) {
-      throw new RefusedException(
-          new Refusal(
-              Code.ETCD_ACCESS_DENIED,
-              "The restored etcd does not accept this client (%s), and its database cannot be read: %s."
-                  .formatted(FailureText.of(denied), FailureText.of(e)),
-              "Stop etcd on the survivor, then roll back again."),
+      throw refused(
+          Code.ETCD_ACCESS_DENIED,
+          "The restored etcd does not accept this client (%s), and its database cannot be read: %s."
+              .formatted(FailureText.of(denied), FailureText.of(e)),
+          "Stop etcd on the survivor, then roll back again.",
           e);
     }
   }

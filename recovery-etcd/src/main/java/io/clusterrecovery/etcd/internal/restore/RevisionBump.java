@@ -4,12 +4,11 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.Snapshot;
 
 /**
- * By how much a restore raises revisions, so that no watcher ever sees one go backwards: a pure
- * function of every revision that was seen.
+ * Computes how far a restore bumps the revision, so that no watcher sees it go backwards.
  *
- * <p>What the dead leader had last cannot be known, so a billion is added to the highest of them,
- * as etcd's own documentation proposes for a restore. The raft index says nothing of revisions: it
- * starts again with each restore.
+ * <p>The dead leader's last revision is unknown, so the bump adds a billion to the highest revision
+ * that was seen, as etcd's own documentation proposes for a restore. The raft index says nothing of
+ * revisions: it starts again with each restore.
  *
  * @param snapshot the snapshot's own revision
  * @param highest the highest revision seen anywhere

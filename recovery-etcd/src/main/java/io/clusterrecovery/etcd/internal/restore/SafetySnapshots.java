@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
@@ -135,12 +137,11 @@ final class SafetySnapshots {
     try {
       Files.createDirectories(settings.safetyFolder());
     } catch (IOException e) {
-      throw new RefusedException(
-          new Refusal(
-              Code.FILE_UNWRITABLE,
-              "The folder %s cannot be created: %s."
-                  .formatted(settings.safetyFolder(), FailureText.of(e, settings.safetyFolder())),
-              "Name another folder with safetySnapshotsIn(…)."),
+      throw refused(
+          Code.FILE_UNWRITABLE,
+          "The folder %s cannot be created: %s."
+              .formatted(settings.safetyFolder(), FailureText.of(e, settings.safetyFolder())),
+          "Name another folder with safetySnapshotsIn(…).",
           e);
     }
     run.line("saving " + file);

@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.serving;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public record DatabaseQuota(long bytes, boolean set) {
 
   /** {@return the quota on a host; empty if no etcd is set up there, as far as its files tell} */
   public static Optional<DatabaseQuota> of(RemoteHost host) {
-    return among(HostFile.must(host, Command.of("sh", "-c", SCRIPT).asRoot()).out());
+    return among(runScript(host, "reading etcd's quota", SCRIPT).out());
   }
 
   /** Of several the largest counts: a restore must not be refused for another etcd's quota. */

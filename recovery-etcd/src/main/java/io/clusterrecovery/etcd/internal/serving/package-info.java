@@ -1,8 +1,4 @@
-/**
- * Whether an etcd that starts with a database serves clients: its alarms, its size, its users.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Whether an etcd that starts with a database serves clients: its alarms, its size, its users. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.serving;
 

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.caches.CachingUnits;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ public record ApiServerFlags(List<Map<String, String>> servers) {
   }
 
   private static Stream<List<String>> processes(RemoteHost host) {
-    return lines(host, Command.of("sh", "-c", PROCESSES))
+    return lines(host, HostScripts.sh(PROCESSES))
         .map(line -> List.of(line.strip().split("\t", -1)))
         .filter(ApiServerFlags::isApiServer);
   }
@@ -90,7 +91,7 @@ public record ApiServerFlags(List<Map<String, String>> servers) {
 
   private static Stream<List<String>> manifests(RemoteHost host) {
     String folder = StaticPodFiles.folder(host);
-    return lines(host, Command.of("sh", "-c", MANIFESTS, "sh", folder, "/var/lib/cluster-recovery"))
+    return lines(host, HostScripts.sh(MANIFESTS, folder, "/var/lib/cluster-recovery"))
         .flatMap(path -> host.read(path).stream())
         .flatMap(bytes -> PodManifest.parse(new String(bytes, UTF_8)).stream())
         .map(manifest -> words(manifest.command(), manifest.environment()));

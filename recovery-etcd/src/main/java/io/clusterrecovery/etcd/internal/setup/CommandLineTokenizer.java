@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Texts taken apart into words, and variables put into them, as systemd and shells do it. */
+/** Splits command lines into words and expands variables, as systemd and shells do. */
 final class CommandLineTokenizer {
   private static final Pattern BRACED = Pattern.compile("\\$\\$|\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
   private static final Pattern ANY =

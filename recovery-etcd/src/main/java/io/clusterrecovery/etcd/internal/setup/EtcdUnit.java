@@ -2,9 +2,9 @@ package io.clusterrecovery.etcd.internal.setup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,7 +41,7 @@ public record EtcdUnit(
     String script =
         arguments.isEmpty()
             ? ""
-            : host.run(Command.of("sh", "-c", SCRIPT, "sh", arguments.get(0)).asRoot()).wholeOut();
+            : host.run(HostScripts.sh(SCRIPT, arguments.get(0)).asRoot()).wholeOut();
     return of(
         unit, arguments, script, path -> host.read(path).map(bytes -> new String(bytes, UTF_8)));
   }

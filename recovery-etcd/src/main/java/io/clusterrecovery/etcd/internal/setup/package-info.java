@@ -1,8 +1,6 @@
 /**
  * How etcd is set up on a host: its flags, variables and configuration file, with etcd's own
  * precedence. The API server's flags are read in the same way.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
  */
 @NullMarked
 package io.clusterrecovery.etcd.internal.setup;

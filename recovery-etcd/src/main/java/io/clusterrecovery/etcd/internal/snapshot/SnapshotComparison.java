@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.KindChanges;
@@ -13,6 +12,7 @@ import io.clusterrecovery.etcd.ObjectChange.What;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotDiff;
 import io.clusterrecovery.etcd.internal.storage.BoltFormatException;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
@@ -136,13 +136,12 @@ public final class SnapshotComparison {
   }
 
   private RefusedException refused(Code code, String found, Exception cause) {
-    return new RefusedException(
-        new Refusal(
-            code,
-            "The snapshots %s and %s cannot be compared: %s."
-                .formatted(
-                    UnpackedSnapshots.name(from.file()), UnpackedSnapshots.name(to.file()), found),
-            "Inspect both snapshots again: one of the files has changed."),
+    return Refusals.refused(
+        code,
+        "The snapshots %s and %s cannot be compared: %s."
+            .formatted(
+                UnpackedSnapshots.name(from.file()), UnpackedSnapshots.name(to.file()), found),
+        "Inspect both snapshots again: one of the files has changed.",
         cause);
   }
 

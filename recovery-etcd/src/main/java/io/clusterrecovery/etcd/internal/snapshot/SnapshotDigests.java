@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
 import io.clusterrecovery.etcd.internal.storage.BoltSource;
+import io.clusterrecovery.internal.shared.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.LongConsumer;
 
@@ -25,7 +25,7 @@ record SnapshotDigests(String whole, String content, String trailer) {
    * @param hashed is told after each read how many bytes are done
    */
   static SnapshotDigests of(BoltSource source, long size, LongConsumer hashed) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     update(digest, source, size - TRAILER, hashed);
     ByteBuffer trailer = ByteBuffer.allocate(TRAILER);
     source.read(size - TRAILER, trailer);
@@ -54,14 +54,6 @@ record SnapshotDigests(String whole, String content, String trailer) {
       return (MessageDigest) digest.clone();
     } catch (CloneNotSupportedException e) {
       throw new IllegalStateException("SHA-256 of this platform cannot be copied", e);
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
     }
   }
 

@@ -1,8 +1,9 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.Concurrently;
@@ -22,7 +23,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** The checks that make a file a snapshot. */
 public final class SnapshotInspection {
@@ -208,10 +208,5 @@ public final class SnapshotInspection {
         "The inspection of %s was interrupted.".formatted(name),
         "Run it again when you are ready.",
         cause);
-  }
-
-  private static RefusedException refused(
-      Code code, String found, String next, @Nullable Exception cause) {
-    return new RefusedException(new Refusal(code, found, next), cause);
   }
 }

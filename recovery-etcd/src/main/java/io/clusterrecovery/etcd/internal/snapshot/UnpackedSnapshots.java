@@ -1,18 +1,16 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.PrivateFolder;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
@@ -23,14 +21,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Snapshots out of packed files. All who inspect the same file share one copy in a {@link
  * PrivateFolder}. The copy is deleted when the last of them releases it, or when the process ends.
  */
 public final class UnpackedSnapshots {
-  private static final Logger LOG = System.getLogger(UnpackedSnapshots.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(UnpackedSnapshots.class);
   private static final String BY_HAND =
       "Unpack it on a disk with enough room, then give the snapshot that was in it.";
   private static final String IF_TRUSTED =
@@ -131,7 +130,7 @@ public final class UnpackedSnapshots {
     try {
       copy.folder.close();
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "The unpacked snapshot " + copy.file + " could not be deleted.", e);
+      LOG.warn("The unpacked snapshot " + copy.file + " could not be deleted.", e);
     }
   }
 
@@ -220,10 +219,5 @@ public final class UnpackedSnapshots {
       return "%s and %d more".formatted(first, names.size() - SHOWN);
     }
     return names.isEmpty() ? "nothing" : first;
-  }
-
-  private static RefusedException refused(
-      Code code, String found, String next, @Nullable Exception cause) {
-    return new RefusedException(new Refusal(code, found, next), cause);
   }
 }

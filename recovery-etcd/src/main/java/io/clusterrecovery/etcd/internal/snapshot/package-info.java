@@ -1,8 +1,4 @@
-/**
- * What a database holds, and how two of them differ.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** What a database holds, and how two of them differ. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.snapshot;
 

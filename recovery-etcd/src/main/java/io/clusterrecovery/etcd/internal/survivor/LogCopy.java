@@ -1,9 +1,10 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostCopy;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import java.io.IOException;
 import java.nio.file.Files;
 
@@ -23,7 +24,11 @@ final class LogCopy {
   /** Hosts are fetched at the same time, but only one file is in memory at a time. */
   static <T> T read(RemoteHost host, String path, Reader<T> reader) throws IOException {
     String size =
-        HostFile.must(host, Command.of("stat", "-L", "-c", "%s", "--", path).asRoot()).text();
+        runChecked(
+                host,
+                "reading the size of " + path,
+                Command.of("stat", "-L", "-c", "%s", "--", path).asRoot())
+            .text();
     if (size.matches("\\d{1,18}")) {
       require(Long.parseLong(size), path);
     }

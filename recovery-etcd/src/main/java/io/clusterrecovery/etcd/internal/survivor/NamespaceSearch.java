@@ -1,11 +1,13 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.ClusterIdentity;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.snapshot.NamespaceBytes;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,9 +29,12 @@ final class NamespaceSearch {
   /** {@return the cluster, unless the host does not find it} Not knowing it is no failure. */
   static Optional<ClusterIdentity> identity(RemoteHost host, String path) {
     try {
-      Command looking =
-          Command.of("sh", "-c", SCRIPT, "sh", path, NamespaceBytes.WANTED).asRoot().limit(LIMIT);
-      List<String> places = HostFile.must(host, looking).out().lines().toList();
+      Command looking = HostScripts.sh(SCRIPT, path, NamespaceBytes.WANTED).asRoot().limit(LIMIT);
+      List<String> places =
+          runChecked(host, "the search for namespaces in etcd's database", looking)
+              .out()
+              .lines()
+              .toList();
       RemoteBlocks blocks = new RemoteBlocks(host, path);
       long size = places.isEmpty() ? 0 : blocks.size();
       NamespaceBytes found = new NamespaceBytes();

@@ -1,13 +1,15 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -50,9 +52,12 @@ final class PublishedMembers {
       return stored;
     }
     try {
-      Command looking = Command.of("sh", "-c", SCRIPT, "sh", dataDirectory).asRoot();
+      Command looking = HostScripts.sh(SCRIPT, dataDirectory).asRoot();
       Map<String, JsonNode> published = new HashMap<>();
-      for (String line : HostFile.must(host, looking).out().split("(?=/0/members/)", -1)) {
+      for (String line :
+          runChecked(host, "reading the members from etcd's data", looking)
+              .out()
+              .split("(?=/0/members/)", -1)) {
         read(line, published);
       }
       return stored.renamed(m -> published(m, published));

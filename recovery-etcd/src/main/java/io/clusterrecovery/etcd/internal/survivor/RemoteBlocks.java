@@ -4,6 +4,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.storage.BoltSource;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -101,8 +102,7 @@ final class RemoteBlocks implements BoltSource {
   }
 
   private Command range(long position, int length) {
-    return Command.of(
-        "sh", "-c", SCRIPT, "sh", path, Long.toString(position + 1), Integer.toString(length));
+    return HostScripts.sh(SCRIPT, path, Long.toString(position + 1), Integer.toString(length));
   }
 
   /** {@return the bytes that a command prints in Base64, which must be exactly so many} */

@@ -6,6 +6,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.storage.BoltSource;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -134,7 +135,7 @@ final class RemotePages implements BoltSource {
 
     List<Run> inOrder = wanted.stream().sorted(Comparator.comparingLong(Run::page)).toList();
     String pageSize = Integer.toString(inOrder.get(0).pageSize);
-    Command reading = Command.of("sh", "-c", SCRIPT, "sh", path, pageSize);
+    Command reading = HostScripts.sh(SCRIPT, path, pageSize);
     int length = inOrder.stream().mapToInt(Run::bytes).sum();
     byte[] bytes = blocks.bytes(reading.stdin(Secret.of(lines(inOrder))), length);
     int at = 0;

@@ -1,17 +1,19 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.storage.BoltFormatException;
 import io.clusterrecovery.etcd.internal.voters.ConfState;
 import io.clusterrecovery.etcd.internal.voters.LoggedChanges;
 import io.clusterrecovery.etcd.internal.voters.RaftSnapshot;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.etcd.internal.voters.VoterRules;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -22,9 +24,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A host's raft snapshots and write-ahead log, as far as they tell who votes where its database
- * does not. The log is read only if there have been changes that nothing else tells: it is copied
- * file by file, 64 MB each as a rule.
+ * Reads the voters from a host's raft snapshots and write-ahead log when its database does not show
+ * them. The log is read only if no other source explains a change, because each of its files,
+ * usually 64 MB, must be copied.
  *
  * @param dataDirectory where the host's etcd has its data
  */
@@ -126,9 +128,10 @@ record RemoteWal(RemoteHost host, String dataDirectory) {
   }
 
   private List<LogFile> files() {
-    Command listing = Command.of("sh", "-c", FILES, "sh", dataDirectory).asRoot();
+    Command listing = HostScripts.sh(FILES, dataDirectory).asRoot();
     List<LogFile> files = new ArrayList<>();
-    for (String line : HostFile.must(host, listing).text().lines().toList()) {
+    for (String line :
+        runChecked(host, "listing etcd's write-ahead log", listing).text().lines().toList()) {
       Matcher matcher = LINE.matcher(line);
       if (matcher.matches()) {
         long index = Long.parseUnsignedLong(matcher.group(3), 16);

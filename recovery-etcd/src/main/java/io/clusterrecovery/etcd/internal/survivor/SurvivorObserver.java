@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
@@ -17,7 +18,6 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.HostData;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.storage.WalCommit;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Looks how far one host's etcd has come: asks it, and where it is silent reads its files.
+ * Finds out how current a survivor's etcd is. It asks etcd, or reads the files if etcd is silent.
  *
  * @param name the name of its member
  * @param named whether the caller gave that name, so that the data has to belong to that member
@@ -113,8 +113,9 @@ public record SurvivorObserver(
   }
 
   private String newestLog(String directory) throws IOException {
-    Command looking = Command.of("sh", "-c", NEWEST_LOG, "sh", directory).asRoot();
-    String path = HostFile.must(host, looking).text();
+    String path =
+        runScript(host, "the search for etcd's newest write-ahead log", NEWEST_LOG, directory)
+            .text();
     if (path.isEmpty()) {
       throw new IOException("the log does not exist");
     }

@@ -1,8 +1,4 @@
-/**
- * Who votes, as a member's data tells it.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Who votes, as a member's data tells it. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.voters;
 

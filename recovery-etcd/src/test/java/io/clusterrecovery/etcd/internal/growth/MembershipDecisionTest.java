@@ -321,13 +321,13 @@ class MembershipDecisionTest {
 
   private static List<Change> changes(List<VoterReport> reports, MemberToAdd... wanted) {
     return MembershipForecast.of(reports, List.of(wanted)).stream()
-        .flatMap(move -> move.change().stream())
+        .flatMap(action -> action.change().stream())
         .toList();
   }
 
   private static List<Refusal> why(List<VoterReport> reports, MemberToAdd... wanted) {
-    List<MembershipAction> moves = MembershipForecast.of(reports, List.of(wanted));
-    return moves.get(moves.size() - 1) instanceof Refuse refuse ? refuse.why() : List.of();
+    List<MembershipAction> actions = MembershipForecast.of(reports, List.of(wanted));
+    return actions.get(actions.size() - 1) instanceof Refuse refuse ? refuse.why() : List.of();
   }
 
   private static List<VoterReport> healthy(EtcdMember... members) {

@@ -28,16 +28,16 @@ class MembershipShapesTest {
   @Test
   void next_everyShape_neverBetsQuorum() {
     AtomicInteger shapes = new AtomicInteger();
-    AtomicInteger moves = new AtomicInteger();
+    AtomicInteger actions = new AtomicInteger();
     MembershipShapes.all()
         .forEach(
             shape -> {
               shapes.incrementAndGet();
-              moves.addAndGet(walk(shape));
+              actions.addAndGet(walk(shape));
             });
 
     assertThat(shapes.get()).isGreaterThan(SHAPES);
-    assertThat(moves.get()).isGreaterThan(shapes.get() / 10);
+    assertThat(actions.get()).isGreaterThan(shapes.get() / 10);
   }
 
   @Test
@@ -45,48 +45,49 @@ class MembershipShapesTest {
     MembershipShapes.all()
         .forEach(
             shape -> {
-              List<MembershipAction> moves = MembershipForecast.of(shape.reports(), shape.wanted());
-              MembershipAction last = moves.get(moves.size() - 1);
+              List<MembershipAction> actions =
+                  MembershipForecast.of(shape.reports(), shape.wanted());
+              MembershipAction last = actions.get(actions.size() - 1);
               assertThat(last)
-                  .as("%s: %s", shape, moves)
-                  .isInstanceOf(hasAnObstacle(shape, moves) ? Refuse.class : Complete.class);
+                  .as("%s: %s", shape, actions)
+                  .isInstanceOf(hasAnObstacle(shape, actions) ? Refuse.class : Complete.class);
             });
   }
 
   /** Follows the decisions to their end, and gives how many moves there were. */
   private static int walk(Shape shape) {
     List<VoterReport> now = shape.reports();
-    int moves = 0;
-    MembershipAction move = MembershipDecision.next(now, shape.wanted());
-    while (move.change().isPresent()) {
-      moves++;
-      assertThat(moves).as(shape.toString()).isLessThan(40);
-      check(shape, now, move);
-      now = MembershipForecast.after(move, now);
-      move = MembershipDecision.next(now, shape.wanted());
+    int actions = 0;
+    MembershipAction action = MembershipDecision.next(now, shape.wanted());
+    while (action.change().isPresent()) {
+      actions++;
+      assertThat(actions).as(shape.toString()).isLessThan(40);
+      check(shape, now, action);
+      now = MembershipForecast.after(action, now);
+      action = MembershipDecision.next(now, shape.wanted());
     }
-    if (move instanceof Refuse refuse) {
+    if (action instanceof Refuse refuse) {
       assertThat(refuse.why()).as(shape.toString()).isNotEmpty();
     }
-    return moves;
+    return actions;
   }
 
-  private static void check(Shape shape, List<VoterReport> before, MembershipAction move) {
-    String what = shape + ": " + move;
-    List<VoterReport> after = MembershipForecast.after(move, before);
-    if (!(move instanceof Start)) {
+  private static void check(Shape shape, List<VoterReport> before, MembershipAction action) {
+    String what = shape + ": " + action;
+    List<VoterReport> after = MembershipForecast.after(action, before);
+    if (!(action instanceof Start)) {
       assertThat(up(before)).as(what).isGreaterThanOrEqualTo(needed(before));
       assertThat(up(after)).as(what).isGreaterThanOrEqualTo(needed(after));
     }
-    if (move instanceof Remove remove) {
+    if (action instanceof Remove remove) {
       assertThat(health(remove.member(), before)).as(what).isNotEqualTo(Health.HEALTHY);
       assertThat(remove.member().name()).as(what).contains("_REPLACED");
     }
-    if (move instanceof Add || move instanceof Promote) {
+    if (action instanceof Add || action instanceof Promote) {
       assertThat(before).as(what).allMatch(r -> r.health() == Health.HEALTHY);
       assertThat(MembershipRules.members(before)).as(what).allMatch(EtcdMember::started);
     }
-    if (move instanceof Add add) {
+    if (action instanceof Add add) {
       assertThat(add.role()).isEqualTo(EtcdMember.Role.LEARNER);
       assertThat(MembershipRules.members(before)).as(what).allMatch(EtcdMember::votes);
       assertThat(MembershipRules.members(before)).as(what).noneMatch(m -> isDead(shape, m));
@@ -114,17 +115,17 @@ class MembershipShapesTest {
   }
 
   /** Strays are in the way of what is still to come alone. */
-  private static boolean hasAnObstacle(Shape shape, List<MembershipAction> moves) {
+  private static boolean hasAnObstacle(Shape shape, List<MembershipAction> actions) {
     boolean stray = has(shape, Kind.LEARNER_STRAY, Kind.UNSTARTED_STRAY);
     return has(shape, Kind.SILENT, Kind.HEALTHY_REPLACED)
-        || (stray && !isThere(shape, moves))
+        || (stray && !isThere(shape, actions))
         || (up(shape.reports()) < needed(shape.reports()) && !startIsWhatIsMissing(shape));
   }
 
-  private static boolean isThere(Shape shape, List<MembershipAction> moves) {
+  private static boolean isThere(Shape shape, List<MembershipAction> actions) {
     List<VoterReport> then = shape.reports();
-    for (MembershipAction move : moves.subList(0, moves.size() - 1)) {
-      then = MembershipForecast.after(move, then);
+    for (MembershipAction action : actions.subList(0, actions.size() - 1)) {
+      then = MembershipForecast.after(action, then);
     }
     List<EtcdMember> members = MembershipRules.members(then);
     return shape.wanted().stream()

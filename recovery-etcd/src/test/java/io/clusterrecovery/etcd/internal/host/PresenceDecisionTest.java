@@ -68,10 +68,10 @@ class PresenceDecisionTest {
   })
   void mayUse_etcdWithDataAndPortsOfItsOwn_isNotInTheWay(
       String failure, boolean inData, int port, boolean inTheWay) {
-    EtcdProcesses look =
+    EtcdProcesses processes =
         look(failure, true, List.of(new OpenLog("etcd", "e0e", inData, true)), port);
 
-    assertThat(look.mayUse(B.peerUrls().get(0))).isEqualTo(inTheWay);
+    assertThat(processes.mayUse(B.peerUrls().get(0))).isEqualTo(inTheWay);
   }
 
   @Test
@@ -93,12 +93,12 @@ class PresenceDecisionTest {
 
   @Test
   void presenceUnderAnyService_aServiceThatIsBeingRestarted_mayBeTheMember() {
-    EtcdProcesses look =
+    EtcdProcesses processes =
         new EtcdProcesses(
             "", false, List.of(), new ListeningPorts(Set.of()), List.of("k3s.service"));
 
-    assertThat(decision(look).presence().state()).isEqualTo(State.STOPPED);
-    assertThat(decision(look).presenceUnderAnyService())
+    assertThat(decision(processes).presence().state()).isEqualTo(State.STOPPED);
+    assertThat(decision(processes).presenceUnderAnyService())
         .hasToString(
             "may run: a service that starts at this moment may run the member: k3s.service");
   }
@@ -139,8 +139,8 @@ class PresenceDecisionTest {
         .contains("no");
   }
 
-  private static PresenceDecision decision(EtcdProcesses look) {
-    return new PresenceDecision(B, look);
+  private static PresenceDecision decision(EtcdProcesses processes) {
+    return new PresenceDecision(B, processes);
   }
 
   private static EtcdProcesses look(

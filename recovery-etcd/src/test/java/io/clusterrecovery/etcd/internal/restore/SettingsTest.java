@@ -9,7 +9,6 @@ import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.SnapshotFixture;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.SetOnce;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.EnvironmentText;
 import io.clusterrecovery.etcd.internal.host.UnitName;
@@ -80,17 +79,6 @@ class SettingsTest {
   @ValueSource(strings = {"", "-etcd", "--all", "a b", "a/b", "etcd*", "a\n"})
   void unitName_thatCannotBe_isRefused(String name) {
     assertThatThrownBy(() -> UnitName.require(name)).isInstanceOf(IllegalArgumentException.class);
-  }
-
-  @Test
-  void setOnce_secondValue_namesTheFirst() {
-    assertThat(SetOnce.value("name", null, "a")).isEqualTo("a");
-    assertThatThrownBy(() -> SetOnce.value("name", "a", "b"))
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("name was set to 'a'");
-    assertThatThrownBy(() -> SetOnce.required("name", null))
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("name is missing");
   }
 
   @Test

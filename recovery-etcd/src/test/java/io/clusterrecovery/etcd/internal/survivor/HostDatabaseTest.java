@@ -17,8 +17,8 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.KubernetesBytes;
 import io.clusterrecovery.etcd.ObjectChange;
 import io.clusterrecovery.etcd.RunHere;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.snapshot.RecentChanges;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -155,7 +155,10 @@ class HostDatabaseTest {
 
     assertThatThrownBy(() -> HostDatabase.read(host, folder.toString()))
         .hasMessageContaining("the host's output was cut off");
-    assertThatThrownBy(() -> HostFile.must(host, Command.of("head", "-c", "5000", "/dev/zero")))
+    assertThatThrownBy(
+            () ->
+                HostCommands.runChecked(
+                    host, "reading zeros", Command.of("head", "-c", "5000", "/dev/zero")))
         .hasMessageContaining("904 bytes more than the SDK keeps");
   }
 

@@ -1,8 +1,9 @@
 package io.clusterrecovery.k8s.internal.access;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.kubernetes.client.openapi.ApiClient;
@@ -133,6 +134,6 @@ public sealed interface AccessSource {
   }
 
   static RefusedException unreadable(String found, String next, @Nullable Throwable cause) {
-    return new RefusedException(new Refusal(Code.FILE_UNREADABLE, found, next), cause);
+    return refused(Code.FILE_UNREADABLE, found, next, cause);
   }
 }

@@ -1,7 +1,8 @@
 package io.clusterrecovery.k8s.internal.access;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.kubernetes.client.util.KubeConfig;
 import java.util.List;
@@ -76,11 +77,9 @@ final class Contexts {
 
   private static RefusedException unknown(String found, List<String> there) {
     String names = there.isEmpty() ? "none" : String.join(", ", there);
-    return new RefusedException(
-        new Refusal(
-            Code.CONTEXT_UNKNOWN,
-            found + ": " + names + ".",
-            "Use one of these names, or correct the kubeconfig."),
-        null);
+    return refused(
+        Code.CONTEXT_UNKNOWN,
+        found + ": " + names + ".",
+        "Use one of these names, or correct the kubeconfig.");
   }
 }

@@ -1,8 +1,9 @@
 package io.clusterrecovery.k8s.internal.access;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.InputLimit;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.kubernetes.client.util.KubeConfig;
 import java.io.ByteArrayInputStream;
@@ -88,12 +89,10 @@ final class KubeconfigYaml {
   }
 
   private static RefusedException tooLarge(String name, String what) {
-    return new RefusedException(
-        new Refusal(
-            Code.FILE_TOO_LARGE,
-            "The kubeconfig %s has %s, which is the limit.".formatted(name, what),
-            "Use a copy with one context: kubectl config view --minify --flatten writes one."),
-        null);
+    return refused(
+        Code.FILE_TOO_LARGE,
+        "The kubeconfig %s has %s, which is the limit.".formatted(name, what),
+        "Use a copy with one context: kubectl config view --minify --flatten writes one.");
   }
 
   /** As kubectl does it, a mark at the beginning tells UTF-16, which PowerShell writes. */

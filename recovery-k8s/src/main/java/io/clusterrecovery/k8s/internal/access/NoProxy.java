@@ -1,9 +1,9 @@
 package io.clusterrecovery.k8s.internal.access;
 
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,12 +16,11 @@ import org.jspecify.annotations.Nullable;
  * Loopback never needs a proxy.
  */
 record NoProxy(String list) {
-  private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
   private static final Pattern WITH_PORT = Pattern.compile("\\[?([^\\[\\]]+?)]?:(\\d+)");
 
   boolean covers(URI server) {
     String host = server.getHost().replaceAll("[\\[\\]]", "").toLowerCase(Locale.ROOT);
-    @Nullable InetAddress address = address(host);
+    @Nullable InetAddress address = IpAddresses.parse(host).orElse(null);
     if (host.equals("localhost") || (address != null && address.isLoopbackAddress())) {
       return true;
     }
@@ -37,7 +36,7 @@ record NoProxy(String list) {
       String entry, String host, @Nullable InetAddress address, int port) {
     String name = entry;
     Matcher with = WITH_PORT.matcher(entry);
-    if (address(entry) == null && with.matches()) {
+    if (IpAddresses.parse(entry).isEmpty() && with.matches()) {
       if (Integer.parseInt(with.group(2)) != port) {
         return false;
       }
@@ -57,7 +56,7 @@ record NoProxy(String list) {
 
   private static boolean covers(String network, InetAddress address) {
     String[] parts = network.split("/", 2);
-    @Nullable InetAddress first = address(parts[0]);
+    @Nullable InetAddress first = IpAddresses.parse(parts[0]).orElse(null);
     if (first == null || first.getAddress().length != address.getAddress().length) {
       return false;
     }
@@ -70,14 +69,5 @@ record NoProxy(String list) {
 
   private static BigInteger number(InetAddress address) {
     return new BigInteger(1, address.getAddress());
-  }
-
-  /** {@return the address that a text is, or null} Never looks a name up. */
-  private static @Nullable InetAddress address(String text) {
-    try {
-      return ADDRESS.matcher(text).matches() ? InetAddress.getByName(text) : null;
-    } catch (UnknownHostException e) {
-      return null;
-    }
   }
 }

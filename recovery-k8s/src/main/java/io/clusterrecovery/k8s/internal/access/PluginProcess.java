@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -69,13 +70,7 @@ record PluginProcess(List<String> line, Map<String, String> environment, String 
   }
 
   private static CompletableFuture<String> inBackground(Supplier<String> work) {
-    return CompletableFuture.supplyAsync(
-        work,
-        task -> {
-          Thread thread = new Thread(task, "credential-plugin");
-          thread.setDaemon(true);
-          thread.start();
-        });
+    return CompletableFuture.supplyAsync(work, DaemonThreads.perTask("credential-plugin"));
   }
 
   private static String printed(Process process) {

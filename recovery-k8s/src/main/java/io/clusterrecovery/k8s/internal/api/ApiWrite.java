@@ -14,18 +14,13 @@ public sealed interface ApiWrite {
 
     public static Delete of(String path, JsonObject seen) {
       return new Delete(
-          path,
-          JsonDocument.text(seen, "metadata", "uid"),
-          JsonDocument.text(seen, "metadata", "resourceVersion"));
+          path, JsonDocument.uid(seen), JsonDocument.text(seen, "metadata", "resourceVersion"));
     }
 
     @Override
     public void on(KubeApi api) {
-      JsonObject preconditions = new JsonObject();
-      preconditions.addProperty("uid", uid);
-      preconditions.addProperty("resourceVersion", version);
-      JsonObject options = new JsonObject();
-      options.add("preconditions", preconditions);
+      JsonObject options = JsonDocument.deleteOnly(uid);
+      options.getAsJsonObject("preconditions").addProperty("resourceVersion", version);
       api.delete(path, options);
     }
   }
@@ -34,10 +29,7 @@ public sealed interface ApiWrite {
   record ForceDelete(String path, String uid) implements ApiWrite {
     @Override
     public void on(KubeApi api) {
-      JsonObject preconditions = new JsonObject();
-      preconditions.addProperty("uid", uid);
-      JsonObject options = new JsonObject();
-      options.add("preconditions", preconditions);
+      JsonObject options = JsonDocument.deleteOnly(uid);
       options.addProperty("gracePeriodSeconds", 0);
       api.delete(path, options);
     }

@@ -14,6 +14,27 @@ import java.util.Optional;
 public final class JsonDocument {
   private JsonDocument() {}
 
+  public static String name(JsonElement object) {
+    return text(object, "metadata", "name");
+  }
+
+  public static String namespace(JsonElement object) {
+    return text(object, "metadata", "namespace");
+  }
+
+  public static String uid(JsonElement object) {
+    return text(object, "metadata", "uid");
+  }
+
+  /** {@return the {@code DeleteOptions} that delete an object only if it still has this uid} */
+  public static JsonObject deleteOnly(String uid) {
+    JsonObject preconditions = new JsonObject();
+    preconditions.addProperty("uid", uid);
+    JsonObject options = new JsonObject();
+    options.add("preconditions", preconditions);
+    return options;
+  }
+
   /** {@return the text at the path, or "" if there is none} */
   public static String text(JsonElement from, String... path) {
     return at(from, path)

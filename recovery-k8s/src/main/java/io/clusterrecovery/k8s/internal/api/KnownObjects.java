@@ -61,8 +61,6 @@ public final class KnownObjects<T> implements ObjectStore {
   }
 
   private static String key(JsonObject object) {
-    return JsonDocument.text(object, "metadata", "namespace")
-        + "/"
-        + JsonDocument.text(object, "metadata", "name");
+    return JsonDocument.namespace(object) + "/" + JsonDocument.name(object);
   }
 }

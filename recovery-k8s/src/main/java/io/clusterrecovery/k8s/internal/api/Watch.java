@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s.internal.api;
 
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +25,7 @@ final class Watch implements AutoCloseable {
 
   private Watch(LineStream lines) {
     this.lines = lines;
-    this.reader = new Thread(this::read, "watch");
-    reader.setDaemon(true);
+    this.reader = DaemonThreads.named("watch").newThread(this::read);
   }
 
   /**

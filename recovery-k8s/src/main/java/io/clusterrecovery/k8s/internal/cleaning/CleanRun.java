@@ -22,13 +22,13 @@ public final class CleanRun {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private final KubeApi api;
-  private final ClusterChecks look;
+  private final ClusterChecks clusterChecks;
   private final RunContext run;
   private final Denials denials;
 
-  public CleanRun(KubeApi api, ClusterChecks look, RunContext run) {
+  public CleanRun(KubeApi api, ClusterChecks clusterChecks, RunContext run) {
     this.api = api;
-    this.look = look;
+    this.clusterChecks = clusterChecks;
     this.run = run;
     this.denials = new Denials(run.clock());
   }
@@ -46,7 +46,7 @@ public final class CleanRun {
   /** Looks by one check now, and applies its remedies as part of the caller's change. */
   void mend(ClusterCheck<?> check) {
     new ApiCalls(api, run)
-        .read("check " + check.name(), () -> check.look(api, look.settings()))
+        .read("check " + check.name(), () -> check.look(api, clusterChecks.settings()))
         .remedies()
         .forEach(remedy -> apply(check, remedy));
   }
@@ -75,7 +75,7 @@ public final class CleanRun {
         Wait.named(remedy.change().phrase(), LIMIT),
         () -> {
           try {
-            Optional<Remedy> again = look.again(check, remedy);
+            Optional<Remedy> again = clusterChecks.again(check, remedy);
             again.ifPresent(now -> now.write().on(api));
             return again.isEmpty() ? Poll.done(true) : Poll.notYet("still being changed");
           } catch (ApiFailure e) {
@@ -85,7 +85,7 @@ public final class CleanRun {
   }
 
   private Poll<Map<ClusterCheck<?>, Diagnosis>> readBack() {
-    Map<ClusterCheck<?>, Diagnosis> now = look.all();
+    Map<ClusterCheck<?>, Diagnosis> now = clusterChecks.all();
     List<String> left =
         now.values().stream()
             .flatMap(d -> d.remedies().stream())

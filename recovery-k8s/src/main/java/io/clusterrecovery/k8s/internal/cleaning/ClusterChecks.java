@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Looks at a cluster by some checks; the settings' time is by the API server's clock. */
+/** Runs checks on a cluster. The time in the settings is by the API server's clock. */
 public record ClusterChecks(KubeApi api, CleanSettings settings, List<ClusterCheck<?>> checks) {
   /** All checks, in the order in which things are mended. */
   private static final List<ClusterCheck<?>> CHECKS =

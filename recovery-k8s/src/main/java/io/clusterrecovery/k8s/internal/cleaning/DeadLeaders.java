@@ -33,7 +33,7 @@ final class DeadLeaders implements ClusterCheck<List<JsonObject>> {
   @Override
   public List<JsonObject> observe(KubeApi api, CleanSettings settings) {
     return Pages.all(api, GROUP + "leases").stream()
-        .filter(l -> !JsonDocument.text(l, "metadata", "namespace").equals(OF_NODES))
+        .filter(l -> !JsonDocument.namespace(l).equals(OF_NODES))
         .filter(l -> holder(l, settings).isPresent() || isOfSurvivor(l, settings))
         .toList();
   }
@@ -70,9 +70,7 @@ final class DeadLeaders implements ClusterCheck<List<JsonObject>> {
   }
 
   private static String place(JsonObject lease) {
-    return JsonDocument.text(lease, "metadata", "namespace")
-        + "/"
-        + JsonDocument.text(lease, "metadata", "name");
+    return JsonDocument.namespace(lease) + "/" + JsonDocument.name(lease);
   }
 
   private static Remedy remedy(JsonObject lease, String holder) {

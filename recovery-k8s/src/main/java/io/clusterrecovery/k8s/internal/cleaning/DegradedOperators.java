@@ -45,7 +45,7 @@ final class DegradedOperators implements ClusterCheck<OnCluster<List<JsonObject>
   }
 
   private static Optional<String> trouble(JsonObject operator) {
-    String name = JsonDocument.text(operator, "metadata", "name");
+    String name = JsonDocument.name(operator);
     boolean available = isTrue(operator, "Available");
     boolean degraded = isTrue(operator, "Degraded");
     if (available && !degraded) {

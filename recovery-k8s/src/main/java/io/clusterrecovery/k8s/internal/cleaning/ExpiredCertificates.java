@@ -1,12 +1,11 @@
 package io.clusterrecovery.k8s.internal.cleaning;
 
 import com.google.gson.JsonObject;
+import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Pages;
-import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Base64;
@@ -29,19 +28,13 @@ public final class ExpiredCertificates {
   private static Optional<String> line(JsonObject secret, Instant now) {
     try {
       byte[] pem = Base64.getDecoder().decode(JsonDocument.text(secret, "data", "tls.crt"));
-      X509Certificate certificate =
-          (X509Certificate)
-              CertificateFactory.getInstance("X.509")
-                  .generateCertificate(new ByteArrayInputStream(pem));
+      X509Certificate certificate = Certificates.first(pem);
       Instant end = certificate.getNotAfter().toInstant();
       return end.isAfter(now)
           ? Optional.empty()
           : Optional.of(
               "the certificate in secret %s/%s expired at %s"
-                  .formatted(
-                      JsonDocument.text(secret, "metadata", "namespace"),
-                      JsonDocument.text(secret, "metadata", "name"),
-                      end));
+                  .formatted(JsonDocument.namespace(secret), JsonDocument.name(secret), end));
     } catch (CertificateException | IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -37,7 +37,7 @@ final class LeaderLocks implements ClusterCheck<List<LeaderLocks.Held>> {
       for (String kind : List.of("configmaps", "endpoints")) {
         String folder = NAMESPACES + namespace + "/" + kind;
         for (JsonObject object : Pages.all(api, folder)) {
-          String path = folder + "/" + JsonDocument.text(object, "metadata", "name");
+          String path = folder + "/" + JsonDocument.name(object);
           LeaderLock.of(object)
               .filter(lock -> settings.lostHolder(lock.holder()).isPresent())
               .ifPresent(lock -> locks.add(new Held(path, object, lock)));

@@ -43,8 +43,8 @@ final class StalePods implements ClusterCheck<List<JsonObject>> {
   }
 
   private static Remedy remedy(JsonObject pod) {
-    String name = JsonDocument.text(pod, "metadata", "name");
-    String uid = JsonDocument.text(pod, "metadata", "uid");
+    String name = JsonDocument.name(pod);
+    String uid = JsonDocument.uid(pod);
     Change change =
         Change.of("delete-pod/" + name, "delete the pod " + name, name, "there", "gone");
     return new Remedy(change.withoutUndo(), new ApiWrite.ForceDelete(PODS + "/" + name, uid));

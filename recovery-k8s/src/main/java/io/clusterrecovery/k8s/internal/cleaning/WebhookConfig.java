@@ -46,7 +46,7 @@ record WebhookConfig(String kind, String folder, JsonObject document) {
   }
 
   String name() {
-    return JsonDocument.text(document, "metadata", "name");
+    return JsonDocument.name(document);
   }
 
   String path() {

@@ -31,8 +31,8 @@ final class CsrDocuments {
                         JsonDocument.time(c, "lastUpdateTime").orElse(Instant.MAX)))
             .toList();
     return new CertificateRequest(
-        JsonDocument.text(document, "metadata", "name"),
-        JsonDocument.text(document, "metadata", "uid"),
+        JsonDocument.name(document),
+        JsonDocument.uid(document),
         JsonDocument.time(document, "metadata", "creationTimestamp").orElse(Instant.EPOCH),
         signer.isEmpty() ? KubeletSigners.kindOf(usages, content) : KubeletSigners.kindOf(signer),
         signer,

@@ -12,28 +12,30 @@ import java.util.List;
 public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule requester) {
   private static final KubeletLook NO_HOST = new KubeletLook.Unknown("no host was given");
 
-  public Judgement judge(CsrObservation world) {
+  public Judgement judge(CsrObservation observation) {
     Evidence evidence =
         new Evidence(
             settings.nodes(),
             requester,
             createdAfter,
             settings.lost(),
-            world.objects(),
-            world.kubelets());
-    List<JudgedCsr> alone = world.requests().stream().map(r -> byItself(r, evidence)).toList();
+            observation.objects(),
+            observation.kubelets());
+    List<JudgedCsr> alone =
+        observation.requests().stream().map(r -> byItself(r, evidence)).toList();
     RivalRule rivals =
         new RivalRule(settings.rivalWait(), settings.named(), settings.newestAllowed());
     List<JudgedCsr> judged =
-        alone.stream().map(j -> j.and(rivals.verdict(j, alone, world))).toList();
+        alone.stream().map(j -> j.and(rivals.verdict(j, alone, observation))).toList();
     return new Judgement(
-        judged, settings.names().stream().map(node -> progress(node, judged, world)).toList());
+        judged,
+        settings.names().stream().map(node -> progress(node, judged, observation)).toList());
   }
 
-  private NodeProgress progress(String node, List<JudgedCsr> judged, CsrObservation world) {
+  private NodeProgress progress(String node, List<JudgedCsr> judged, CsrObservation observation) {
     ServingNeed need =
-        ServingNeed.of(ServingSigns.of(node, settings.servingWanted(), judged, world));
-    KubeletLook kubelet = world.kubelets().getOrDefault(node, NO_HOST);
+        ServingNeed.of(ServingSigns.of(node, settings.servingWanted(), judged, observation));
+    KubeletLook kubelet = observation.kubelets().getOrDefault(node, NO_HOST);
     return new NodeProgress(node, requester.asksForClient(), need, kubelet, judged);
   }
 

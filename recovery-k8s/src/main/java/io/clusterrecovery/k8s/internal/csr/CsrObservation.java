@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What was seen in one look.
+ * One observation of a cluster's certificate requests, nodes and kubelets.
  *
  * @param requests every certificate request of the cluster
  * @param objects for each expected node that has any, the objects that go by its name
- * @param kubelets for each node whose host was given, what runs there
+ * @param kubelets for each node whose host was given, the state of its kubelet
  * @param setting the setting of a kubelet of the cluster, if one could be asked
  * @param seenFor how long each request, by its uid, has been there for certain
  */

@@ -72,13 +72,13 @@ public final class CsrObserver implements AutoCloseable {
     feed.list();
     objectsRead = null;
     hosts.forget();
-    return world(List.copyOf(known.all()), false);
+    return observation(List.copyOf(known.all()), false);
   }
 
   /** {@return the requests that name an expected node, as soon as any request has changed} */
   CsrObservation look(Duration patience) {
     feed.next(patience);
-    return world(known.all().stream().filter(r -> nodes.contains(r.node())).toList(), true);
+    return observation(known.all().stream().filter(r -> nodes.contains(r.node())).toList(), true);
   }
 
   /** {@return that request as it is now, if it is still there} */
@@ -105,7 +105,7 @@ public final class CsrObserver implements AutoCloseable {
     feed.close();
   }
 
-  private CsrObservation world(List<CertificateRequest> requests, boolean silentToo) {
+  private CsrObservation observation(List<CertificateRequest> requests, boolean silentToo) {
     Map<String, Duration> seenFor =
         requests.stream()
             .filter(r -> nodes.contains(r.node()))

@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.net.InetAddress;
 import java.util.LinkedHashSet;
@@ -34,7 +35,7 @@ public record ExpectedNode(String name, Set<String> dnsNames, Set<InetAddress> a
     Set<String> names = new LinkedHashSet<>(Set.of(name));
     Set<InetAddress> ips = new LinkedHashSet<>();
     for (String address : addresses) {
-      Optional<InetAddress> ip = IpText.parse(address);
+      Optional<InetAddress> ip = IpAddresses.parse(address);
       ip.ifPresentOrElse(ips::add, () -> names.add(dnsName(address)));
     }
     return new ExpectedNode(name, names, ips);

@@ -7,6 +7,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.CsrApi;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -121,7 +122,7 @@ final class HostCertificates {
   }
 
   private static Command command(String script, String node) {
-    return Command.of("sh", "-c", script, "sh", node).asRoot().limit(LIMIT);
+    return HostScripts.sh(script, node).asRoot().limit(LIMIT);
   }
 
   /** Without this the kubelet asks by itself: a failure is no reason to end the step. */

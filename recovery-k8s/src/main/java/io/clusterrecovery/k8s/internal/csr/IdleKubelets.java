@@ -6,6 +6,7 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -41,9 +42,7 @@ final class IdleKubelets {
    * after 0, 2, 6 and 14 seconds.
    */
   private static final Command PAUSES =
-      Command.of(
-              "sh",
-              "-c",
+      HostScripts.sh(
               """
               pid=$(systemctl show --property=MainPID kubelet.service) || exit 1
               pid=${pid#MainPID=}
@@ -57,9 +56,7 @@ final class IdleKubelets {
    * its node has a time, by the host's clock, that is no earlier than the one that is printed.
    */
   private static final Command RESTART =
-      Command.of(
-              "sh",
-              "-c",
+      HostScripts.sh(
               """
               trap '' HUP PIPE
               systemctl stop kubelet.service

@@ -1,11 +1,10 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.k8s.CsrState;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,8 @@ final class IssuedCertificates {
 
   private static Optional<String> wrong(CertificateRequest request) {
     try {
-      X509Certificate certificate = parse(request.certificate());
+      X509Certificate certificate =
+          Certificates.first(request.certificate().getBytes(StandardCharsets.ISO_8859_1));
       String key = PublicKeys.digest(certificate.getPublicKey().getEncoded());
       if (!key.equals(request.keyDigest())) {
         return Optional.of(
@@ -42,12 +42,5 @@ final class IssuedCertificates {
               + FailureText.of(e)
               + ".");
     }
-  }
-
-  private static X509Certificate parse(String pem) throws CertificateException {
-    byte[] bytes = pem.getBytes(StandardCharsets.ISO_8859_1);
-    return (X509Certificate)
-        CertificateFactory.getInstance("X.509")
-            .generateCertificate(new ByteArrayInputStream(bytes));
   }
 }

@@ -47,7 +47,7 @@ public final class KnownCsrs implements ObjectStore {
 
   @Override
   public void drop(JsonObject document) {
-    remove(JsonDocument.text(document, "metadata", "name"));
+    remove(JsonDocument.name(document));
   }
 
   @Override
@@ -68,10 +68,9 @@ public final class KnownCsrs implements ObjectStore {
   }
 
   private CertificateRequest read(JsonObject document) {
-    @Nullable CertificateRequest before =
-        byName.get(JsonDocument.text(document, "metadata", "name"));
+    @Nullable CertificateRequest before = byName.get(JsonDocument.name(document));
     Content content =
-        before != null && before.uid().equals(JsonDocument.text(document, "metadata", "uid"))
+        before != null && before.uid().equals(JsonDocument.uid(document))
             ? before.content()
             : CsrDocuments.content(document, this::expected);
     CertificateRequest request = CsrDocuments.read(document, content);

@@ -1,10 +1,10 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import io.clusterrecovery.k8s.internal.api.ServerTime;
@@ -101,8 +101,7 @@ public final class KubeletHosts {
   private KubeletLook look(RemoteHost host, ServerTime time) {
     Instant before = time.now(clock);
     try {
-      CommandResult result =
-          host.run(Command.of("sh", "-c", KubeletScript.TEXT).asRoot().limit(LIMIT));
+      CommandResult result = host.run(HostScripts.sh(KubeletScript.TEXT).asRoot().limit(LIMIT));
       return result.succeeded()
           ? KubeletScript.read(result.wholeOut(), before)
           : new Unknown("the check on " + host.name() + " failed: " + result.summary());

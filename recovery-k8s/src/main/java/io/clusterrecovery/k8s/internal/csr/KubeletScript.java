@@ -1,18 +1,14 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.k8s.internal.csr.KubeletLook.Running;
 import io.clusterrecovery.k8s.internal.csr.KubeletLook.Unknown;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -23,15 +19,15 @@ import java.util.Optional;
  * a key only the digest of its public half leaves the host.
  */
 final class KubeletScript {
-  private static final String PROCESS = read("kubelet-process.sh");
+  private static final String PROCESS = load("kubelet-process.sh");
 
-  static final String TEXT = PROCESS + read("kubelet.sh");
+  static final String TEXT = PROCESS + load("kubelet.sh");
 
   /** Makes a key there and prints the request; takes the node's name. */
-  static final String MAKE_KEY = PROCESS + read("kubelet-key.sh");
+  static final String MAKE_KEY = PROCESS + load("kubelet-key.sh");
 
   /** Takes the certificate for that key. */
-  static final String TAKE_CERTIFICATE = PROCESS + read("kubelet-certificate.sh");
+  static final String TAKE_CERTIFICATE = PROCESS + load("kubelet-certificate.sh");
 
   private static final int DIGEST_CHARACTERS = 32;
 
@@ -76,11 +72,7 @@ final class KubeletScript {
     return Duration.ofMillis(Math.round((Double.parseDouble(words[3]) - started) * 1000));
   }
 
-  private static String read(String name) {
-    try (InputStream in = KubeletScript.class.getResourceAsStream(name)) {
-      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static String load(String file) {
+    return HostScripts.load(KubeletScript.class, file);
   }
 }

@@ -36,7 +36,7 @@ final class OldObjects {
           .ifPresent(r -> add(found, node, new OldObject("Node object", created(r.body()))));
     }
     for (JsonObject machine : machines()) {
-      String name = "Machine " + PrintableText.text(JsonDocument.text(machine, "metadata", "name"));
+      String name = "Machine " + PrintableText.text(JsonDocument.name(machine));
       OldObject object = new OldObject(name, created(machine));
       nodes.stream().filter(n -> isOf(machine, n)).forEach(n -> add(found, n, object));
     }
@@ -57,8 +57,7 @@ final class OldObjects {
             .map(a -> JsonDocument.text(a, "address"));
     Stream<String> own =
         Stream.of(
-            JsonDocument.text(machine, "metadata", "name"),
-            JsonDocument.text(machine, "status", "nodeRef", "name"));
+            JsonDocument.name(machine), JsonDocument.text(machine, "status", "nodeRef", "name"));
     return Stream.concat(own, names).anyMatch(name -> DnsName.normalized(name).equals(node));
   }
 

@@ -1,9 +1,7 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import io.clusterrecovery.internal.shared.Sha256;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Map;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -19,7 +17,7 @@ import org.bouncycastle.crypto.util.PublicKeyFactory;
 /** Reads public keys and tells the strong ones. */
 final class PublicKeys {
   private static final int LEAST_RSA_BITS = 2048;
-  private static final int DIGEST_BYTES = 16;
+  private static final int DIGEST_DIGITS = 32;
   private static final Map<ASN1ObjectIdentifier, String> STRONG_CURVES =
       Map.of(
           X9ObjectIdentifiers.prime256v1, "P-256",
@@ -46,11 +44,6 @@ final class PublicKeys {
   }
 
   static String digest(byte[] encoded) {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(encoded);
-      return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return Sha256.hex(encoded, DIGEST_DIGITS);
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -75,7 +76,7 @@ record RequestedNames(List<AltName> names, List<String> oddities) {
 
   private static AltName ip(GeneralName name) {
     byte[] bytes = ASN1OctetString.getInstance(name.getName()).getOctets();
-    Optional<InetAddress> ip = IpText.of(bytes);
+    Optional<InetAddress> ip = IpAddresses.of(bytes);
     return ip.<AltName>map(AltName.Ip::new)
         .orElseGet(() -> foreign("IP address of odd length", name));
   }

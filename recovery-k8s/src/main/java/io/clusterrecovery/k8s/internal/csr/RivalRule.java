@@ -47,11 +47,11 @@ record RivalRule(Duration patience, Set<String> named, boolean newestAllowed) {
     named = Set.copyOf(named);
   }
 
-  RuleVerdict verdict(JudgedCsr one, List<JudgedCsr> all, CsrObservation world) {
-    return finding(one, all, world).by(NAME);
+  RuleVerdict verdict(JudgedCsr one, List<JudgedCsr> all, CsrObservation observation) {
+    return finding(one, all, observation).by(NAME);
   }
 
-  private Finding finding(JudgedCsr one, List<JudgedCsr> all, CsrObservation world) {
+  private Finding finding(JudgedCsr one, List<JudgedCsr> all, CsrObservation observation) {
     CertificateRequest request = one.request();
     if (!one.allHold()) {
       return Finding.holds("not checked, because another rule already forbids the approval");
@@ -68,14 +68,14 @@ record RivalRule(Duration patience, Set<String> named, boolean newestAllowed) {
     }
     // The key alone proves whose request it is. One that is younger than the kubelet may still be
     // of somebody who was quicker.
-    if (KubeletLook.hasKeyOf(request, world.kubelets())) {
+    if (KubeletLook.hasKeyOf(request, observation.kubelets())) {
       return Finding.holds("its key is on the host's disk");
     }
     boolean newest = newestAllowed && isNewest(request, rivals);
     if (!rivals.isEmpty() && !newest) {
       return Finding.broken("other requests of the node have other keys: " + listed(rivals));
     }
-    if (world.seenFor(request).compareTo(patience) < 0) {
+    if (observation.seenFor(request).compareTo(patience) < 0) {
       return Finding.waits(
           "another request with a different key may still arrive within "
               + PrintableText.seconds(patience));

@@ -24,15 +24,15 @@ record ServingSigns(
 
   /** {@return what is known of that node after a look} */
   static ServingSigns of(
-      String node, boolean wanted, List<JudgedCsr> judged, CsrObservation world) {
+      String node, boolean wanted, List<JudgedCsr> judged, CsrObservation observation) {
     boolean requested =
         judged.stream().anyMatch(j -> j.concerns(node, CsrKind.SERVING) && j.countsAsAsked());
     Optional<Boolean> onHost =
-        world.kubelets().get(node) instanceof KubeletLook.Running running
+        observation.kubelets().get(node) instanceof KubeletLook.Running running
             ? running.asksForServing()
             : Optional.empty();
     return new ServingSigns(
-        wanted, requested, onHost, world.setting(), issuedToOther(node, judged));
+        wanted, requested, onHost, observation.setting(), issuedToOther(node, judged));
   }
 
   private static Optional<String> issuedToOther(String node, List<JudgedCsr> judged) {

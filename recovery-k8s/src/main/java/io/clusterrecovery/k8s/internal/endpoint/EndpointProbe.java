@@ -7,16 +7,15 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Tunnel;
+import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.k8s.internal.access.NamedTlsSockets;
 import io.clusterrecovery.k8s.internal.access.TunnelSockets;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +30,7 @@ import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
 import okhttp3.internal.tls.OkHostnameVerifier;
+import org.slf4j.LoggerFactory;
 
 /**
  * Asks an endpoint whether the API is ready. Checks the server's certificate as the endpoint's
@@ -116,8 +116,8 @@ public record EndpointProbe(OkHttpClient own) {
     try {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
-      ByteArrayInputStream pem = new ByteArrayInputStream(endpoint.authorities().getBytes(UTF_8));
-      for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+
+      for (Certificate one : Certificates.all(endpoint.authorities().getBytes(UTF_8))) {
         store.setCertificateEntry("authority-" + store.size(), one);
       }
       TrustManagerFactory trust =
@@ -132,8 +132,8 @@ public record EndpointProbe(OkHttpClient own) {
               (host, session) ->
                   OkHostnameVerifier.INSTANCE.verify(endpoint.serverName(), session));
     } catch (GeneralSecurityException | IOException e) {
-      System.getLogger(EndpointProbe.class.getName())
-          .log(System.Logger.Level.DEBUG, "the client's own authorities count for " + endpoint, e);
+      LoggerFactory.getLogger(EndpointProbe.class)
+          .debug("the client's own authorities count for " + endpoint, e);
     }
   }
 }

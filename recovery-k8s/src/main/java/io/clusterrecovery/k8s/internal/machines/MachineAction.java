@@ -7,7 +7,7 @@ import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import java.util.Optional;
 
 /**
- * What is done about the Machine of one lost master.
+ * The replacement of one lost master's Machine.
  *
  * @param old the Machine that is deleted; empty if it is gone
  * @param fresh the Machine that is created; empty if a ControlPlaneMachineSet makes it
@@ -40,6 +40,6 @@ record MachineAction(Master master, Optional<JsonObject> old, Optional<JsonObjec
   }
 
   static String name(JsonObject machine) {
-    return JsonDocument.text(machine, "metadata", "name");
+    return JsonDocument.name(machine);
   }
 }

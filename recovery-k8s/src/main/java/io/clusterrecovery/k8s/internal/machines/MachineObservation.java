@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What there is of Machines.
+ * One observation of the control plane's Machines.
  *
  * @param documents the Machines of the control plane
  * @param managed whether a ControlPlaneMachineSet makes a new one for each that is deleted
@@ -68,7 +68,7 @@ record MachineObservation(List<JsonObject> documents, boolean managed, Set<Strin
   }
 
   List<String> names() {
-    return documents.stream().map(m -> JsonDocument.text(m, "metadata", "name")).toList();
+    return documents.stream().map(m -> JsonDocument.name(m)).toList();
   }
 
   static boolean isOf(JsonObject document, Master master) {

@@ -44,7 +44,7 @@ final class MachineTemplate {
 
   /** {@return the name with the next number that none of them has} */
   static String nextName(JsonObject old, Collection<String> taken) {
-    String name = JsonDocument.text(old, "metadata", "name");
+    String name = JsonDocument.name(old);
     String base = base(name);
     int highest =
         taken.stream()

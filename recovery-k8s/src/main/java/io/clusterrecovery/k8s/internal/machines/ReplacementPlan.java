@@ -24,26 +24,27 @@ public record ReplacementPlan(KubeApi api, ReplacementSettings settings) {
         calls
             .read("compare clocks", () -> ServerTime.ask(api, run.clock()))
             .earliest(settings.restoredAt(), run.clock());
-    MachineObservation world =
+    MachineObservation observation =
         calls.read("read the Machines", () -> MachineObservation.of(api, settings, restoredAt));
     ReplacementRules rules =
-        new ReplacementRules(settings, world, restoredAt, master -> template(master, run));
-    List<MachineAction> moves = rules.moves();
+        new ReplacementRules(settings, observation, restoredAt, master -> template(master, run));
+    List<MachineAction> actions = rules.actions();
     Plan.Builder plan = Plan.of(OPERATION, api.address());
     plan.fact(
         "new Machines are made by",
-        world.managed() ? "the ControlPlaneMachineSet" : "this step, like the lost ones");
+        observation.managed() ? "the ControlPlaneMachineSet" : "this step, like the lost ones");
     rules.refusals().forEach(plan::refuse);
-    for (MachineAction move : moves) {
-      move.deletion().ifPresent(plan::change);
-      move.creation().ifPresent(plan::change);
+    for (MachineAction action : actions) {
+      action.deletion().ifPresent(plan::change);
+      action.creation().ifPresent(plan::change);
     }
-    if (!moves.isEmpty()) {
+    if (!actions.isEmpty()) {
       plan.warn("Deleting a Machine also deletes its host and the host's disks.");
     }
     return new Prepared<>(
         plan.build(),
-        own -> new ReplacementRun(api, settings, restoredAt, own.at("the Machine API")).all(moves));
+        own ->
+            new ReplacementRun(api, settings, restoredAt, own.at("the Machine API")).all(actions));
   }
 
   private static Optional<JsonObject> template(Master master, RunContext run) {

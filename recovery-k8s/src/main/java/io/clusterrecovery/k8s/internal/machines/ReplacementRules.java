@@ -19,27 +19,27 @@ import java.util.function.Function;
  */
 record ReplacementRules(
     ReplacementSettings settings,
-    MachineObservation world,
+    MachineObservation observation,
     Instant restoredAt,
     Function<Master, Optional<JsonObject>> templates) {
 
-  List<MachineAction> moves() {
-    List<MachineAction> moves = new ArrayList<>();
-    List<String> taken = new ArrayList<>(world.names());
+  List<MachineAction> actions() {
+    List<MachineAction> actions = new ArrayList<>();
+    List<String> taken = new ArrayList<>(observation.names());
     for (Master master : settings.lost()) {
-      move(master, taken)
+      action(master, taken)
           .ifPresent(
-              move -> {
-                move.fresh().map(MachineAction::name).ifPresent(taken::add);
-                moves.add(move);
+              action -> {
+                action.fresh().map(MachineAction::name).ifPresent(taken::add);
+                actions.add(action);
               });
     }
-    return moves;
+    return actions;
   }
 
-  private Optional<MachineAction> move(Master master, List<String> taken) {
-    Optional<JsonObject> old = world.old(master, restoredAt);
-    if (world.managed()) {
+  private Optional<MachineAction> action(Master master, List<String> taken) {
+    Optional<JsonObject> old = observation.old(master, restoredAt);
+    if (observation.managed()) {
       return old.map(machine -> new MachineAction(master, old, Optional.empty()));
     }
     Optional<JsonObject> fresh =
@@ -51,22 +51,22 @@ record ReplacementRules(
                         machine ->
                             MachineTemplate.of(machine, MachineTemplate.nextName(machine, taken))));
     return fresh
-        .filter(machine -> !world.names().contains(MachineAction.name(machine)))
+        .filter(machine -> !observation.names().contains(MachineAction.name(machine)))
         .map(machine -> new MachineAction(master, old, fresh));
   }
 
   List<Refusal> refusals() {
     List<Refusal> refusals = new ArrayList<>();
-    List<MachineAction> moves = moves();
-    for (MachineAction move : moves) {
+    List<MachineAction> actions = actions();
+    for (MachineAction action : actions) {
       // Once the Machine is being deleted, a node of that name may be a new one.
-      if (move.deletion().isPresent() && world.alive().contains(move.master().name())) {
-        refusals.add(LostNode.refusal(move.master().name()));
+      if (action.deletion().isPresent() && observation.alive().contains(action.master().name())) {
+        refusals.add(LostNode.refusal(action.master().name()));
       }
-      move.old().flatMap(this::survivor).ifPresent(refusals::add);
+      action.old().flatMap(this::survivor).ifPresent(refusals::add);
     }
-    int coming = moves.size() + world.fresh(restoredAt).size();
-    if (refusals.isEmpty() && coming < settings.lost().size() && !world.managed()) {
+    int coming = actions.size() + observation.fresh(restoredAt).size();
+    if (refusals.isEmpty() && coming < settings.lost().size() && !observation.managed()) {
       refusals.add(
           new Refusal(
               Code.VERIFICATION_FAILED,

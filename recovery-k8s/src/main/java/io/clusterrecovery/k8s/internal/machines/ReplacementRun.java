@@ -43,34 +43,38 @@ final class ReplacementRun {
     return "new-machine/" + master;
   }
 
-  List<Machine> all(List<MachineAction> moves) {
-    int there = settings.lost().size() - moves.size();
-    for (MachineAction move : moves) {
-      replace(move);
+  List<Machine> all(List<MachineAction> actions) {
+    int there = settings.lost().size() - actions.size();
+    for (MachineAction action : actions) {
+      replace(action);
       there++;
       await(there);
     }
-    return moves.isEmpty() ? await(settings.lost().size()) : await(there);
+    return actions.isEmpty() ? await(settings.lost().size()) : await(there);
   }
 
   /** The new one is remembered first: once the old one is gone, nothing else tells what it was. */
-  private void replace(MachineAction move) {
-    if (move.deletion().isPresent()) {
-      requireSilent(move.master().name());
+  private void replace(MachineAction action) {
+    if (action.deletion().isPresent()) {
+      requireSilent(action.master().name());
     }
-    move.fresh().ifPresent(fresh -> run.once(key(move.master().name()), () -> fresh.toString()));
-    move.deletion()
+    action
+        .fresh()
+        .ifPresent(fresh -> run.once(key(action.master().name()), () -> fresh.toString()));
+    action
+        .deletion()
         .ifPresent(
             change ->
                 run.change(
                     change,
                     () ->
-                        calls.read("delete the Machine", () -> delete(move.old().orElseThrow()))));
-    if (move.fresh().isPresent()) {
-      move.old().ifPresent(this::awaitGone);
-      JsonObject fresh = move.fresh().get();
+                        calls.read(
+                            "delete the Machine", () -> delete(action.old().orElseThrow()))));
+    if (action.fresh().isPresent()) {
+      action.old().ifPresent(this::awaitGone);
+      JsonObject fresh = action.fresh().get();
       run.change(
-          move.creation().orElseThrow(),
+          action.creation().orElseThrow(),
           () -> calls.read("create the Machine", () -> create(fresh)));
     }
   }
@@ -86,10 +90,7 @@ final class ReplacementRun {
   }
 
   private boolean delete(JsonObject machine) {
-    JsonObject preconditions = new JsonObject();
-    preconditions.addProperty("uid", JsonDocument.text(machine, "metadata", "uid"));
-    JsonObject options = new JsonObject();
-    options.add("preconditions", preconditions);
+    JsonObject options = JsonDocument.deleteOnly(JsonDocument.uid(machine));
     return unless(404, () -> api.delete(path(machine), options));
   }
 
@@ -155,7 +156,7 @@ final class ReplacementRun {
         .formatted(
             ApiResource.MACHINES.group(),
             ApiResource.MACHINES.version(),
-            JsonDocument.text(machine, "metadata", "namespace"),
+            JsonDocument.namespace(machine),
             ApiResource.MACHINES.plural(),
             MachineAction.name(machine));
   }

@@ -46,7 +46,7 @@ public record KubeletSettings(KubeApi api) {
         .filter(lease -> renewed(lease).isAfter(now.minus(ALIVE)))
         .sorted(Comparator.comparing(KubeletSettings::renewed).reversed())
         .limit(MOST_ASKED)
-        .map(lease -> JsonDocument.text(lease, "metadata", "name"))
+        .map(lease -> JsonDocument.name(lease))
         .toList();
   }
 

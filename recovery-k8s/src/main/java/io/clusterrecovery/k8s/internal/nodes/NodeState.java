@@ -32,7 +32,7 @@ public record NodeState(
   public static NodeState of(JsonObject node) {
     JsonObject ready = JsonDocument.condition(node, "Ready");
     return new NodeState(
-        JsonDocument.text(node, "metadata", "name"),
+        JsonDocument.name(node),
         ROLES.stream().anyMatch(role -> JsonDocument.has(node, "metadata", "labels", role)),
         JsonDocument.text(ready, "status"),
         PrintableText.text(

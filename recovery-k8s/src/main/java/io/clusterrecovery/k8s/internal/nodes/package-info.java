@@ -1,8 +1,4 @@
-/**
- * Nodes of the control plane, and what is awaited of them.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Nodes of the control plane, and what is awaited of them. */
 @NullMarked
 package io.clusterrecovery.k8s.internal.nodes;
 

@@ -24,7 +24,7 @@ public final class GrowthRun {
   private final List<Master> masters;
   private final RunContext run;
   private final Denials denials;
-  private final StallDetector standstill;
+  private final StallDetector stallDetector;
 
   public GrowthRun(
       KubeApi api, MemberList members, List<Master> masters, Duration stallLimit, RunContext run) {
@@ -33,7 +33,7 @@ public final class GrowthRun {
     this.masters = masters;
     this.run = run;
     this.denials = new Denials(run.clock());
-    this.standstill = new StallDetector(run.clock(), stallLimit);
+    this.stallDetector = new StallDetector(run.clock(), stallLimit);
   }
 
   static Change change(List<Master> missing) {
@@ -81,10 +81,11 @@ public final class GrowthRun {
           "Set spec.managementState of etcd/cluster to Managed, then run the step again.");
     }
     String shown = view.shown(masters);
-    return standstill.since(view.progress())
+    return stallDetector.since(view.progress())
         ? Poll.never(
             Code.OPERATOR_STALLED,
-            "Nothing has changed for %d min: %s.".formatted(standstill.limit().toMinutes(), shown),
+            "Nothing has changed for %d min: %s."
+                .formatted(stallDetector.limit().toMinutes(), shown),
             view.advice())
         : Poll.notYet(shown);
   }

@@ -1,11 +1,10 @@
 package io.clusterrecovery.k8s.internal.openshift;
 
-import io.clusterrecovery.Code;
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.internal.shared.InnerSteps;
 import io.clusterrecovery.k8s.internal.api.Denials;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import java.time.Duration;
@@ -57,17 +56,7 @@ final class GuardSwitch {
     if (!mayBeOff) {
       return failure;
     }
-    boolean interrupted = Thread.interrupted();
-    try {
-      on();
-      return failure;
-    } catch (RecoveryException e) {
-      return both(failure, e);
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    return InnerSteps.cleanUpAfter(failure, run, this::on, (one, two) -> both(one, two, failure));
   }
 
   /** {@return the failure to turn it on, with what to do about it} */
@@ -76,25 +65,15 @@ final class GuardSwitch {
     return run.failure(failure.code(), found, "Now " + advice() + " " + failure.next(), failure);
   }
 
-  private RecoveryException both(RuntimeException failure, RecoveryException second) {
-    RecoveryException first =
-        failure instanceof RecoveryException told
-            ? told
-            : run.failure(
-                Code.UNEXPECTED,
-                "An unexpected error occurred: " + FailureText.of(failure) + ".",
-                "Look at the cause in the log of your program.",
-                failure);
-    RecoveryException both =
-        run.failure(
-            first.code(),
-            "%s In addition, the quorum guard is still off: %s"
-                .formatted(first.found(), second.found()),
-            "%s Until you run the step again, the guard stays off: %s"
-                .formatted(first.next(), advice()),
-            failure);
-    both.addSuppressed(second);
-    return both;
+  private RecoveryException both(
+      RecoveryException first, RecoveryException second, RuntimeException failure) {
+    return run.failure(
+        first.code(),
+        "%s In addition, the quorum guard is still off: %s"
+            .formatted(first.found(), second.found()),
+        "%s Until you run the step again, the guard stays off: %s"
+            .formatted(first.next(), advice()),
+        failure);
   }
 
   private String advice() {

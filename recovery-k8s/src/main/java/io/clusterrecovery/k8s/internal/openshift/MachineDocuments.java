@@ -19,8 +19,8 @@ public final class MachineDocuments {
     List<String> names = JsonDocument.addresses(machine, "InternalDNS");
     String told = names.isEmpty() ? "" : DnsName.normalized(names.get(0));
     return new Machine(
-        JsonDocument.text(machine, "metadata", "namespace"),
-        JsonDocument.text(machine, "metadata", "name"),
+        JsonDocument.namespace(machine),
+        JsonDocument.name(machine),
         JsonDocument.time(machine, "metadata", "creationTimestamp").orElse(Instant.EPOCH),
         JsonDocument.text(machine, "status", "phase"),
         registered.isEmpty() ? told : registered,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What an operator says of itself.
+ * Reads the status conditions of an OpenShift operator.
  *
  * @param operator the object with its conditions
  */

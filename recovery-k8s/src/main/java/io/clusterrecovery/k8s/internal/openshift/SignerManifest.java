@@ -60,12 +60,8 @@ public sealed interface SignerManifest {
   private static List<String> differences(JsonObject pod, String host) {
     List<String> differences = new ArrayList<>();
     require("kind", "Pod", JsonDocument.text(pod, "kind"), differences);
-    require("name", "etcd-signer", JsonDocument.text(pod, "metadata", "name"), differences);
-    require(
-        "namespace",
-        "openshift-config",
-        JsonDocument.text(pod, "metadata", "namespace"),
-        differences);
+    require("name", "etcd-signer", JsonDocument.name(pod), differences);
+    require("namespace", "openshift-config", JsonDocument.namespace(pod), differences);
     require("hostNetwork", "true", JsonDocument.text(pod, "spec", "hostNetwork"), differences);
     require("kubernetes.io/hostname", host, host(pod), differences);
     return differences;
@@ -85,10 +81,7 @@ public sealed interface SignerManifest {
   static SignerPods.Pod read(JsonObject pod) {
     String run = JsonDocument.text(pod, "metadata", "annotations", RUN);
     return new SignerPods.Pod(
-        JsonDocument.text(pod, "metadata", "uid"),
-        Optional.of(run).filter(id -> !id.isEmpty()),
-        host(pod),
-        state(pod));
+        JsonDocument.uid(pod), Optional.of(run).filter(id -> !id.isEmpty()), host(pod), state(pod));
   }
 
   private static String state(JsonObject pod) {

@@ -41,7 +41,7 @@ public final class StabilityRun {
   private final Settings settings;
   private final RunContext run;
   private final Denials denials;
-  private final StallDetector standstill;
+  private final StallDetector stallDetector;
   private @Nullable Duration stableSince;
 
   public StabilityRun(KubeApi api, Settings settings, RunContext run) {
@@ -49,7 +49,7 @@ public final class StabilityRun {
     this.settings = settings;
     this.run = run;
     this.denials = new Denials(run.clock());
-    this.standstill = new StallDetector(run.clock(), settings.stallLimit());
+    this.stallDetector = new StallDetector(run.clock(), settings.stallLimit());
     this.stableSince =
         run.remembered(STABLE)
             .map(before -> run.clock().elapsed().minus(settings.stableFor()))
@@ -75,15 +75,15 @@ public final class StabilityRun {
   private Poll<List<String>> judge(StabilityView view) {
     if (!view.isStable()) {
       stableSince = null;
-      return standstill.since(view.shown())
+      return stallDetector.since(view.shown())
           ? Poll.never(
               Code.OPERATOR_STALLED,
               "Nothing has changed for %d min: %s."
-                  .formatted(standstill.limit().toMinutes(), view.shown()),
+                  .formatted(stallDetector.limit().toMinutes(), view.shown()),
               "Correct what the operators report, then run the step again.")
           : Poll.notYet(view.shown());
     }
-    standstill.since("stable");
+    stallDetector.since("stable");
     Duration now = run.clock().elapsed();
     Duration since = stableSince == null ? now : stableSince;
     stableSince = since;

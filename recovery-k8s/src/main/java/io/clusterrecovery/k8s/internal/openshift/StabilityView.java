@@ -29,7 +29,7 @@ record StabilityView(List<JsonObject> operators) {
   }
 
   List<String> names() {
-    return operators.stream().map(StabilityView::name).toList();
+    return operators.stream().map(JsonDocument::name).toList();
   }
 
   String shown() {
@@ -48,7 +48,9 @@ record StabilityView(List<JsonObject> operators) {
             .sorted()
             .map(type -> said(operator, type))
             .collect(Collectors.joining(", "));
-    return Optional.of(wrong).filter(w -> !w.isEmpty()).map(w -> name(operator) + " " + w);
+    return Optional.of(wrong)
+        .filter(w -> !w.isEmpty())
+        .map(w -> JsonDocument.name(operator) + " " + w);
   }
 
   private static String said(JsonObject operator, String type) {
@@ -67,9 +69,5 @@ record StabilityView(List<JsonObject> operators) {
 
   private static String status(JsonObject operator, String type) {
     return JsonDocument.text(JsonDocument.condition(operator, type), "status");
-  }
-
-  private static String name(JsonObject operator) {
-    return JsonDocument.text(operator, "metadata", "name");
   }
 }

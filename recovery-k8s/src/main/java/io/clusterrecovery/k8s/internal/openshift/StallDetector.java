@@ -3,7 +3,7 @@ package io.clusterrecovery.k8s.internal.openshift;
 import io.clusterrecovery.Clock;
 import java.time.Duration;
 
-/** Tells "not yet" from "never": whether something has looked the same for too long. */
+/** Detects a stall: an observed state that has not changed for longer than a limit. */
 final class StallDetector {
   private final Clock clock;
   private final Duration limit;

@@ -1,8 +1,4 @@
-/**
- * Machines and operators of OpenShift.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Machines and operators of OpenShift. */
 @NullMarked
 package io.clusterrecovery.k8s.internal.openshift;
 

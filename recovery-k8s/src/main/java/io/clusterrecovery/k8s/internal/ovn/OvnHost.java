@@ -9,8 +9,10 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,16 +42,8 @@ record OvnHost(RemoteHost host, OvnFacts facts) {
   /** It runs without the connection, which may go through Open vSwitch. */
   void renew(Duration limit, RunContext run) {
     String aside = "/var/lib/cluster-recovery/" + run.runId() + "/ovn";
-    Command command =
-        Command.of(
-                "bash",
-                "-c",
-                RENEW,
-                "renew-ovn",
-                facts.databases(),
-                aside,
-                facts.everyNode() ? "restart" : "")
-            .asRoot();
+    List<String> arguments = List.of(facts.databases(), aside, facts.everyNode() ? "restart" : "");
+    Command command = HostScripts.command("bash", "renew-ovn", RENEW, arguments).asRoot();
     CommandResult result =
         run.await(
             Wait.named("OVN's databases are renewed on " + host.name(), limit).every(PACE),

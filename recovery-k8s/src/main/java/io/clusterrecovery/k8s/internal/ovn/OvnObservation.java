@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Where OVN-Kubernetes runs.
+ * One observation of the nodes on which OVN-Kubernetes runs.
  *
  * @param controllers the nodes with pods of its control plane, without lost ones
  * @param nodes the nodes with its other pods, without lost ones

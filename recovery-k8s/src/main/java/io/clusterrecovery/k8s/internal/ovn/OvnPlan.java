@@ -16,29 +16,29 @@ public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost) {
   public static final String OPERATION = "renew OVN-Kubernetes";
 
   public Prepared<List<Change>> prepared(RunContext run) {
-    Optional<OvnObservation> world =
+    Optional<OvnObservation> observation =
         new ApiCalls(api, run)
             .read("read the cluster's network", () -> OvnObservation.of(api, lost));
     Plan.Builder plan = Plan.of(OPERATION, api.address());
-    if (world.isEmpty()) {
+    if (observation.isEmpty()) {
       plan.fact("OVN-Kubernetes", "not on this cluster");
       return new Prepared<>(plan.build(), own -> List.of());
     }
-    OvnRules rules = new OvnRules(api, settings, world.get());
-    List<OvnRenewalAction> moves =
-        rules.moves().stream().filter(move -> !move.isDone(run)).toList();
-    describe(rules, world.get(), plan);
-    moves.forEach(move -> plan.change(move.change()));
+    OvnRules rules = new OvnRules(api, settings, observation.get());
+    List<OvnRenewalAction> actions =
+        rules.actions().stream().filter(action -> !action.isDone(run)).toList();
+    describe(rules, observation.get(), plan);
+    actions.forEach(action -> plan.change(action.change()));
     return new Prepared<>(
         plan.build(),
         own -> {
-          moves.forEach(move -> move.carryOut(own.at("OVN-Kubernetes")));
+          actions.forEach(action -> action.carryOut(own.at("OVN-Kubernetes")));
           return own.changed();
         });
   }
 
-  private void describe(OvnRules rules, OvnObservation world, Plan.Builder plan) {
-    plan.fact("release", world.release().toString());
+  private void describe(OvnRules rules, OvnObservation observation, Plan.Builder plan) {
+    plan.fact("release", observation.release().toString());
     for (OvnAction action : OvnAction.values()) {
       if (!settings.does(action)) {
         plan.forced("without(" + action + ")");

@@ -40,10 +40,7 @@ record OvnPods(KubeApi api) {
   void renew(String app, Set<String> nodes, Duration limit, RunContext run) {
     List<JsonObject> old =
         new ApiCalls(api, run).read("read the pods " + app, () -> of(app, nodes));
-    Set<String> gone =
-        old.stream()
-            .map(pod -> JsonDocument.text(pod, "metadata", "uid"))
-            .collect(Collectors.toSet());
+    Set<String> gone = old.stream().map(pod -> JsonDocument.uid(pod)).collect(Collectors.toSet());
     for (JsonObject pod : old) {
       new ApiCalls(api, run).read("delete a pod " + app, () -> delete(pod));
     }
@@ -55,12 +52,9 @@ record OvnPods(KubeApi api) {
   }
 
   private boolean delete(JsonObject pod) {
-    JsonObject preconditions = new JsonObject();
-    preconditions.addProperty("uid", JsonDocument.text(pod, "metadata", "uid"));
-    JsonObject options = new JsonObject();
-    options.add("preconditions", preconditions);
+    JsonObject options = JsonDocument.deleteOnly(JsonDocument.uid(pod));
     try {
-      api.delete(PODS + "/" + JsonDocument.text(pod, "metadata", "name"), options);
+      api.delete(PODS + "/" + JsonDocument.name(pod), options);
       return true;
     } catch (ApiFailure e) {
       if (e.changedMeanwhile()) {
@@ -72,9 +66,7 @@ record OvnPods(KubeApi api) {
 
   private static Poll<Boolean> judge(List<JsonObject> now, Set<String> gone, int count) {
     List<JsonObject> fresh =
-        now.stream()
-            .filter(pod -> !gone.contains(JsonDocument.text(pod, "metadata", "uid")))
-            .toList();
+        now.stream().filter(pod -> !gone.contains(JsonDocument.uid(pod))).toList();
     long ready =
         fresh.stream()
             .filter(

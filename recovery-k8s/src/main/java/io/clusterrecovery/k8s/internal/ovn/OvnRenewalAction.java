@@ -4,7 +4,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.RunContext;
 import java.util.function.Consumer;
 
-/** One change of the renewal, and how it is made. */
+/** One change in the renewal of OVN's databases, with the code that makes it. */
 record OvnRenewalAction(Change change, Consumer<RunContext> act) {
 
   /** {@return whether this run has made it already} */

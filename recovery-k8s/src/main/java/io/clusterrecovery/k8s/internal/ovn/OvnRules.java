@@ -12,33 +12,35 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Decides what is renewed, and in which order, by what is there and what the caller left out. */
-record OvnRules(KubeApi api, OvnSettings settings, OvnObservation world) {
+record OvnRules(KubeApi api, OvnSettings settings, OvnObservation observation) {
 
   /** Before 4.14, databases are renewed on all masters first; later, node by node. */
-  List<OvnRenewalAction> moves() {
-    List<OvnRenewalAction> moves = new ArrayList<>();
-    boolean nodeByNode = world.facts().everyNode();
+  List<OvnRenewalAction> actions() {
+    List<OvnRenewalAction> actions = new ArrayList<>();
+    boolean nodeByNode = observation.facts().everyNode();
     if (!nodeByNode) {
-      hosts().forEach((node, host) -> moves.add(databases(node, host)));
+      hosts().forEach((node, host) -> actions.add(databases(node, host)));
     }
-    if (settings.does(OvnAction.CONTROL_PLANE) && !world.controllers().isEmpty()) {
-      moves.add(pods("control-plane", world.facts().controlPlane(), world.controllers()));
+    if (settings.does(OvnAction.CONTROL_PLANE) && !observation.controllers().isEmpty()) {
+      actions.add(
+          pods("control-plane", observation.facts().controlPlane(), observation.controllers()));
     }
     for (String node : order()) {
       if (nodeByNode && hosts().containsKey(node)) {
-        moves.add(databases(node, hosts().get(node)));
+        actions.add(databases(node, hosts().get(node)));
       }
-      if (settings.does(OvnAction.NODES) && world.nodes().contains(node)) {
-        moves.add(pods("node/" + node, OvnFacts.NODE, Set.of(node)));
+      if (settings.does(OvnAction.NODES) && observation.nodes().contains(node)) {
+        actions.add(pods("node/" + node, OvnFacts.NODE, Set.of(node)));
       }
     }
-    return moves;
+    return actions;
   }
 
   /** {@return nodes whose databases stay, because nobody gave their hosts} */
   Set<String> left() {
     Set<String> left =
-        new TreeSet<>(world.facts().everyNode() ? world.nodes() : world.controllers());
+        new TreeSet<>(
+            observation.facts().everyNode() ? observation.nodes() : observation.controllers());
     left.removeAll(settings.hosts().keySet());
     return settings.does(OvnAction.DATABASES) ? left : Set.of();
   }
@@ -49,14 +51,14 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation world) {
    */
   Set<String> withoutPods() {
     Set<String> without = new TreeSet<>(settings.hosts().keySet());
-    without.removeAll(world.nodes());
+    without.removeAll(observation.nodes());
     return without;
   }
 
   /** {@return what a person does on a host that was not given} */
   String byHand() {
-    String remove = "rm -f " + world.facts().databases() + "/*.db";
-    return world.facts().everyNode()
+    String remove = "rm -f " + observation.facts().databases() + "/*.db";
+    return observation.facts().everyNode()
         ? remove + " && systemctl restart ovs-vswitchd ovsdb-server"
         : remove;
   }
@@ -64,7 +66,7 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation world) {
   /** Given hosts come first, in the caller's order: the recovery host is to be the first. */
   private List<String> order() {
     Set<String> order = new LinkedHashSet<>(settings.hosts().keySet());
-    order.addAll(world.nodes());
+    order.addAll(observation.nodes());
     return List.copyOf(order);
   }
 
@@ -73,7 +75,7 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation world) {
   }
 
   private OvnRenewalAction databases(String node, RemoteHost host) {
-    boolean restarts = world.facts().everyNode();
+    boolean restarts = observation.facts().everyNode();
     Change change =
         Change.of(
             "ovn/databases/" + node,
@@ -81,7 +83,7 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation world) {
             node,
             "from before the restore",
             "new");
-    OvnHost at = new OvnHost(host, world.facts());
+    OvnHost at = new OvnHost(host, observation.facts());
     return new OvnRenewalAction(change, run -> at.renew(settings.limit(), run));
   }
 

@@ -1,8 +1,4 @@
-/**
- * OVN-Kubernetes after a restore.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** OVN-Kubernetes after a restore. */
 @NullMarked
 package io.clusterrecovery.k8s.internal.ovn;
 

@@ -76,7 +76,7 @@ final class RealRules {
 
   /** {@return how many requests of the API are approved that were posted here} */
   long approved() {
-    return world().requests().stream()
+    return observation().requests().stream()
         .filter(r -> posted.containsKey(r.name()) || r.name().equals(ALONE))
         .filter(r -> r.condition(Condition.APPROVED).isPresent())
         .count();
@@ -106,7 +106,7 @@ final class RealRules {
   private Map<String, List<String>> broken(Instant limit) {
     Map<String, List<String>> broken = new LinkedHashMap<>();
     CsrJudge judge = new CsrJudge(settings(), limit, ClusterRequester.of(api));
-    for (JudgedCsr judged : judge.judge(world()).requests()) {
+    for (JudgedCsr judged : judge.judge(observation()).requests()) {
       broken.put(
           judged.request().name(),
           judged.verdicts().stream()
@@ -117,7 +117,7 @@ final class RealRules {
     return broken;
   }
 
-  private CsrObservation world() {
+  private CsrObservation observation() {
     Set<String> nodes = settings().nodes().keySet();
     return new CsrObserver(
             api,

@@ -1,16 +1,15 @@
 package io.clusterrecovery.ssh.internal.config;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.ssh.internal.Defaults;
 import io.clusterrecovery.ssh.internal.NamePatterns;
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,13 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What OpenSSH configurations say of one host: of each keyword the first value, as ssh_config(5)
  * has it. A {@code Match} with a condition that is not known here is left out, and the log says so.
  */
 public final class SshConfig {
-  private static final Logger LOG = System.getLogger(SshConfig.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(SshConfig.class);
   private static final int DEEPEST = 16;
 
   /** Of these two, only the one that comes first counts. */
@@ -157,9 +158,8 @@ public final class SshConfig {
     } catch (IllegalArgumentException e) {
       throw broken(file, number, e);
     } catch (MatchLine.Unsupported e) {
-      LOG.log(
-          Level.WARNING,
-          "{0}: a block ''Match {1}'' is ignored: the condition is not supported",
+      LOG.warn(
+          "{}: a block 'Match {}' is ignored: the condition is not supported",
           Printable.line(file.toString()),
           FailureText.of(e));
       return false;
@@ -204,11 +204,10 @@ public final class SshConfig {
   }
 
   public static RefusedException unreadable(String found, @Nullable Exception e) {
-    return new RefusedException(
-        new Refusal(
-            Code.FILE_UNREADABLE,
-            "The OpenSSH configuration cannot be used: " + found,
-            "Correct the configuration, or describe the host with SshHost.at(…)."),
+    return refused(
+        Code.FILE_UNREADABLE,
+        "The OpenSSH configuration cannot be used: " + found,
+        "Correct the configuration, or describe the host with SshHost.at(…).",
         e);
   }
 }

@@ -5,7 +5,7 @@ import com.jcraft.jsch.Session;
 import com.jcraft.jsch.SocketFactory;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.internal.Failures;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +49,7 @@ final class CommandRoute implements Proxy, Route {
           new PeerInput(() -> end(process), process.getInputStream()),
           new PeerOutput(() -> end(process), process.getOutputStream()),
           errors,
-          Blocking.daemon("ssh-proxy-errors", () -> errors.readAll(process.getErrorStream())));
+          DaemonThreads.start("ssh-proxy-errors", () -> errors.readAll(process.getErrorStream())));
     }
 
     /**

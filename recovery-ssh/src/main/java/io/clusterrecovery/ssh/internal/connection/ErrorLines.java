@@ -2,16 +2,16 @@ package io.clusterrecovery.ssh.internal.connection;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Scanner;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The last lines that a command has written to its standard error. */
 final class ErrorLines {
-  private static final Logger LOG = System.getLogger(ErrorLines.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(ErrorLines.class);
   private static final int MOST = 5;
 
   private final Deque<String> lines = new ArrayDeque<>();
@@ -24,7 +24,7 @@ final class ErrorLines {
       }
       IOException failure = scanner.ioException();
       if (failure != null) {
-        LOG.log(Level.DEBUG, "the errors of a ProxyCommand could not be read", failure);
+        LOG.debug("the errors of a ProxyCommand could not be read", failure);
       }
     }
   }
@@ -33,7 +33,7 @@ final class ErrorLines {
     if (line.isEmpty()) {
       return;
     }
-    LOG.log(Level.DEBUG, "ProxyCommand: {0}", line);
+    LOG.debug("ProxyCommand: {}", line);
     lines.add(line);
     if (lines.size() > MOST) {
       lines.remove();

@@ -3,22 +3,22 @@ package io.clusterrecovery.ssh.internal.connection;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Quietly;
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The way to a host through another one: a connection of its own to that one, since a slow reader
  * holds up all that goes through its connection. It ends with the connection that it carries.
  */
 final class Jump implements AutoCloseable {
-  private static final Logger LOG = System.getLogger(Jump.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(Jump.class);
   private static final byte[] LOOPBACK = {127, 0, 0, 1};
 
   private final Connection connection;
@@ -74,7 +74,7 @@ final class Jump implements AutoCloseable {
   private void carry(Socket far, String host, int port) throws IOException {
     try {
       TunnelStream stream = TunnelStream.open(connection, far, host, port, failures);
-      Blocking.daemon("ssh-jump-" + failures.host(), () -> untilEnd(stream, far));
+      DaemonThreads.start("ssh-jump-" + failures.host(), () -> untilEnd(stream, far));
     } catch (RecoveryException e) {
       Quietly.close(far);
       IOException refused = new IOException(e.found().replaceFirst("\\.$", ""));
@@ -90,7 +90,7 @@ final class Jump implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException | RecoveryException e) {
-      LOG.log(Level.DEBUG, "a connection through a jump host ended", e);
+      LOG.debug("a connection through a jump host ended", e);
     }
   }
 

@@ -2,10 +2,10 @@ package io.clusterrecovery.ssh.internal.connection;
 
 import com.jcraft.jsch.Session;
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.ssh.internal.Blocking;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Asks a peer for an answer again and again, so that its silence means that it is gone.
@@ -16,13 +16,13 @@ public record KeepAlive(Session session, Route route, Duration silence) {
   /** How long it is if nothing else was said. */
   public static final Duration SILENCE = Duration.ofSeconds(10);
 
-  private static final Logger LOG = System.getLogger(KeepAlive.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(KeepAlive.class);
   private static final int QUESTIONS = 5;
 
   /** Begins, in two threads: a question waits behind a write that is stuck. */
   void start(String host) {
-    Blocking.daemon("ssh-alive-" + host, () -> repeat(this::ask));
-    Blocking.daemon("ssh-stuck-" + host, () -> repeat(() -> route.endIfStuck(silence)));
+    DaemonThreads.start("ssh-alive-" + host, () -> repeat(this::ask));
+    DaemonThreads.start("ssh-stuck-" + host, () -> repeat(() -> route.endIfStuck(silence)));
   }
 
   private void repeat(Runnable look) {
@@ -41,7 +41,7 @@ public record KeepAlive(Session session, Route route, Duration silence) {
       session.sendKeepAliveMsg();
     } catch (Exception e) {
       // The reader of the session tells whoever uses it that it broke.
-      LOG.log(Level.DEBUG, "the connection could not be checked", e);
+      LOG.debug("the connection could not be checked", e);
     }
   }
 }

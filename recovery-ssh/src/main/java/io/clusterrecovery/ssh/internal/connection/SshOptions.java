@@ -2,8 +2,8 @@ package io.clusterrecovery.ssh.internal.connection;
 
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.ssh.internal.Defaults;
-import io.clusterrecovery.ssh.internal.SetOnce;
 import io.clusterrecovery.ssh.internal.SshName;
 import io.clusterrecovery.ssh.internal.config.ConfiguredHost;
 import io.clusterrecovery.ssh.internal.config.JumpSpec;
@@ -76,8 +76,7 @@ public final class SshOptions {
 
   private Login login(String as, int at) {
     if (identity.isSet() || agent.isSet()) {
-      return Login.with(
-          Optional.ofNullable(identity.orNull()), Optional.ofNullable(agent.orNull()));
+      return Login.with(identity.optional(), agent.optional());
     }
     return config == null
         ? Login.byDefault(Path.of(System.getProperty("user.home")), System.getenv())

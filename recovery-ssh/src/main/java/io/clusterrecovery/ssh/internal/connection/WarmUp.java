@@ -2,13 +2,13 @@ package io.clusterrecovery.ssh.internal.connection;
 
 import com.jcraft.jsch.Cipher;
 import com.jcraft.jsch.jce.AES128GCM;
-import io.clusterrecovery.ssh.internal.Blocking;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Has the Java machine compile what encrypts before much has to be encrypted.
@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * compiled in full; how many calls that takes differs from process to process, so it is measured.
  */
 public final class WarmUp {
-  private static final Logger LOG = System.getLogger(WarmUp.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
   private static final int CALLS = 2_000;
   private static final int SMALL = 48;
   private static final int LARGE = 32 << 10;
@@ -41,7 +41,7 @@ public final class WarmUp {
   /** Begins, in a thread of its own, unless that was begun. */
   static void start() {
     if (STARTED.compareAndSet(false, true)) {
-      Blocking.daemon("ssh-warm-up", ONCE);
+      DaemonThreads.start("ssh-warm-up", ONCE);
     }
   }
 
@@ -53,7 +53,7 @@ public final class WarmUp {
     try {
       ONCE.get();
     } catch (ExecutionException e) {
-      LOG.log(Level.DEBUG, "the encryption could not be prepared", e);
+      LOG.debug("the encryption could not be prepared", e);
     }
   }
 

@@ -1,8 +1,4 @@
-/**
- * Commands that go on when the connection is lost.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Commands that go on when the connection is lost. */
 @NullMarked
 package io.clusterrecovery.ssh.internal.jobs;
 

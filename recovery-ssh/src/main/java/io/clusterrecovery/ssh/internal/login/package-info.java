@@ -1,8 +1,4 @@
-/**
- * Keys and passwords that a login offers.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Keys and passwords that a login offers. */
 @NullMarked
 package io.clusterrecovery.ssh.internal.login;
 

@@ -3,20 +3,20 @@ package io.clusterrecovery.ssh.internal.shell;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.internal.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One command as it runs on a host. */
 public final class Exec {
-  private static final Logger LOG = System.getLogger(Exec.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(Exec.class);
 
   private final Semaphore news = new Semaphore(0);
   private final CommandPreamble out;
@@ -96,13 +96,13 @@ public final class Exec {
 
   /** Writes its standard input and ends it, in a thread of its own. */
   void feed(byte[] bytes) {
-    Blocking.daemon(
+    DaemonThreads.start(
         "command-input",
         () -> {
           try (OutputStream to = stdin()) {
             to.write(bytes);
           } catch (IOException e) {
-            LOG.log(Level.DEBUG, "a command did not read its standard input to the end", e);
+            LOG.debug("a command did not read its standard input to the end", e);
           }
         });
   }

@@ -1,28 +1,28 @@
 package io.clusterrecovery.ssh.internal.shell;
 
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.internal.Quietly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A shell of this machine; it is read to its end, even when nobody waits for it any more. */
 final class LocalProcess implements ShellProcess {
-  private static final Logger LOG = System.getLogger(LocalProcess.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(LocalProcess.class);
 
   private final Process process;
   private final CountDownLatch ended = new CountDownLatch(1);
 
   LocalProcess(Process process, OutputStream out, OutputStream err) {
     this.process = process;
-    Thread first = Blocking.daemon("command-output", () -> pump(process.getInputStream(), out));
-    Blocking.daemon(
+    Thread first = DaemonThreads.start("command-output", () -> pump(process.getInputStream(), out));
+    DaemonThreads.start(
         "command-errors",
         () -> {
           pump(process.getErrorStream(), err);
@@ -56,7 +56,7 @@ final class LocalProcess implements ShellProcess {
   public void abandon() {
     Runnable closing = () -> Quietly.close(process.getOutputStream());
     if (process.isAlive()) {
-      Blocking.daemon("command-abandoned", closing);
+      DaemonThreads.start("command-abandoned", closing);
     } else {
       closing.run();
     }
@@ -77,7 +77,7 @@ final class LocalProcess implements ShellProcess {
         to) {
       from.transferTo(to);
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "nobody reads the output of a command", e);
+      LOG.debug("nobody reads the output of a command", e);
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.shell;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -31,7 +31,7 @@ public final class Relay extends OutputStream {
     for (int i = 0; i < BUFFERS; i++) {
       free.add(ByteBuffer.allocate(BUFFER_SIZE));
     }
-    worker = Blocking.daemon(name, this::work);
+    worker = DaemonThreads.start(name, this::work);
   }
 
   @Override

@@ -1,10 +1,6 @@
 package io.clusterrecovery.ssh.internal.shell;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 
 /** The scripts that are run on a host; nothing of them is kept there. */
@@ -43,21 +39,12 @@ public enum Script {
   }
 
   public List<String> with(List<String> arguments) {
-    List<String> all = new ArrayList<>(List.of("/bin/sh", "-c", text, "cluster-recovery"));
-    all.addAll(arguments);
-    return all;
+    return HostScripts.command("/bin/sh", "cluster-recovery", text, arguments).arguments();
   }
 
   private static String load(String name) {
-    try (InputStream in = Script.class.getResourceAsStream(name + ".sh")) {
-      if (in == null) {
-        throw new IllegalStateException(name + ".sh is missing from the jar");
-      }
-      String lines = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      // Comments are for readers of the source; a host's process list need not carry them.
-      return lines.replaceAll("(?m)^\\s*#.*\\n", "").replaceAll("\\n{2,}", "\n").strip() + "\n";
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String lines = HostScripts.load(Script.class, name + ".sh");
+    // Comments are for readers of the source; a host's process list need not carry them.
+    return lines.replaceAll("(?m)^\\s*#.*\\n", "").replaceAll("\\n{2,}", "\n").strip() + "\n";
   }
 }

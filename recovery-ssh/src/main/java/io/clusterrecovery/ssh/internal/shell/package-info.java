@@ -1,8 +1,4 @@
-/**
- * Commands and scripts, on a host or on this machine.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Commands and scripts, on a host or on this machine. */
 @NullMarked
 package io.clusterrecovery.ssh.internal.shell;
 

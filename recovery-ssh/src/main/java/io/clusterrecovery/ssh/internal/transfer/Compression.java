@@ -12,8 +12,8 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * How a file is packed on its way; each at its fastest level. Native zstd is several times faster
- * than gzip and than zstd in plain Java; gzip serves hosts without zstd.
+ * The compression of a file during a transfer, always at the fastest level. Native zstd is several
+ * times faster than gzip and than zstd in plain Java; gzip serves hosts without zstd.
  */
 enum Compression {
   NONE {
@@ -73,9 +73,9 @@ enum Compression {
 
   /** The best one of those that this machine can do and a host has programs for, or none. */
   static Compression best(List<String> programs) {
-    for (Compression packing : List.of(ZSTD, GZIP)) {
-      if (programs.contains(packing.program()) && packing.works()) {
-        return packing;
+    for (Compression compression : List.of(ZSTD, GZIP)) {
+      if (programs.contains(compression.program()) && compression.works()) {
+        return compression;
       }
     }
     return NONE;

@@ -61,10 +61,10 @@ final class Fetching extends OutputStream {
     OptionalDouble line = speed.known();
     long left = source.size() - partial.length();
     long count = line.isPresent() ? left : Math.min(left, piece);
-    Compression packing =
+    Compression compression =
         line.isPresent() ? source.sample().over(line.getAsDouble()) : Compression.NONE;
     resumed = false;
-    fetch(count, packing);
+    fetch(count, compression);
     piece = nextPiece();
   }
 
@@ -73,14 +73,15 @@ final class Fetching extends OutputStream {
     return longest == 0 ? piece * GROWTH : Math.max(FIRST_PIECE, Math.min(longest, piece * GROWTH));
   }
 
-  private void fetch(long count, Compression packing) throws IOException {
+  private void fetch(long count, Compression compression) throws IOException {
     String what = "downloading " + source.path();
     long before = partial.length();
-    OutputStream unpacked = packing == Compression.NONE ? this : new Unpacking(packing, this);
+    OutputStream unpacked =
+        compression == Compression.NONE ? this : new Unpacking(compression, this);
     Incoming incoming = new Incoming(unpacked);
     var script =
         Script.SEND.with(
-            source.path(), Long.toString(before), Long.toString(count), packing.program());
+            source.path(), Long.toString(before), Long.toString(count), compression.program());
     Exec exec = runner.startAsRoot(what, script, incoming);
     watch.untilEnd(exec, what);
     finish(unpacked, what);

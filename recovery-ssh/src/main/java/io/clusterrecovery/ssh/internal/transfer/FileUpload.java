@@ -5,7 +5,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.Exec;
 import io.clusterrecovery.ssh.internal.shell.Replies;
@@ -66,7 +66,7 @@ final class FileUpload {
     String what = "uploading " + upload.from() + " to " + upload.to();
     PackSample packed = sample(found);
     Exec exec = runner.feedAsRoot(what, target.receive(), replies);
-    Blocking.daemon(
+    DaemonThreads.start(
         "ssh-upload-" + failures.host(), new Sending(file, packed, exec, watch, replies, speed));
     try {
       watch.untilEnd(exec, what);

@@ -1,9 +1,8 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
 import io.clusterrecovery.OwnerOnly;
+import io.clusterrecovery.internal.shared.Sha256;
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Remembers, in the cache of this machine's user, digests that were computed from a file's bytes,
@@ -24,7 +25,7 @@ public final class KnownDigests {
   /** Reading less takes no time worth saving. */
   static final long LEAST_SIZE = 16 << 20;
 
-  private static final Logger LOG = System.getLogger(KnownDigests.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(KnownDigests.class);
   private static final int MOST = 200;
 
   private final Path folder;
@@ -72,7 +73,7 @@ public final class KnownDigests {
       Files.write(aside, List.of(identity, sha256));
       Files.move(aside, entry(file), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "the digest of " + file + " could not be remembered", e);
+      LOG.debug("the digest of " + file + " could not be remembered", e);
     }
   }
 
@@ -88,7 +89,7 @@ public final class KnownDigests {
   }
 
   private Path entry(String file) {
-    byte[] digest = SideDigest.sha256().digest(file.getBytes(StandardCharsets.UTF_8));
+    byte[] digest = Sha256.newDigest().digest(file.getBytes(StandardCharsets.UTF_8));
     return folder.resolve(HexFormat.of().formatHex(digest, 0, 16));
   }
 }

@@ -1,7 +1,8 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.ssh.internal.Failures;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +61,7 @@ final class LocalFile {
   /** Begins to compute the digest, in a thread of its own, unless that was begun. */
   void startDigest() {
     if (started.compareAndSet(false, true)) {
-      Blocking.daemon("ssh-digest", digest);
+      DaemonThreads.start("ssh-digest", digest);
     }
   }
 
@@ -79,7 +80,7 @@ final class LocalFile {
 
   /** {@return the digest of its first bytes} */
   String prefixSha256(long bytes) throws IOException {
-    MessageDigest prefix = SideDigest.sha256();
+    MessageDigest prefix = Sha256.newDigest();
     try (InputStream in = Files.newInputStream(path)) {
       byte[] buffer = new byte[BUFFER_SIZE];
       long left = bytes;

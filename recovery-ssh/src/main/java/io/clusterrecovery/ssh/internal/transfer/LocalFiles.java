@@ -3,6 +3,7 @@ package io.clusterrecovery.ssh.internal.transfer;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.ssh.internal.Failures;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +31,7 @@ final class LocalFiles {
   }
 
   static String sha256(Path file, Failures failures) {
-    MessageDigest digest = SideDigest.sha256();
+    MessageDigest digest = Sha256.newDigest();
     byte[] buffer = new byte[BUFFER_SIZE];
     try (InputStream in = Files.newInputStream(file)) {
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {

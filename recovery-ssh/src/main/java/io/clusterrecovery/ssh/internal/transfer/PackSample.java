@@ -10,11 +10,11 @@ import java.nio.file.StandardOpenOption;
 /**
  * What packing did to the first megabytes of a file.
  *
- * @param packing how they were packed
+ * @param compression how they were packed
  * @param ratio how many times smaller they became
  * @param speed how many bytes were packed in a second
  */
-record PackSample(Compression packing, double ratio, double speed) {
+record PackSample(Compression compression, double ratio, double speed) {
   /** What is packed costs this much more a byte on the way: encryption, and unpacking there. */
   private static final double OTHER_WORK = 1 / 600e6;
 
@@ -28,31 +28,32 @@ record PackSample(Compression packing, double ratio, double speed) {
   static final int SIZE = 4 << 20;
 
   /** Packs what follows the byte given. */
-  static PackSample of(Compression packing, Path file, long from) throws IOException {
+  static PackSample of(Compression compression, Path file, long from) throws IOException {
     ByteBuffer sample = ByteBuffer.allocate(SIZE);
     try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ)) {
       while (sample.hasRemaining() && in.read(sample, from + sample.position()) >= 0) {}
     }
-    return measure(packing, sample.array(), sample.position());
+    return measure(compression, sample.array(), sample.position());
   }
 
-  private static PackSample measure(Compression packing, byte[] bytes, int count)
+  private static PackSample measure(Compression compression, byte[] bytes, int count)
       throws IOException {
     Counter counter = new Counter();
-    packing.into(counter).close();
+    compression.into(counter).close();
     counter.count = 0;
     long start = System.nanoTime();
-    try (OutputStream out = packing.into(counter)) {
+    try (OutputStream out = compression.into(counter)) {
       out.write(bytes, 0, count);
     }
     double seconds = Math.max(1, System.nanoTime() - start) / 1e9;
-    return new PackSample(packing, (double) count / Math.max(1, counter.count), count / seconds);
+    return new PackSample(
+        compression, (double) count / Math.max(1, counter.count), count / seconds);
   }
 
   /** {@return how to send over a line of so many bytes a second: packed, if that pays} */
   Compression over(double line) {
     double packed = Math.max(1 / (line * ratio), 1 / speed + OTHER_WORK);
-    return packed * LEAST_GAIN <= 1 / line ? packing : Compression.NONE;
+    return packed * LEAST_GAIN <= 1 / line ? compression : Compression.NONE;
   }
 
   private static final class Counter extends OutputStream {

@@ -1,7 +1,7 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.internal.shell.Scripts;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -48,7 +48,7 @@ final class RemoteDigest {
     if (running == null) {
       running = new FutureTask<>(() -> source.sha256(scripts, known));
       task = running;
-      Blocking.daemon("ssh-digest", running);
+      DaemonThreads.start("ssh-digest", running);
     }
     return running;
   }

@@ -1,13 +1,13 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.Reply;
 import io.clusterrecovery.ssh.internal.shell.Script;
 import io.clusterrecovery.ssh.internal.shell.Scripts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,7 +44,7 @@ record RemoteSource(String path, long size, String identity, String machine, Pac
   /** {@return what tells this content from what was there at other times, and elsewhere} */
   String key() {
     byte[] text = (machine + ":" + path + ":" + identity).getBytes(StandardCharsets.UTF_8);
-    return HexFormat.of().formatHex(SideDigest.sha256().digest(text), 0, 8);
+    return Sha256.hex(text, 16);
   }
 
   /** {@return its digest, computed there unless it is known; empty if the file changes} */
@@ -64,12 +64,12 @@ record RemoteSource(String path, long size, String identity, String machine, Pac
   }
 
   private static PackSample sample(Reply found, long size) {
-    Compression packing = Compression.best(List.of(found.get("packer")));
+    Compression compression = Compression.best(List.of(found.get("packer")));
     double taken = Math.min(size, PackSample.SIZE);
-    return packing == Compression.NONE
+    return compression == Compression.NONE
         ? PackSample.USELESS
         : new PackSample(
-            packing,
+            compression,
             taken / Math.max(1, found.number("packed")),
             taken * 1e9 / Math.max(1, found.number("nanos")));
   }

@@ -6,12 +6,12 @@ import io.clusterrecovery.ssh.internal.shell.Relay;
 import io.clusterrecovery.ssh.internal.shell.Replies;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.StandardOpenOption;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes a file to the script on the host that receives it; in a thread of its own.
@@ -20,7 +20,7 @@ import java.nio.file.StandardOpenOption;
  * the rest goes packed if that pays on such a line.
  */
 final class Sending implements Runnable {
-  private static final Logger LOG = System.getLogger(Sending.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(Sending.class);
   private static final int BUFFER_SIZE = 128 << 10;
 
   /** On a faster line, digesting meanwhile would slow the sending down. */
@@ -58,7 +58,7 @@ final class Sending implements Runnable {
       sendPieces(in, out);
       sendRest(in, out);
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "sending " + file.path() + " ended early", e);
+      LOG.debug("sending " + file.path() + " ended early", e);
       exec.abandon();
     } catch (InterruptedException e) {
       exec.abandon();
@@ -108,17 +108,17 @@ final class Sending implements Runnable {
   private void sendRest(FileChannel in, OutputStream out) throws IOException {
     long left = file.size() - in.position();
     double line = speed.soFar();
-    Compression packing = line > 0 ? sample.over(line) : Compression.NONE;
+    Compression compression = line > 0 ? sample.over(line) : Compression.NONE;
     boolean follow = line > 0 && follows(line);
     if (follow) {
       file.startDigest();
     }
-    LOG.log(Level.DEBUG, "line {0} bytes/s, {1}, digested meanwhile: {2}", line, packing, follow);
-    say(out, packing.program() + (follow ? " follow" : " after"));
-    if (packing == Compression.NONE) {
+    LOG.debug("line {} bytes/s, {}, digested meanwhile: {}", line, compression, follow);
+    say(out, compression.program() + (follow ? " follow" : " after"));
+    if (compression == Compression.NONE) {
       send(in, out, left);
     } else {
-      try (OutputStream packed = packing.into(new Relay("ssh-send", out))) {
+      try (OutputStream packed = compression.into(new Relay("ssh-send", out))) {
         send(in, packed, left);
       }
     }

@@ -1,9 +1,9 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -18,7 +18,7 @@ final class SideDigest implements AutoCloseable {
   private static final int BUFFER_SIZE = 128 << 10;
   private static final ByteBuffer END = ByteBuffer.allocate(0);
 
-  private final MessageDigest digest = sha256();
+  private final MessageDigest digest = Sha256.newDigest();
   private final BlockingQueue<ByteBuffer> free = new ArrayBlockingQueue<>(BUFFERS);
   private final BlockingQueue<ByteBuffer> full = new ArrayBlockingQueue<>(BUFFERS + 1);
   private final Thread worker;
@@ -27,7 +27,7 @@ final class SideDigest implements AutoCloseable {
     for (int i = 0; i < BUFFERS; i++) {
       free.add(ByteBuffer.allocate(BUFFER_SIZE));
     }
-    worker = Blocking.daemon("ssh-digest", this::digestAll);
+    worker = DaemonThreads.start("ssh-digest", this::digestAll);
   }
 
   ByteBuffer take() throws InterruptedException {
@@ -49,14 +49,6 @@ final class SideDigest implements AutoCloseable {
   @Override
   public void close() {
     worker.interrupt();
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 
   private void digestAll() {

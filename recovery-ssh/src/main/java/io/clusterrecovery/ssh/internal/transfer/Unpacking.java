@@ -1,33 +1,33 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Unpacks what is written to it, in a thread of its own, and hands it on. What is cut off is
  * unpacked as far as it goes.
  */
 final class Unpacking extends OutputStream {
-  private static final Logger LOG = System.getLogger(Unpacking.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(Unpacking.class);
   private static final int PIPE_SIZE = 1 << 20;
 
-  private final Compression packing;
+  private final Compression compression;
   private final OutputStream to;
   private final PipedInputStream packed = new PipedInputStream(PIPE_SIZE);
   private final PipedOutputStream pipe;
   private final Thread worker;
 
-  Unpacking(Compression packing, OutputStream to) throws IOException {
-    this.packing = packing;
+  Unpacking(Compression compression, OutputStream to) throws IOException {
+    this.compression = compression;
     this.to = to;
     this.pipe = new PipedOutputStream(packed);
-    this.worker = Blocking.daemon("ssh-unpack", this::work);
+    this.worker = DaemonThreads.start("ssh-unpack", this::work);
   }
 
   @Override
@@ -55,15 +55,15 @@ final class Unpacking extends OutputStream {
 
   private void work() {
     try (packed) {
-      try (InputStream in = packing.from(packed)) {
+      try (InputStream in = compression.from(packed)) {
         in.transferTo(to);
       } catch (IOException e) {
-        LOG.log(Level.DEBUG, "unpacking ended early", e);
+        LOG.debug("unpacking ended early", e);
         // Nobody shall wait for room.
         packed.transferTo(OutputStream.nullOutputStream());
       }
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "unpacking ended early", e);
+      LOG.debug("unpacking ended early", e);
     }
   }
 }

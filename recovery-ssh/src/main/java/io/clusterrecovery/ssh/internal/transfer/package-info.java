@@ -1,8 +1,4 @@
-/**
- * Files to and from a host.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Files to and from a host. */
 @NullMarked
 package io.clusterrecovery.ssh.internal.transfer;
 

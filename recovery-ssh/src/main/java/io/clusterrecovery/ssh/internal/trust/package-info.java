@@ -1,8 +1,4 @@
-/**
- * Host keys: which are known, and which may be believed.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** Host keys: which are known, and which may be believed. */
 @NullMarked
 package io.clusterrecovery.ssh.internal.trust;
 

@@ -1,22 +1,22 @@
 package io.clusterrecovery.ssh.internal.tunnel;
 
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.internal.Quietly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.net.Socket;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Two sockets, of which each gets what comes from the other. Each direction ends by itself; when
  * either breaks, both are reset.
  */
 final class DirectStream {
-  private static final Logger LOG = System.getLogger(DirectStream.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(DirectStream.class);
   private static final int BUFFER_SIZE = 32 << 10;
 
   private final Socket here;
@@ -30,7 +30,7 @@ final class DirectStream {
 
   /** {@return the one that broke, or null if both have ended} */
   @Nullable Socket untilEnd() throws InterruptedException {
-    Thread back = Blocking.daemon("tunnel-back", () -> pump(there, here));
+    Thread back = DaemonThreads.start("tunnel-back", () -> pump(there, here));
     pump(here, there);
     // The other side may still have something to say.
     back.join();
@@ -51,7 +51,7 @@ final class DirectStream {
       used = to;
       to.shutdownOutput();
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "a connection through the tunnel broke", e);
+      LOG.debug("a connection through the tunnel broke", e);
       broken.compareAndSet(null, used);
       Quietly.reset(from);
       Quietly.reset(to);

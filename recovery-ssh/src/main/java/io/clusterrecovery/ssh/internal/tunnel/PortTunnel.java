@@ -4,12 +4,10 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Tunnel;
-import io.clusterrecovery.ssh.internal.Blocking;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Quietly;
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -18,10 +16,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A local port whose connections go on by a {@link TunnelWay}. */
 public final class PortTunnel implements Tunnel {
-  private static final Logger LOG = System.getLogger(PortTunnel.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(PortTunnel.class);
   private static final int BACKLOG = 50;
   private static final byte[] LOOPBACK = {127, 0, 0, 1};
 
@@ -42,7 +42,7 @@ public final class PortTunnel implements Tunnel {
     try {
       ServerSocket server = new ServerSocket(0, BACKLOG, InetAddress.getByAddress(LOOPBACK));
       PortTunnel tunnel = new PortTunnel(way, server, onClose);
-      Blocking.daemon("tunnel-" + server.getLocalPort(), tunnel::acceptAll);
+      DaemonThreads.start("tunnel-" + server.getLocalPort(), tunnel::acceptAll);
       return tunnel;
     } catch (IOException e) {
       way.close();
@@ -77,9 +77,9 @@ public final class PortTunnel implements Tunnel {
       try {
         Socket socket = server.accept();
         keep(socket);
-        Blocking.daemon("tunnel-" + localPort(), () -> serve(socket));
+        DaemonThreads.start("tunnel-" + localPort(), () -> serve(socket));
       } catch (IOException e) {
-        LOG.log(Level.DEBUG, "the tunnel accepts no more connections", e);
+        LOG.debug("the tunnel accepts no more connections", e);
         Quietly.close(server);
       }
     }
@@ -101,9 +101,9 @@ public final class PortTunnel implements Tunnel {
       Thread.currentThread().interrupt();
     } catch (RecoveryException e) {
       lastFailure = e;
-      LOG.log(Level.DEBUG, "a connection through the tunnel failed", e);
+      LOG.debug("a connection through the tunnel failed", e);
     } catch (IOException | IllegalStateException e) {
-      LOG.log(Level.DEBUG, "a connection through the tunnel was closed on this side", e);
+      LOG.debug("a connection through the tunnel was closed on this side", e);
     } finally {
       Quietly.reset(socket);
       open.remove(socket);

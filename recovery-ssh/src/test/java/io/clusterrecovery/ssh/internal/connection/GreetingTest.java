@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.Keygen;
 import io.clusterrecovery.ssh.SshHost;
-import io.clusterrecovery.ssh.internal.Blocking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -57,7 +57,7 @@ class GreetingTest {
                 .hostKey(PRINT)
                 .reconnectLimit(Duration.ZERO)
                 .build()) {
-      Blocking.daemon("turns-away", () -> turnAway(server, said));
+      DaemonThreads.start("turns-away", () -> turnAway(server, said));
       RefusedException refused =
           Assertions.catchThrowableOfType(
               RefusedException.class, () -> host.run(Command.of("true")));

@@ -8,10 +8,10 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.Eventually;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
-import io.clusterrecovery.ssh.internal.Blocking;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -109,7 +109,7 @@ class SshCommandsIT {
                 i ->
                     CompletableFuture.supplyAsync(
                         () -> host.run(Command.of("sh", "-c", "sleep 0.1; echo " + i)).text(),
-                        task -> Blocking.daemon("test", task)))
+                        task -> DaemonThreads.start("test", task)))
             .toList();
     assertThat(all.stream().map(CompletableFuture::join))
         .containsExactlyElementsOf(IntStream.range(0, 24).mapToObj(Integer::toString).toList());

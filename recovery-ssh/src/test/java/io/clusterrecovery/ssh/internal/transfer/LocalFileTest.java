@@ -2,6 +2,7 @@ package io.clusterrecovery.ssh.internal.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.ssh.internal.Failures;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,6 +83,6 @@ class LocalFileTest {
   }
 
   private static String sha256(byte[] bytes) {
-    return HexFormat.of().formatHex(SideDigest.sha256().digest(bytes));
+    return HexFormat.of().formatHex(Sha256.newDigest().digest(bytes));
   }
 }

@@ -43,10 +43,10 @@ class PackSampleTest {
     byte[] bytes = new byte[2_000_000];
     new Random(5).nextBytes(bytes);
     Path random = Files.write(dir.resolve("random"), bytes);
-    for (Compression packing : List.of(Compression.ZSTD, Compression.GZIP)) {
-      assertThat(PackSample.of(packing, text, 0).ratio()).isGreaterThan(20);
-      assertThat(PackSample.of(packing, random, 0).ratio()).isBetween(0.9, 1.01);
-      assertThat(PackSample.of(packing, random, 0).over(1_000)).isEqualTo(Compression.NONE);
+    for (Compression compression : List.of(Compression.ZSTD, Compression.GZIP)) {
+      assertThat(PackSample.of(compression, text, 0).ratio()).isGreaterThan(20);
+      assertThat(PackSample.of(compression, random, 0).ratio()).isBetween(0.9, 1.01);
+      assertThat(PackSample.of(compression, random, 0).over(1_000)).isEqualTo(Compression.NONE);
     }
   }
 

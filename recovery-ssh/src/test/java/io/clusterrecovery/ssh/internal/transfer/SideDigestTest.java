@@ -2,6 +2,7 @@ package io.clusterrecovery.ssh.internal.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.internal.shared.Sha256;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Random;
@@ -20,7 +21,7 @@ class SideDigestTest {
         digest.add(buffer.put(all, at, count).flip());
         at += count;
       }
-      String expected = HexFormat.of().formatHex(SideDigest.sha256().digest(all));
+      String expected = HexFormat.of().formatHex(Sha256.newDigest().digest(all));
       assertThat(digest.finish()).isEqualTo(expected);
     }
   }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
-import io.clusterrecovery.ssh.internal.Blocking;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.testkit.LabLine;
 import java.io.IOException;
@@ -126,7 +126,7 @@ class UploadResumeIT {
   void upload_sameFileTwiceAtOnce_bothEndRight() {
     List<CompletableFuture<RemoteFile>> both = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      both.add(CompletableFuture.supplyAsync(this::uploaded, w -> Blocking.daemon("up", w)));
+      both.add(CompletableFuture.supplyAsync(this::uploaded, w -> DaemonThreads.start("up", w)));
     }
     for (CompletableFuture<RemoteFile> each : both) {
       String digest = each.join().sha256();
@@ -136,16 +136,16 @@ class UploadResumeIT {
 
   @ParameterizedTest
   @EnumSource(Compression.class)
-  void upload_slowLine_isPackedByWhatTheHostHas(Compression packing) {
+  void upload_slowLine_isPackedByWhatTheHostHas(Compression compression) {
     List<String> missing = new ArrayList<>(List.of("zstd", "gzip"));
-    missing.remove(packing.program());
-    if (packing == Compression.ZSTD) {
+    missing.remove(compression.program());
+    if (compression == Compression.ZSTD) {
       missing.clear();
     }
     missing.forEach(program -> target.inside("chmod a-x $(readlink -f /usr/bin/" + program + ")"));
     try {
       long sent = uploadOverALine();
-      if (packing == Compression.NONE) {
+      if (compression == Compression.NONE) {
         assertThat(sent).isGreaterThan(SIZE);
       } else {
         assertThat(sent).isLessThan(SIZE * 3L / 4);

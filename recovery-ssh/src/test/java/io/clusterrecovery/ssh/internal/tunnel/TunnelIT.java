@@ -9,10 +9,10 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Tunnel;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.Eventually;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
-import io.clusterrecovery.ssh.internal.Blocking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -205,7 +205,7 @@ class TunnelIT {
             throw new AssertionError(String.valueOf(tunnel.lastFailure()), e);
           }
         },
-        task -> Blocking.daemon("test", task));
+        task -> DaemonThreads.start("test", task));
   }
 
   private static byte[] echoed(Tunnel tunnel, byte[] bytes) throws IOException {
@@ -220,7 +220,7 @@ class TunnelIT {
                   throw new UncheckedIOException(e);
                 }
               },
-              task -> Blocking.daemon("test", task));
+              task -> DaemonThreads.start("test", task));
       byte[] back = socket.getInputStream().readAllBytes();
       sending.join();
       return back;

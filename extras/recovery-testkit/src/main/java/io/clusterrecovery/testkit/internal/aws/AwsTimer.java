@@ -1,8 +1,8 @@
 package io.clusterrecovery.testkit.internal.aws;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.testkit.SkippingClock;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,18 +11,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The simulator's time, and its own work that is repeated; a round that fails is logged and the
  * next one comes.
  */
 public final class AwsTimer implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(AwsTimer.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(AwsTimer.class);
 
   private final Optional<SkippingClock> skipping;
   private final Clock clock;
   private final ScheduledExecutorService threads =
-      Executors.newScheduledThreadPool(2, AwsThreads.named("aws-timer"));
+      Executors.newScheduledThreadPool(2, DaemonThreads.named("aws-timer"));
   private final List<Future<?>> repeated = new CopyOnWriteArrayList<>();
   private final List<Runnable> skipped = new CopyOnWriteArrayList<>();
 
@@ -41,7 +43,7 @@ public final class AwsTimer implements AutoCloseable {
           try {
             work.run();
           } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, what + " failed, and is tried again", e);
+            LOG.warn(what + " failed, and is tried again", e);
           }
         };
     long millis = pause.toMillis();

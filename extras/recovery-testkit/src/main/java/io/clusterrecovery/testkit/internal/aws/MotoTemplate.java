@@ -1,15 +1,14 @@
 package io.clusterrecovery.testkit.internal.aws;
 
+import io.clusterrecovery.internal.shared.Resources;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -41,17 +40,13 @@ final class MotoTemplate {
   }
 
   private static MotoTemplate started(Path python, Path log) throws IOException {
-    ProcessBuilder command = new ProcessBuilder(python.toString(), "-c", script());
+    ProcessBuilder command =
+        new ProcessBuilder(
+            python.toString(),
+            "-c",
+            Resources.text(MotoTemplate.class, "/io/clusterrecovery/testkit/moto.py"));
     command.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
     return new MotoTemplate(command.start());
-  }
-
-  private static String script() throws IOException {
-    try (InputStream script =
-        MotoTemplate.class.getResourceAsStream("/io/clusterrecovery/testkit/moto.py")) {
-      return new String(
-          Objects.requireNonNull(script, "moto.py").readAllBytes(), StandardCharsets.UTF_8);
-    }
   }
 
   private String copy(Path log) throws IOException {

@@ -1,8 +1,4 @@
-/**
- * The simulated AWS: Route 53 and load balancers, their limits and their faults.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** The simulated AWS: Route 53 and load balancers, their limits and their faults. */
 @NullMarked
 package io.clusterrecovery.testkit.internal.aws;
 

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
-import io.clusterrecovery.testkit.internal.machine.TestDigests;
+import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,8 +68,8 @@ public final class FakeFiles {
       Files.write(aside, bytes);
       Files.move(aside, to, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      throw new RefusedException(
-          new Refusal(Code.FILE_UNWRITABLE, to + " cannot be written.", "Name another file."), e);
+      throw Refusals.refused(
+          Code.FILE_UNWRITABLE, to + " cannot be written.", "Name another file.", e);
     }
     progress.accept(done(path, bytes));
     return there(path, bytes);
@@ -106,17 +106,14 @@ public final class FakeFiles {
     try {
       return Files.readAllBytes(file);
     } catch (IOException e) {
-      throw new RefusedException(
-          new Refusal(
-              Code.FILE_UNREADABLE, "The local file " + file + " cannot be read.", "Look there."),
-          e);
+      throw Refusals.refused(
+          Code.FILE_UNREADABLE, "The local file " + file + " cannot be read.", "Look there.", e);
     }
   }
 
   private RefusedException refused(Code code, String found) {
-    return new RefusedException(
-        new Refusal(code, "On " + host + " " + found, "Look at the files that the test put there."),
-        null);
+    return Refusals.refused(
+        code, "On " + host + " " + found, "Look at the files that the test put there.");
   }
 
   private TransferProgress done(String path, byte[] bytes) {
@@ -125,6 +122,6 @@ public final class FakeFiles {
   }
 
   private static RemoteFile there(String path, byte[] bytes) {
-    return new RemoteFile(path, bytes.length, TestDigests.sha256(bytes));
+    return new RemoteFile(path, bytes.length, Sha256.hex(bytes));
   }
 }

@@ -1,12 +1,11 @@
 package io.clusterrecovery.testkit.internal.fakes;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.DetachedCommand;
-import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -89,9 +88,7 @@ public final class FakeJob implements DetachedCommand {
     line.over(
         () -> {
           if (answer instanceof FakeAnswer.Hanging) {
-            throw new RefusedException(
-                new Refusal(Code.STILL_RUNNING, name + " is still running.", "Stop it first."),
-                null);
+            throw refused(Code.STILL_RUNNING, name + " is still running.", "Stop it first.");
           }
           removed.accept(name);
           return name;

@@ -1,8 +1,8 @@
 package io.clusterrecovery.testkit.internal.fakes;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.StepFailedException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,9 +39,7 @@ public final class FakeLine {
       throw new IllegalStateException("fake host " + host + " is closed");
     }
     if (unreachable) {
-      throw new RefusedException(
-          new Refusal(Code.HOST_UNREACHABLE, host + " does not answer.", "Make it reachable."),
-          null);
+      throw refused(Code.HOST_UNREACHABLE, host + " does not answer.", "Make it reachable.");
     }
     T done = call.get();
     if (callsToBreak.getAndUpdate(left -> Math.max(0, left - 1)) == 1) {

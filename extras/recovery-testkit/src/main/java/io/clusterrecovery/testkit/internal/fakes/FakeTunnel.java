@@ -1,10 +1,11 @@
 package io.clusterrecovery.testkit.internal.fakes;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Tunnel;
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -32,7 +33,7 @@ public final class FakeTunnel implements Tunnel {
     try {
       ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
       FakeTunnel tunnel = new FakeTunnel(server, target, ports);
-      daemon(tunnel::acceptAll);
+      DaemonThreads.start("fake-tunnel", tunnel::acceptAll);
       return tunnel;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -63,7 +64,7 @@ public final class FakeTunnel implements Tunnel {
           closeQuietly(client);
           return;
         }
-        daemon(() -> lead(client));
+        DaemonThreads.start("fake-tunnel", () -> lead(client));
       } catch (IOException e) {
         // Closed.
         return;
@@ -80,7 +81,7 @@ public final class FakeTunnel implements Tunnel {
       }
       try (Socket there = new Socket(InetAddress.getLoopbackAddress(), port)) {
         failure = Optional.empty();
-        daemon(() -> copy(client, there));
+        DaemonThreads.start("fake-tunnel", () -> copy(client, there));
         there.getInputStream().transferTo(client.getOutputStream());
       }
     } catch (IOException e) {
@@ -90,9 +91,7 @@ public final class FakeTunnel implements Tunnel {
   }
 
   private RecoveryException nobodyListens() {
-    return new RefusedException(
-        new Refusal(Code.TUNNEL_REFUSED, "Nobody listens at " + target + ".", "Say who does."),
-        null);
+    return refused(Code.TUNNEL_REFUSED, "Nobody listens at " + target + ".", "Say who does.");
   }
 
   private static void copy(Socket from, Socket to) {
@@ -110,12 +109,6 @@ public final class FakeTunnel implements Tunnel {
     } catch (Exception e) {
       // Nothing is left that could be done.
     }
-  }
-
-  private static void daemon(Runnable work) {
-    Thread thread = new Thread(work, "fake-tunnel");
-    thread.setDaemon(true);
-    thread.start();
   }
 
   /** {@return where it leads} */

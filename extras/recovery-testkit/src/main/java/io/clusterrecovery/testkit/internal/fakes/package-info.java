@@ -1,8 +1,4 @@
-/**
- * What fakes in memory consist of.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** What fakes in memory consist of. */
 @NullMarked
 package io.clusterrecovery.testkit.internal.fakes;
 

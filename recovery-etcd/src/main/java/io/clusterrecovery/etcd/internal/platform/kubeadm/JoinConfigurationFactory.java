@@ -1,13 +1,13 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
@@ -20,10 +20,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets {@code kubeadm} on a master that works make what a new master joins with, and writes that
- * into a {@code JoinConfiguration}.
+ * Builds the {@code JoinConfiguration} of a new master from the credentials that {@code kubeadm}
+ * creates on a working master.
  *
- * @param host the master that works
+ * @param host the working master
  * @param more further settings for a new master, as YAML
  */
 public record JoinConfigurationFactory(RemoteHost host, Function<JoiningMember, String> more)
@@ -72,12 +72,11 @@ public record JoinConfigurationFactory(RemoteHost host, Function<JoiningMember, 
     } catch (IOException e) {
       cause = e;
     }
-    throw new RefusedException(
-        new Refusal(
-            Code.FILE_UNREADABLE,
-            "The further settings for kubeadm join are not a map in YAML%s."
-                .formatted(cause == null ? "" : ": " + FailureText.of(cause)),
-            "Give settings as in a JoinConfiguration, such as nodeRegistration: {criSocket: …}."),
+    throw refused(
+        Code.FILE_UNREADABLE,
+        "The further settings for kubeadm join are not a map in YAML%s."
+            .formatted(cause == null ? "" : ": " + FailureText.of(cause)),
+        "Give settings as in a JoinConfiguration, such as nodeRegistration: {criSocket: …}.",
         cause);
   }
 

@@ -1,14 +1,14 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.HostData;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.platform.HostDataRules;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ record KubeadmHost(
   static KubeadmHost of(JoiningMember joining, String dataDirectory) {
     RemoteHost host = joining.host();
     List<String> seen =
-        HostFile.must(host, Command.of("sh", "-c", LOOK).asRoot()).out().lines().toList();
+        runScript(host, "the check of kubeadm and the kubelet", LOOK).out().lines().toList();
     return new KubeadmHost(
         joining,
         HostData.on(host, dataDirectory),

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.DetachedCommand;
@@ -7,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,9 +70,7 @@ public record KubeadmJob(RemoteHost host, String member) {
     HostFile.write(host, FILE, configuration);
     String revoke = revoking ? KubeadmMaster.REVOKE_FROM_NEW_HOST : "";
     String server = revoking ? JoinConfigurationRules.discoveryServer(configuration) : "";
-    host.start(
-        name(),
-        Command.of("sh", "-c", JOIN, "sh", FILE, dataDirectory, revoke, server, member).asRoot());
+    host.start(name(), HostScripts.sh(JOIN, FILE, dataDirectory, revoke, server, member).asRoot());
   }
 
   /** How it ended; empty while it runs, or was never started. */
@@ -80,7 +81,8 @@ public record KubeadmJob(RemoteHost host, String member) {
   /** Ends it and whatever it has started itself. */
   void stop() {
     host.find(name()).ifPresent(DetachedCommand::stop);
-    HostFile.must(host, Command.of("rm", "-f", "--", FILE).asRoot());
+    runChecked(
+        host, "removing the join configuration", Command.of("rm", "-f", "--", FILE).asRoot());
   }
 
   /**
@@ -92,10 +94,9 @@ public record KubeadmJob(RemoteHost host, String member) {
    */
   void reset(Optional<String> criSocket) {
     List<String> arguments =
-        new ArrayList<>(List.of("-c", RESET, "sh", "--force", "--skip-phases=remove-etcd-member"));
+        new ArrayList<>(List.of("--force", "--skip-phases=remove-etcd-member"));
     criSocket.ifPresent(socket -> arguments.add("--cri-socket=" + socket));
-    HostFile.must(
-        host, Command.of("sh", arguments.toArray(String[]::new)).asRoot().limit(RESET_LIMIT));
+    runChecked(host, "kubeadm reset", HostScripts.sh(RESET, arguments).asRoot().limit(RESET_LIMIT));
     host.find(name()).ifPresent(DetachedCommand::remove);
   }
 

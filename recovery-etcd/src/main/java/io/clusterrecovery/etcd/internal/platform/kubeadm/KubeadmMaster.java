@@ -1,10 +1,12 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 
 /**
@@ -114,12 +116,15 @@ public record KubeadmMaster(RemoteHost host) {
 
   /** {@return the five lines of a new invitation} Revokes earlier ones for that member. */
   List<String> invite(String member) {
-    return HostFile.must(host, script(INVITE, member)).text().lines().toList();
+    return runChecked(host, "creating the token for kubeadm join", script(INVITE, member))
+        .text()
+        .lines()
+        .toList();
   }
 
   /** Revokes the member's token and deletes its certificates; does nothing if there are none. */
   void revoke(String member) {
-    HostFile.must(host, script("revoke \"$2\"\n", member));
+    runChecked(host, "revoking the token for kubeadm join", script("revoke \"$2\"\n", member));
   }
 
   /** {@return host and port of its API server, then the cluster's endpoint; as far as known} */
@@ -134,6 +139,6 @@ public record KubeadmMaster(RemoteHost host) {
   }
 
   private Command script(String text, String member) {
-    return Command.of("sh", "-c", LOCAL + text, "sh", StaticPodFiles.folder(host), member).asRoot();
+    return HostScripts.sh(LOCAL + text, StaticPodFiles.folder(host), member).asRoot();
   }
 }

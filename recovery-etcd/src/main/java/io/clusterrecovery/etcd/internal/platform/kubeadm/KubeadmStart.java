@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
@@ -12,10 +14,8 @@ import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.MemberStarter.Start;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.etcd.internal.growth.GrowthExecution;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.PeerNameRules;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
@@ -24,6 +24,7 @@ import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
+import io.clusterrecovery.internal.shared.InnerSteps;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -111,7 +112,7 @@ public final class KubeadmStart implements Start {
       return;
     }
     Optional<Refusal> against = JoinConfigurationRules.against(text(), member);
-    GrowthExecution.requireNone(against.stream().toList(), run);
+    InnerSteps.requireNone(against.stream().toList(), run);
     job.start(text(), paths.dataDir(), source.master().isPresent());
   }
 
@@ -143,7 +144,8 @@ public final class KubeadmStart implements Start {
     source.master().ifPresent(this::revoke);
     job.stop();
     new StaticPodHost(host(), StaticPodFiles.of(host(), paths.runFolder())).stop(run);
-    HostFile.must(host(), DataDirectoryScripts.moveLearnerAside(paths));
+    runChecked(
+        host(), "moving the learner's data aside", DataDirectoryScripts.moveLearnerAside(paths));
     job.reset(criSocket());
   }
 

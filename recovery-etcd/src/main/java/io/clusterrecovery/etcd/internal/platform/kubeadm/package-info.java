@@ -1,8 +1,4 @@
-/**
- * New members by kubeadm.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** New members by kubeadm. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 

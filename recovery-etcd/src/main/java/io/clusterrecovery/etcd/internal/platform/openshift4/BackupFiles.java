@@ -1,8 +1,9 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.snapshot.ArchiveEntries;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -51,11 +51,10 @@ record BackupFiles(Path file, Map<String, OpenShift4Pod> pods) {
     try {
       return read(file);
     } catch (IOException e) {
-      throw new RefusedException(
-          new Refusal(
-              Code.FILE_UNREADABLE,
-              "The backup's file %s cannot be read: %s.".formatted(file, FailureText.of(e, file)),
-              "Copy it again from where cluster-backup.sh wrote it."),
+      throw refused(
+          Code.FILE_UNREADABLE,
+          "The backup's file %s cannot be read: %s.".formatted(file, FailureText.of(e, file)),
+          "Copy it again from where cluster-backup.sh wrote it.",
           e);
     }
   }
@@ -71,14 +70,12 @@ record BackupFiles(Path file, Map<String, OpenShift4Pod> pods) {
   }
 
   private static RefusedException missing(Snapshot snapshot) {
-    return new RefusedException(
-        List.of(
-            new Refusal(
-                Code.FILE_UNREADABLE,
-                "There is no static_kuberesources_DATE.tar.gz with the same date beside %s."
-                    .formatted(UnpackedSnapshots.name(snapshot.file())),
-                "cluster-backup.sh writes both files. Copy the second one there too, or give it with"
-                    + " staticResources(…).")));
+    return refused(
+        Code.FILE_UNREADABLE,
+        "There is no static_kuberesources_DATE.tar.gz with the same date beside %s."
+            .formatted(UnpackedSnapshots.name(snapshot.file())),
+        "cluster-backup.sh writes both files. Copy the second one there too, or give it with"
+            + " staticResources(…).");
   }
 
   private static BackupFiles read(Path file) throws IOException {

@@ -4,7 +4,7 @@ import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is left to do of a restore, in its order. */
+/** The actions of a restore on OpenShift 4, in the order in which they run. */
 enum OpenShift4Action {
   /** Gets etcd's image, which the script takes its tools from. */
   PULL,
@@ -73,17 +73,17 @@ enum OpenShift4Action {
   }
 
   private static List<OpenShift4Action> fromTheStart(Seen seen) {
-    List<OpenShift4Action> moves = new ArrayList<>();
+    List<OpenShift4Action> actions = new ArrayList<>();
     if (!seen.image()) {
-      moves.add(PULL);
+      actions.add(PULL);
     }
     if (!seen.saved() && seen.source().replacesData()) {
-      moves.add(seen.source() == OpenShift4Source.BACKUP ? UPLOAD : SAVE);
+      actions.add(seen.source() == OpenShift4Source.BACKUP ? UPLOAD : SAVE);
     }
-    moves.add(STOP);
-    moves.add(seen.source().replacesData() ? MOVE_DATA : COPY_DATA);
-    moves.addAll(scriptOf(seen));
-    return moves;
+    actions.add(STOP);
+    actions.add(seen.source().replacesData() ? MOVE_DATA : COPY_DATA);
+    actions.addAll(scriptOf(seen));
+    return actions;
   }
 
   /**
@@ -102,9 +102,9 @@ enum OpenShift4Action {
   }
 
   private static List<OpenShift4Action> again(Seen seen) {
-    List<OpenShift4Action> moves = new ArrayList<>(List.of(STOP));
-    moves.addAll(scriptOf(seen));
-    return moves;
+    List<OpenShift4Action> actions = new ArrayList<>(List.of(STOP));
+    actions.addAll(scriptOf(seen));
+    return actions;
   }
 
   private static List<OpenShift4Action> scriptOf(Seen seen) {

@@ -11,8 +11,8 @@ import io.clusterrecovery.Change;
 record OpenShift4Changes(String host, OpenShift4Source source) {
   private static final String RUN = "/var/lib/cluster-recovery/RUN";
 
-  Change of(OpenShift4Action move) {
-    return switch (move) {
+  Change of(OpenShift4Action action) {
+    return switch (action) {
       case PULL -> change("pull", "pull etcd's image", "not there", "on the host");
       case SAVE -> change("save", "run cluster-backup.sh --force", "not there", RUN + "/backup");
       case UPLOAD -> change("copy-backup", "copy the backup", "not there", RUN + "/backup");

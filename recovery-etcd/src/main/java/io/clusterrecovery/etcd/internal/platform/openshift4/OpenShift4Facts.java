@@ -1,12 +1,13 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,10 +67,10 @@ record OpenShift4Facts(
 
   static OpenShift4Facts of(RemoteHost host, String runFolder) {
     CommandResult looked =
-        HostFile.must(host, Command.of("sh", "-c", SCRIPT, "sh", runFolder).asRoot());
+        runScript(host, "the check of what the recovery scripts need", SCRIPT, runFolder);
     HostAnswers answers = new HostAnswers(looked.wholeOut());
     if (!answers.is("looked")) {
-      throw HostFile.failed(host, "the check of what the recovery scripts need", looked);
+      throw HostCommands.failed(host, "the check of what the recovery scripts need", looked);
     }
     Optional<OpenShift4Pod> pod = OpenShift4Pod.on(host, OpenShift4Files.ETCD_MANIFEST);
     Optional<OpenShift4Pod> usual =

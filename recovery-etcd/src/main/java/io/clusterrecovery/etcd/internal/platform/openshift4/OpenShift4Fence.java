@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
@@ -7,7 +9,6 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
@@ -87,6 +88,9 @@ public final class OpenShift4Fence {
   private void lift() {
     pods.moves("manifests").back(OpenShift4Files.CONTROL_PLANE);
     String record = pods.runFolder() + "/" + FenceRecord.NAME;
-    HostFile.must(pods.host(), Command.of("rm", "-f", "--", record).asRoot());
+    runChecked(
+        pods.host(),
+        "removing the record of the fence",
+        Command.of("rm", "-f", "--", record).asRoot());
   }
 }

@@ -1,10 +1,12 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ManifestMoves;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
@@ -26,7 +28,8 @@ record OpenShift4Host(RemoteHost host, String runFolder) {
 
   /** Moves manifests aside, and ends their pods. */
   void stop(List<String> manifests, String noted, RunContext run) {
-    HostFile.must(host, DataDirectoryScripts.noteUnit("kubelet", noted));
+    runChecked(
+        host, "recording the kubelet's state", DataDirectoryScripts.noteUnit("kubelet", noted));
     moves("manifests").aside(manifests);
     end(manifests, run);
   }
@@ -37,7 +40,9 @@ record OpenShift4Host(RemoteHost host, String runFolder) {
     run.await(
         Wait.named("control plane stopped on " + host.name(), STOP_LIMIT).every(PACE),
         () -> {
-          String left = OpenShift4HostScripts.run(host, OpenShift4HostScripts.END, spaces).text();
+          String left =
+              runScript(host, "stopping the control plane", OpenShift4HostScripts.END, spaces)
+                  .text();
           return left.isEmpty()
               ? Poll.done(true)
               : Poll.notYet("containers still run: " + left.lines().count());
@@ -45,7 +50,7 @@ record OpenShift4Host(RemoteHost host, String runFolder) {
   }
 
   void startKubelet() {
-    HostFile.must(host, SystemdUnit.start("kubelet"));
+    runChecked(host, "starting the kubelet", SystemdUnit.start("kubelet"));
   }
 
   /** Waits until a container runs. */
@@ -61,7 +66,7 @@ record OpenShift4Host(RemoteHost host, String runFolder) {
   /** {@return the id of a container that runs; empty if none does} */
   String container(String manifest, String container) {
     String space = OpenShift4Files.namespace(manifest);
-    return OpenShift4HostScripts.run(host, OpenShift4HostScripts.RUNNING, space, container)
+    return runScript(host, "listing containers", OpenShift4HostScripts.RUNNING, space, container)
         .text()
         .lines()
         .findFirst()

@@ -1,11 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
-import io.clusterrecovery.Command;
-import io.clusterrecovery.CommandResult;
-import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
-import java.util.stream.Stream;
 
 /** What is done to a master of OpenShift 4 around its recovery scripts, each safe to repeat. */
 final class OpenShift4HostScripts {
@@ -180,14 +175,4 @@ final class OpenShift4HostScripts {
       """;
 
   private OpenShift4HostScripts() {}
-
-  /** Runs one of those on a host, where it must succeed. */
-  static CommandResult run(RemoteHost host, String script, String... arguments) {
-    return HostFile.must(host, command(script, arguments));
-  }
-
-  static Command command(String script, String... arguments) {
-    Stream<String> all = Stream.concat(Stream.of("-c", script, "sh"), Stream.of(arguments));
-    return Command.of("sh", all.toArray(String[]::new)).asRoot();
-  }
 }

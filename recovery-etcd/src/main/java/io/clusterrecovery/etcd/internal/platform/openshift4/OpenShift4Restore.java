@@ -24,7 +24,7 @@ public final class OpenShift4Restore implements Restoration {
   private final OpenShift4Facts facts;
   private final OpenShift4Work work;
   private final boolean inPlace;
-  private final List<OpenShift4Action> moves;
+  private final List<OpenShift4Action> actions;
   private final OpenShift4Changes changes;
 
   private OpenShift4Restore(OpenShift4Order order, OpenShift4Facts facts, OpenShift4Work work) {
@@ -33,7 +33,7 @@ public final class OpenShift4Restore implements Restoration {
     this.work = work;
     OpenShift4Action.Seen seen = work.seen(facts);
     this.inPlace = seen.inPlace();
-    this.moves = OpenShift4Action.left(seen);
+    this.actions = OpenShift4Action.left(seen);
     this.changes = new OpenShift4Changes(order.host().name(), order.source());
   }
 
@@ -72,11 +72,11 @@ public final class OpenShift4Restore implements Restoration {
     facts.release().ifPresent(release -> plan.fact("release", release.toString()));
     plan.fact("script", "/usr/local/bin/" + order.source().script());
     plan.fact("image of etcd", facts.image());
-    for (OpenShift4Action move : moves) {
-      if (move == STOP && !inPlace) {
+    for (OpenShift4Action action : actions) {
+      if (action == STOP && !inPlace) {
         order.gate().changes().forEach(plan::change);
       }
-      plan.change(changes.of(move));
+      plan.change(changes.of(action));
     }
     if (order.source() == OpenShift4Source.OWN_DATA && !inPlace) {
       plan.warn(
@@ -108,22 +108,22 @@ public final class OpenShift4Restore implements Restoration {
   /** The usual pod comes after the first look at the restored etcd, unless it has to start it. */
   @Override
   public void carryOut(RunContext run) {
-    for (OpenShift4Action move : moves) {
-      if (move == STOP && !inPlace) {
+    for (OpenShift4Action action : actions) {
+      if (action == STOP && !inPlace) {
         order.gate().pass(run, List.of(changes.of(STOP)));
       }
-      if (move != USUAL_POD || !moves.contains(START)) {
-        run.change(changes.of(move), () -> work.act(move, run));
+      if (action != USUAL_POD || !actions.contains(START)) {
+        run.change(changes.of(action), () -> work.act(action, run));
       }
     }
-    if (!moves.contains(USUAL_POD)) {
+    if (!actions.contains(USUAL_POD)) {
       work.clean();
     }
   }
 
   @Override
   public boolean settle(RunContext run) {
-    if (!moves.contains(USUAL_POD) || !moves.contains(START)) {
+    if (!actions.contains(USUAL_POD) || !actions.contains(START)) {
       return false;
     }
     run.change(changes.of(USUAL_POD), () -> work.act(USUAL_POD, run));

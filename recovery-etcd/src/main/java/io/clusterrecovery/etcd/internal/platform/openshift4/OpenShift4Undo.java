@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
@@ -67,7 +69,7 @@ public final class OpenShift4Undo {
     if (data.isMoved() || halfWay) {
       run.change(start(), this::putBack);
     }
-    OpenShift4HostScripts.run(host, OpenShift4HostScripts.CLEAN, folder);
+    runScript(host, "removing copies of the backup", OpenShift4HostScripts.CLEAN, folder);
     data.dropAside();
   }
 
@@ -78,7 +80,11 @@ public final class OpenShift4Undo {
       return;
     }
     CopyLock.run(
-        host, OpenShift4HostScripts.MOVE_BACK, OpenShift4Files.DATA, folder + "/etcd-data-1");
+        host,
+        "moving etcd's old data back",
+        OpenShift4HostScripts.MOVE_BACK,
+        OpenShift4Files.DATA,
+        folder + "/etcd-data-1");
   }
 
   /** Nothing is awaited: without quorum neither etcd nor an API server gets ready. */

@@ -8,7 +8,6 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
@@ -17,6 +16,8 @@ import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.See
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Order.Backup;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodScripts;
+import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 
 /** Does on a master what a restore consists of, each part safe to repeat. */
@@ -69,8 +70,8 @@ final class OpenShift4Work {
     return folder + "/etcd-data-1";
   }
 
-  void act(OpenShift4Action move, RunContext run) {
-    switch (move) {
+  void act(OpenShift4Action action, RunContext run) {
+    switch (action) {
       case PULL -> pull(run);
       case SAVE -> save(run);
       case UPLOAD -> upload(order.backup().orElseThrow(), run);
@@ -86,7 +87,8 @@ final class OpenShift4Work {
 
   private void pull(RunContext run) {
     Command command =
-        OpenShift4HostScripts.command(OpenShift4HostScripts.PULL, facts.image())
+        HostScripts.sh(OpenShift4HostScripts.PULL, facts.image())
+            .asRoot()
             .limit(run.within(order.limit()));
     CommandResult pulled = host.run(command);
     if (!pulled.succeeded()) {
@@ -101,8 +103,9 @@ final class OpenShift4Work {
 
   private void save(RunContext run) {
     new ReleaseScript(host, runId + "-backup", "cluster-backup.sh", order.limit())
-        .run(OpenShift4HostScripts.command(OpenShift4HostScripts.SAVE, backupFolder()), run);
-    OpenShift4HostScripts.run(host, OpenShift4HostScripts.MARK, backupFolder());
+        .run(HostScripts.sh(OpenShift4HostScripts.SAVE, backupFolder()).asRoot(), run);
+    HostCommands.runScript(
+        host, "marking the backup as complete", OpenShift4HostScripts.MARK, backupFolder());
   }
 
   /** The script takes the last file of each kind by name, each for itself; there is but one. */
@@ -110,17 +113,27 @@ final class OpenShift4Work {
     SnapshotStaging.upload(backup.snapshot(), host, backupFolder() + "/snapshot_backup.db", run);
     String files = backupFolder() + "/static_kuberesources_backup.tar.gz";
     host.upload(Upload.of(backup.files(), files).mode("0600"), run::transferred);
-    OpenShift4HostScripts.run(host, OpenShift4HostScripts.MARK, backupFolder());
+    HostCommands.runScript(
+        host, "marking the backup as complete", OpenShift4HostScripts.MARK, backupFolder());
     RestoredRevision.write(host, runId, backup.snapshot().contents().revision());
   }
 
   private void copyData() {
     CopyLock.run(
-        host, DataDirectoryScripts.COPY_ASIDE, OpenShift4Files.DATA, folder + "/etcd-data");
+        host,
+        "copying etcd's data",
+        DataDirectoryScripts.COPY_ASIDE,
+        OpenShift4Files.DATA,
+        folder + "/etcd-data");
   }
 
   private void moveData() {
-    CopyLock.run(host, OpenShift4HostScripts.MOVE_DATA, OpenShift4Files.DATA, oldData());
+    CopyLock.run(
+        host,
+        "moving etcd's old data aside",
+        OpenShift4HostScripts.MOVE_DATA,
+        OpenShift4Files.DATA,
+        oldData());
   }
 
   /** From 4.18 on, the script reads how far to raise revisions from a file beside the data. */
@@ -128,6 +141,7 @@ final class OpenShift4Work {
     boolean reads = facts.release().filter(OpenShift4Release::hasQuorumRestore).isPresent();
     CopyLock.run(
         host,
+        "clearing the data directory",
         OpenShift4HostScripts.TIDY,
         OpenShift4Files.DATA,
         OpenShift4Files.BACKUP,
@@ -142,9 +156,9 @@ final class OpenShift4Work {
     }
     Command command =
         order.source().replacesData()
-            ? OpenShift4HostScripts.command(
-                OpenShift4HostScripts.RUN, order.source().script(), backupFolder())
-            : OpenShift4HostScripts.command(OpenShift4HostScripts.RUN, order.source().script());
+            ? HostScripts.sh(OpenShift4HostScripts.RUN, order.source().script(), backupFolder())
+                .asRoot()
+            : HostScripts.sh(OpenShift4HostScripts.RUN, order.source().script()).asRoot();
     script.run(command, run);
     Kind now = look().podKind();
     if (now != Kind.RESTORE) {
@@ -176,14 +190,19 @@ final class OpenShift4Work {
 
   /** Removes what only a restore that is under way needs. */
   void clean() {
-    OpenShift4HostScripts.run(host, OpenShift4HostScripts.CLEAN, folder);
+    HostCommands.runScript(
+        host, "removing copies of the backup", OpenShift4HostScripts.CLEAN, folder);
   }
 
   private void placeUsualPod(OpenShift4Facts now) {
     if (now.podKind() != Kind.USUAL) {
       String newest = now.newestRevision() + "/" + OpenShift4Files.ETCD;
-      OpenShift4HostScripts.run(
-          host, OpenShift4HostScripts.PLACE, newest, OpenShift4Files.ETCD_MANIFEST);
+      HostCommands.runScript(
+          host,
+          "replacing etcd's manifest",
+          OpenShift4HostScripts.PLACE,
+          newest,
+          OpenShift4Files.ETCD_MANIFEST);
     }
   }
 
@@ -193,8 +212,11 @@ final class OpenShift4Work {
       return List.of();
     }
     String lines = String.join("\n", phrases);
-    Command grep = Command.of("sh", "-c", StaticPodScripts.LOGGED, "sh", container, lines).asRoot();
-    return HostFile.must(host, grep).out().lines().toList();
+    return HostCommands.runScript(
+            host, "reading etcd's log", StaticPodScripts.LOGGED, container, lines)
+        .out()
+        .lines()
+        .toList();
   }
 
   private String backupFolder() {

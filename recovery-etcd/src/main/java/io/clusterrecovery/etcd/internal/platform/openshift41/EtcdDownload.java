@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +37,7 @@ public final class EtcdDownload {
     }
     String url = URL.formatted(release.get(), release.get());
     CommandResult asked =
-        host.run(
-            Command.of("sh", "-c", ASK, "sh", url)
-                .asRoot()
-                .stdin(proxy.assignments())
-                .limit(LIMIT));
+        host.run(HostScripts.sh(ASK, url).asRoot().stdin(proxy.assignments()).limit(LIMIT));
     if (asked.succeeded()) {
       return List.of();
     }

@@ -1,14 +1,15 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostData;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.platform.HostDataRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,10 @@ public record MemberRecoverHost(
   public static MemberRecoverHost of(JoiningMember joining) {
     RemoteHost host = joining.host();
     List<String> seen =
-        HostFile.must(host, Command.of("sh", "-c", LOOK).asRoot()).out().lines().toList();
+        runScript(host, "the check of what etcd-member-recover.sh needs", LOOK)
+            .out()
+            .lines()
+            .toList();
     return new MemberRecoverHost(
         joining,
         HostData.on(host, DATA),
@@ -77,11 +81,7 @@ public record MemberRecoverHost(
   }
 
   private static List<String> after(String key, List<String> lines) {
-    return lines.stream()
-        .filter(line -> line.startsWith(key))
-        .map(line -> line.substring(key.length()))
-        .distinct()
-        .toList();
+    return HostAnswers.after(key, lines).stream().distinct().toList();
   }
 
   /** Whether it is still to be started, or what was begun to be gone on with. */

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.DetachedCommand;
@@ -7,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -54,9 +57,7 @@ public record MemberRecoverJob(RemoteHost host, String member) {
       HostFile.write(host, variables, order.proxy());
     }
     Command command =
-        Command.of("sh", "-c", RUN, "sh", variables, order.address(), member)
-            .in(OpenShift41Facts.HOME)
-            .asRoot();
+        HostScripts.sh(RUN, variables, order.address(), member).in(OpenShift41Facts.HOME).asRoot();
     for (Map.Entry<String, String> variable : order.images(run).entrySet()) {
       command = command.env(variable.getKey(), variable.getValue());
     }
@@ -90,7 +91,10 @@ public record MemberRecoverJob(RemoteHost host, String member) {
   /** Ends it, whatever it does, and forgets it, with what it may not have come to read. */
   void stop(String runFolder) {
     RestoreCommand.end(host, name());
-    HostFile.must(host, Command.of("rm", "-f", "--", variables(runFolder)).asRoot());
+    runChecked(
+        host,
+        "removing the recovery script's variables",
+        Command.of("rm", "-f", "--", variables(runFolder)).asRoot());
   }
 
   private String variables(String runFolder) {

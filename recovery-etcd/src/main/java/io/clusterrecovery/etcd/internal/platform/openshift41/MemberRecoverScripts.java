@@ -1,11 +1,11 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.etcd.internal.host.HostFile;
-import java.util.ArrayList;
-import java.util.List;
+import io.clusterrecovery.internal.shared.HostScripts;
 
 /** What is done on a new master besides the recovery script, each safe to repeat. */
 final class MemberRecoverScripts {
@@ -86,29 +86,23 @@ final class MemberRecoverScripts {
   private MemberRecoverScripts() {}
 
   static void stopEtcd(RemoteHost host) {
-    script(host, STOP, OpenShift41Facts.HOME);
+    runScript(host, "stopping etcd", STOP, OpenShift41Facts.HOME);
   }
 
   static void startEtcd(RemoteHost host) {
-    script(host, START, OpenShift41Facts.HOME, CERTIFICATES);
+    runScript(host, "starting etcd", START, OpenShift41Facts.HOME, CERTIFICATES);
   }
 
   static void tidy(RemoteHost host) {
-    script(host, TIDY, OpenShift41Facts.HOME, CERTIFICATES);
+    runScript(host, "removing the copied client key", TIDY, OpenShift41Facts.HOME, CERTIFICATES);
   }
 
   static void writeConf(RemoteHost host, String text) {
-    HostFile.must(
-        host, Command.of("sh", "-c", REPLACE, "sh", CONF).asRoot().stdin(Secret.of(text)));
+    runChecked(
+        host, "writing " + CONF, HostScripts.sh(REPLACE, CONF).asRoot().stdin(Secret.of(text)));
   }
 
   static boolean runsEtcd(RemoteHost host) {
-    return !HostFile.must(host, Command.of("sh", "-c", RUNS).asRoot()).text().isEmpty();
-  }
-
-  private static void script(RemoteHost host, String text, String... arguments) {
-    List<String> all = new ArrayList<>(List.of("-c", text, "sh"));
-    all.addAll(List.of(arguments));
-    HostFile.must(host, Command.of("sh", all.toArray(String[]::new)).asRoot());
+    return !runScript(host, "the search for etcd's process", RUNS).text().isEmpty();
   }
 }

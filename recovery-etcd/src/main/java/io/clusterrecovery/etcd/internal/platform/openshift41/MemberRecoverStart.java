@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -12,9 +12,9 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Start;
 import io.clusterrecovery.etcd.internal.host.HostData;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -130,7 +130,7 @@ public final class MemberRecoverStart implements Start {
   private boolean reaches(int port) {
     return host()
         .run(
-            Command.of("bash", "-c", REACH, "bash", order.address(), String.valueOf(port))
+            HostScripts.bash(REACH, List.of(order.address(), String.valueOf(port)))
                 .limit(HostData.LOOK_LIMIT))
         .succeeded();
   }
@@ -228,7 +228,8 @@ public final class MemberRecoverStart implements Start {
             MemberRecoverScripts.runsEtcd(host())
                 ? Poll.notYet("etcd still runs")
                 : Poll.done(true));
-    HostFile.must(host(), DataDirectoryScripts.moveLearnerAside(paths));
+    runChecked(
+        host(), "moving the learner's data aside", DataDirectoryScripts.moveLearnerAside(paths));
   }
 
   private RemoteHost host() {

@@ -6,7 +6,7 @@ import io.clusterrecovery.etcd.internal.platform.openshift41.RestoreScriptOutput
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is left to do of a restore by the script, in its order. */
+/** The actions of a restore with OpenShift 4.1's script, in the order in which they run. */
 enum OpenShift41Action {
   /** Puts manifests back that only an earlier half run has, so that the script stops them all. */
   PUT_MANIFESTS_BACK,
@@ -78,21 +78,21 @@ enum OpenShift41Action {
 
   /** What is where the data was may be half of what was there, or half of what was restored. */
   private static List<OpenShift41Action> fromTheStart(OpenShift41Facts facts, boolean removed) {
-    List<OpenShift41Action> moves = new ArrayList<>();
+    List<OpenShift41Action> actions = new ArrayList<>();
     if (!toPutBack(facts).isEmpty()) {
-      moves.add(PUT_MANIFESTS_BACK);
+      actions.add(PUT_MANIFESTS_BACK);
     }
     if (facts.hasCopy() && !facts.hasKept() && (removed || !facts.hasData())) {
-      moves.add(TAKE_COPY_IN);
+      actions.add(TAKE_COPY_IN);
     }
     if (facts.hasAssets()) {
-      moves.add(ARCHIVE_ASSETS);
+      actions.add(ARCHIVE_ASSETS);
     }
     if (facts.hasEtcdPod() && !facts.kubeletRuns()) {
-      moves.add(END_ETCD);
+      actions.add(END_ETCD);
     }
-    moves.addAll(List.of(UPLOAD, RUN_SCRIPT, KEEP));
-    return moves;
+    actions.addAll(List.of(UPLOAD, RUN_SCRIPT, KEEP));
+    return actions;
   }
 
   /**

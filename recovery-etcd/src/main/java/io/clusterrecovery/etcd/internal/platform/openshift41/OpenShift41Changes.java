@@ -11,8 +11,8 @@ import java.util.List;
 record OpenShift41Changes(String host) {
   private static final String RUN = "/var/lib/cluster-recovery/RUN";
 
-  Change of(OpenShift41Action move, List<String> putBack) {
-    return switch (move) {
+  Change of(OpenShift41Action action, List<String> putBack) {
+    return switch (action) {
       case PUT_MANIFESTS_BACK ->
           change(
               "manifests-back",

@@ -1,10 +1,12 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
-import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,10 +111,13 @@ public final class OpenShift41Facts {
 
   static OpenShift41Facts of(RemoteHost host, String runFolder) {
     CommandResult result =
-        HostFile.must(host, Command.of("bash", "-c", SCRIPT, "bash", runFolder).asRoot());
+        runChecked(
+            host,
+            "the check of the recovery scripts' requirements",
+            HostScripts.bash(SCRIPT, List.of(runFolder)).asRoot());
     OpenShift41Facts facts = new OpenShift41Facts(result.wholeOut());
     if (!facts.answers.is("looked")) {
-      throw HostFile.failed(host, "the check of the recovery scripts' requirements", result);
+      throw HostCommands.failed(host, "the check of the recovery scripts' requirements", result);
     }
     return facts;
   }
@@ -162,10 +167,6 @@ public final class OpenShift41Facts {
   /** Addresses by the names that the SRV record lists. */
   Map<String, String> peers() {
     return pairs("peer");
-  }
-
-  boolean hasEnvironment() {
-    return answers.all("environment").isEmpty();
   }
 
   /** The name of this host's member in DNS, as the host was told. */

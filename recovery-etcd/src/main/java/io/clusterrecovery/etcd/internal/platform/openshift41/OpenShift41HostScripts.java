@@ -1,9 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostFile;
-import java.util.stream.Stream;
 
 /** What is done to a master of OpenShift 4.1 around its restore script, each safe to repeat. */
 public final class OpenShift41HostScripts {
@@ -194,12 +193,6 @@ public final class OpenShift41HostScripts {
   private OpenShift41HostScripts() {}
 
   public static String whereDataIs(RemoteHost host) {
-    return HostFile.must(host, Command.of("sh", "-c", WHERE_DATA_IS).asRoot()).text();
-  }
-
-  /** Runs one of those on a host, where it must succeed. */
-  static void run(RemoteHost host, String script, String... arguments) {
-    Stream<String> all = Stream.concat(Stream.of("-c", script, "sh"), Stream.of(arguments));
-    HostFile.must(host, Command.of("sh", all.toArray(String[]::new)).asRoot());
+    return runScript(host, "the search for etcd's data", WHERE_DATA_IS).text();
   }
 }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Action.RUN_SCRIPT;
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
@@ -21,6 +22,8 @@ import io.clusterrecovery.etcd.internal.platform.SnapshotStaging;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses.PodProcess;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodScripts;
+import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +35,7 @@ public final class OpenShift41Restore implements Restoration {
   private final OpenShift41Facts facts;
   private final OpenShift41Proxy proxy;
   private final RestoreScriptJob job;
-  private final List<OpenShift41Action> moves;
+  private final List<OpenShift41Action> actions;
   private final boolean inPlace;
   private final OpenShift41Changes changes;
   private final RemoteHost host;
@@ -51,7 +54,7 @@ public final class OpenShift41Restore implements Restoration {
     this.host = order.host();
     this.runFolder = runFolder;
     RestoreScriptJob.Seen seen = job.look();
-    this.moves = OpenShift41Action.left(facts, seen.state(), seen.stage());
+    this.actions = OpenShift41Action.left(facts, seen.state(), seen.stage());
     this.inPlace = OpenShift41Action.isInPlace(facts, seen.state(), seen.stage());
     this.changes = new OpenShift41Changes(host.name());
   }
@@ -88,7 +91,7 @@ public final class OpenShift41Restore implements Restoration {
     plan.fact("script", OpenShift41Facts.RESTORE + ", in " + OpenShift41Facts.HOME);
     plan.fact("member, by the host", facts.name() + "=" + OpenShift41Rules.peerUrl(facts));
     proxy.describe("proxy", plan);
-    moves.forEach(move -> describe(move, plan));
+    actions.forEach(action -> describe(action, plan));
     List<String> forgotten =
         facts.leftovers().keySet().stream()
             .filter(name -> !OpenShift41Action.toPutBack(facts).contains(name))
@@ -104,12 +107,12 @@ public final class OpenShift41Restore implements Restoration {
             .formatted(host.name()));
   }
 
-  private void describe(OpenShift41Action move, Plan.Builder plan) {
-    if (move == RUN_SCRIPT && !inPlace) {
+  private void describe(OpenShift41Action action, Plan.Builder plan) {
+    if (action == RUN_SCRIPT && !inPlace) {
       order.gate().changes().forEach(plan::change);
     }
-    plan.change(change(move));
-    if (move == RUN_SCRIPT) {
+    plan.change(change(action));
+    if (action == RUN_SCRIPT) {
       plan.change(changes.help());
     }
   }
@@ -132,29 +135,38 @@ public final class OpenShift41Restore implements Restoration {
 
   @Override
   public void carryOut(RunContext run) {
-    for (OpenShift41Action move : moves) {
-      switch (move) {
+    for (OpenShift41Action action : actions) {
+      switch (action) {
         case RUN_SCRIPT -> runScript(run);
         case UPLOAD -> upload(run);
         case KEEP -> {
           requireAsWanted(run);
-          run.change(change(move), this::keep);
+          run.change(change(action), this::keep);
         }
-        default -> run.change(change(move), () -> act(move));
+        default -> run.change(change(action), () -> act(action));
       }
     }
   }
 
-  private void act(OpenShift41Action move) {
-    switch (move) {
+  private void act(OpenShift41Action action) {
+    switch (action) {
       case PUT_MANIFESTS_BACK -> putBack(OpenShift41Action.toPutBack(facts));
       case TAKE_COPY_IN ->
-          CopyLock.run(host, OpenShift41HostScripts.TAKE_COPY_IN, runFolder + "/etcd-data-1");
+          CopyLock.run(
+              host,
+              "keeping the script's copy of etcd's old data",
+              OpenShift41HostScripts.TAKE_COPY_IN,
+              runFolder + "/etcd-data-1");
       case ARCHIVE_ASSETS ->
-          CopyLock.run(host, OpenShift41HostScripts.ARCHIVE, runFolder + "/assets-before");
-      case END_ETCD -> script(OpenShift41HostScripts.END_ETCD);
+          CopyLock.run(
+              host,
+              "archiving the script's assets",
+              OpenShift41HostScripts.ARCHIVE,
+              runFolder + "/assets-before");
+      case END_ETCD ->
+          HostCommands.runScript(host, "stopping etcd", OpenShift41HostScripts.END_ETCD);
       case PUT_RIGHT -> putRight();
-      default -> throw new IllegalStateException(move + " is no single act");
+      default -> throw new IllegalStateException(action + " is no single act");
     }
   }
 
@@ -167,8 +179,15 @@ public final class OpenShift41Restore implements Restoration {
 
   private void runScript(RunContext run) {
     if (!inPlace) {
-      script(OpenShift41HostScripts.NOTE_MANIFESTS, runFolder + "/manifests-before");
-      HostFile.must(host, DataDirectoryScripts.noteUnit("kubelet", runFolder + "/unit-was"));
+      HostCommands.runScript(
+          host,
+          "recording the manifests",
+          OpenShift41HostScripts.NOTE_MANIFESTS,
+          runFolder + "/manifests-before");
+      runChecked(
+          host,
+          "recording the kubelet's state",
+          DataDirectoryScripts.noteUnit("kubelet", runFolder + "/unit-was"));
       RestoredRevision.write(host, run.runId(), order.snapshot().contents().revision());
       String variables = runFolder + "/proxy";
       Secret assignments = proxy.assignments();
@@ -177,14 +196,7 @@ public final class OpenShift41Restore implements Restoration {
       }
       String member = facts.name() + "=" + OpenShift41Rules.peerUrl(facts);
       Command command =
-          Command.of(
-                  "sh",
-                  "-c",
-                  OpenShift41HostScripts.RUN,
-                  "sh",
-                  variables,
-                  runFolder + "/snapshot.db",
-                  member)
+          HostScripts.sh(OpenShift41HostScripts.RUN, variables, runFolder + "/snapshot.db", member)
               .asRoot();
       order.gate().pass(run, List.of(change(RUN_SCRIPT)));
       run.change(change(RUN_SCRIPT), () -> job.start(command));
@@ -193,16 +205,22 @@ public final class OpenShift41Restore implements Restoration {
   }
 
   private void help(RunContext run) {
-    run.change(changes.help(), () -> script(OpenShift41HostScripts.END_ETCD));
+    run.change(
+        changes.help(),
+        () -> HostCommands.runScript(host, "stopping etcd", OpenShift41HostScripts.END_ETCD));
   }
 
   private void putRight() {
     putBack(facts.leftovers().keySet().stream().filter(facts.lacking()::contains).toList());
-    script(OpenShift41HostScripts.START_KUBELET);
+    HostCommands.runScript(host, "starting the kubelet", OpenShift41HostScripts.START_KUBELET);
   }
 
   private void putBack(List<String> names) {
-    script(OpenShift41HostScripts.PUT_BACK, names.toArray(String[]::new));
+    HostCommands.runScript(
+        host,
+        "moving manifests back",
+        OpenShift41HostScripts.PUT_BACK,
+        names.toArray(String[]::new));
   }
 
   /** Also of a script that has ended while nobody looked. */
@@ -212,10 +230,26 @@ public final class OpenShift41Restore implements Restoration {
   }
 
   private void keep() {
-    CopyLock.run(host, OpenShift41HostScripts.TAKE_COPY_IN, runFolder + "/etcd-data-1");
-    script(OpenShift41HostScripts.NOTE_NONE, runFolder + "/etcd-data-1");
-    CopyLock.run(host, OpenShift41HostScripts.ARCHIVE, runFolder + "/assets");
-    script(OpenShift41HostScripts.MARK, runFolder + "/script-complete");
+    CopyLock.run(
+        host,
+        "keeping the script's copy of etcd's old data",
+        OpenShift41HostScripts.TAKE_COPY_IN,
+        runFolder + "/etcd-data-1");
+    HostCommands.runScript(
+        host,
+        "recording that etcd had no data",
+        OpenShift41HostScripts.NOTE_NONE,
+        runFolder + "/etcd-data-1");
+    CopyLock.run(
+        host,
+        "archiving the script's assets",
+        OpenShift41HostScripts.ARCHIVE,
+        runFolder + "/assets");
+    HostCommands.runScript(
+        host,
+        "recording the script's end",
+        OpenShift41HostScripts.MARK,
+        runFolder + "/script-complete");
     job.forget();
   }
 
@@ -225,11 +259,8 @@ public final class OpenShift41Restore implements Restoration {
     return StaticPodProcesses.on(host).all().stream()
         .filter(OpenShift41Restore::isEtcd)
         .findFirst()
-        .map(
-            etcd ->
-                Command.of("sh", "-c", StaticPodScripts.LOGGED, "sh", etcd.container(), lines)
-                    .asRoot())
-        .map(command -> HostFile.must(host, command).out().lines().toList())
+        .map(etcd -> HostScripts.sh(StaticPodScripts.LOGGED, etcd.container(), lines).asRoot())
+        .map(command -> runChecked(host, "reading etcd's log", command).out().lines().toList())
         .orElse(List.of());
   }
 
@@ -242,11 +273,7 @@ public final class OpenShift41Restore implements Restoration {
     return OpenShift41State.of(OpenShift41Facts.of(host, runFolder), job.look());
   }
 
-  private Change change(OpenShift41Action move) {
-    return changes.of(move, OpenShift41Action.toPutBack(facts));
-  }
-
-  private void script(String script, String... arguments) {
-    OpenShift41HostScripts.run(host, script, arguments);
+  private Change change(OpenShift41Action action) {
+    return changes.of(action, OpenShift41Action.toPutBack(facts));
   }
 }

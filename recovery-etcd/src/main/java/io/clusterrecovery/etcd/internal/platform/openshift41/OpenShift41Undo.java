@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
@@ -35,9 +37,9 @@ public final class OpenShift41Undo {
     OpenShift41Undo undo = new OpenShift41Undo(host, undone, plan);
     OpenShift41Facts facts = undo.facts();
     RestoreScriptJob.Seen script = undo.script();
-    for (OpenShift41UndoAction move : OpenShift41UndoAction.left(facts, script, undo.ranBefore)) {
-      plan.change(undo.change(move));
-      if (move == OpenShift41UndoAction.MOVE_OUT) {
+    for (OpenShift41UndoAction action : OpenShift41UndoAction.left(facts, script, undo.ranBefore)) {
+      plan.change(undo.change(action));
+      if (action == OpenShift41UndoAction.MOVE_OUT) {
         undo.data.refuseIfMounted(plan);
       }
     }
@@ -63,27 +65,43 @@ public final class OpenShift41Undo {
           () -> host.find(RestoreCommand.jobName(undone)).orElseThrow().stop());
     }
     OpenShift41Facts now = facts();
-    for (OpenShift41UndoAction move : OpenShift41UndoAction.left(now, script(), ranBefore)) {
-      run.change(change(move), () -> act(move, now));
+    for (OpenShift41UndoAction action : OpenShift41UndoAction.left(now, script(), ranBefore)) {
+      run.change(change(action), () -> act(action, now));
     }
     requireAsBefore(run);
     RestoreCommand.end(host, undone);
-    CopyLock.run(host, OpenShift41HostScripts.ARCHIVE, runFolder + "/assets");
-    script(OpenShift41HostScripts.FORGET, runFolder);
+    CopyLock.run(
+        host,
+        "archiving the script's assets",
+        OpenShift41HostScripts.ARCHIVE,
+        runFolder + "/assets");
+    runScript(host, "removing the script's records", OpenShift41HostScripts.FORGET, runFolder);
     data.dropAside();
   }
 
-  private void act(OpenShift41UndoAction move, OpenShift41Facts now) {
-    switch (move) {
+  private void act(OpenShift41UndoAction action, OpenShift41Facts now) {
+    switch (action) {
       case KILL_SCRIPT -> throw new IllegalStateException("the script runs again");
       case STOP -> {
-        script(OpenShift41HostScripts.MANIFESTS_ASIDE, runFolder + "/manifests");
-        script(OpenShift41HostScripts.STOP_ALL);
+        runScript(
+            host,
+            "moving manifests aside",
+            OpenShift41HostScripts.MANIFESTS_ASIDE,
+            runFolder + "/manifests");
+        runScript(host, "stopping all containers", OpenShift41HostScripts.STOP_ALL);
       }
       case MOVE_OUT -> data.moveRestoredOut();
       case MOVE_BACK -> {
-        CopyLock.run(host, OpenShift41HostScripts.TAKE_COPY_IN, runFolder + "/etcd-data-1");
-        CopyLock.run(host, OpenShift41HostScripts.MOVE_OLD_BACK, runFolder + "/etcd-data-1");
+        CopyLock.run(
+            host,
+            "keeping the script's copy of etcd's old data",
+            OpenShift41HostScripts.TAKE_COPY_IN,
+            runFolder + "/etcd-data-1");
+        CopyLock.run(
+            host,
+            "moving etcd's old data back",
+            OpenShift41HostScripts.MOVE_OLD_BACK,
+            runFolder + "/etcd-data-1");
       }
       case START -> start(now);
     }
@@ -91,12 +109,18 @@ public final class OpenShift41Undo {
 
   /** Nothing is awaited: without quorum neither etcd nor an API server gets ready. */
   private void start(OpenShift41Facts now) {
-    script(OpenShift41HostScripts.MANIFESTS_BACK, runFolder + "/manifests");
-    script(
+    runScript(
+        host,
+        "moving manifests back",
+        OpenShift41HostScripts.MANIFESTS_BACK,
+        runFolder + "/manifests");
+    runScript(
+        host,
+        "moving manifests back",
         OpenShift41HostScripts.PUT_BACK,
         OpenShift41UndoAction.toPutBack(now).toArray(String[]::new));
     if (ranBefore) {
-      script(OpenShift41HostScripts.START_KUBELET);
+      runScript(host, "starting the kubelet", OpenShift41HostScripts.START_KUBELET);
     }
   }
 
@@ -114,12 +138,8 @@ public final class OpenShift41Undo {
     }
   }
 
-  private void script(String script, String... arguments) {
-    OpenShift41HostScripts.run(host, script, arguments);
-  }
-
-  private Change change(OpenShift41UndoAction move) {
-    return switch (move) {
+  private Change change(OpenShift41UndoAction action) {
+    return switch (action) {
       case KILL_SCRIPT ->
           data.change("kill-script", "stop etcd-snapshot-restore.sh", "running", "stopped");
       case STOP ->

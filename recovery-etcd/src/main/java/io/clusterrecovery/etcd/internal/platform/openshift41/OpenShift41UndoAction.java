@@ -6,7 +6,7 @@ import io.clusterrecovery.etcd.internal.platform.openshift41.RestoreScriptOutput
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is left to do to take a restore by the script back, in its order. */
+/** The actions that roll back a restore with OpenShift 4.1's script, in their order. */
 enum OpenShift41UndoAction {
   /** Ends the script. */
   KILL_SCRIPT,
@@ -30,18 +30,18 @@ enum OpenShift41UndoAction {
     if (script.state() == Script.RUNS) {
       return List.of(values());
     }
-    List<OpenShift41UndoAction> moves = new ArrayList<>();
+    List<OpenShift41UndoAction> actions = new ArrayList<>();
     if (isOldDataMoved(facts, script)) {
-      moves.add(STOP);
+      actions.add(STOP);
       if (facts.hasData()) {
-        moves.add(MOVE_OUT);
+        actions.add(MOVE_OUT);
       }
-      moves.add(MOVE_BACK);
+      actions.add(MOVE_BACK);
     }
-    if (!moves.isEmpty() || isHalfWay(facts, ranBefore)) {
-      moves.add(START);
+    if (!actions.isEmpty() || isHalfWay(facts, ranBefore)) {
+      actions.add(START);
     }
-    return moves;
+    return actions;
   }
 
   /**

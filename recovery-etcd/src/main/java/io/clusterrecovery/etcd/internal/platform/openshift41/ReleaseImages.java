@@ -3,9 +3,10 @@ package io.clusterrecovery.etcd.internal.platform.openshift41;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,12 +58,12 @@ public record ReleaseImages(String signer, String environment, String agent) {
    */
   static ReleaseImages of(
       RemoteHost host, String registry, List<String> kubeconfigs, Optional<OcLogin> login) {
-    List<String> arguments = new ArrayList<>(List.of("-c", SCRIPT, "sh", registry));
+    List<String> arguments = new ArrayList<>(List.of(registry));
     arguments.add(login.map(OcLogin::user).orElse(""));
     arguments.add(login.map(OcLogin::authority).orElse(""));
     arguments.addAll(NAMES);
     arguments.addAll(kubeconfigs);
-    Command command = Command.of("sh", arguments.toArray(String[]::new)).asRoot();
+    Command command = HostScripts.sh(SCRIPT, arguments).asRoot();
     CommandResult result =
         host.run(login.map(known -> command.stdin(known.password())).orElse(command));
     return parse(result.wholeOut())
@@ -95,12 +96,10 @@ public record ReleaseImages(String signer, String environment, String agent) {
   }
 
   private static RefusedException refused(RemoteHost host, CommandResult result) {
-    return new RefusedException(
-        new Refusal(
-            Code.COMMAND_FAILED,
-            "On %s, 'oc adm release info' did not list the images of the release: %s."
-                .formatted(host.name(), result.summary()),
-            "Check three things on that host: the API answers, the kubeconfig or login belongs to a cluster-admin, and the registry can be reached."),
-        null);
+    return Refusals.refused(
+        Code.COMMAND_FAILED,
+        "On %s, 'oc adm release info' did not list the images of the release: %s."
+            .formatted(host.name(), result.summary()),
+        "Check three things on that host: the API answers, the kubeconfig or login belongs to a cluster-admin, and the registry can be reached.");
   }
 }

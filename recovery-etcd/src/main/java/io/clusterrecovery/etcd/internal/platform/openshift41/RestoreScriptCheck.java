@@ -1,14 +1,15 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +84,8 @@ record RestoreScriptCheck(RemoteHost host, String runFolder, Snapshot snapshot) 
     run.await(
         Wait.named("the kubelet keeps running on " + host.name(), KUBELET_LIMIT).every(PACE),
         () -> {
-          String now = HostFile.must(host, Command.of("sh", "-c", KUBELET)).text();
+          String now =
+              runChecked(host, "reading the kubelet's state", HostScripts.sh(KUBELET)).text();
           boolean stays = now.equals(before.getAndSet(now));
           return stays && List.of(now.split(" ", -1)).contains("active")
               ? Poll.done(true)

@@ -1,11 +1,12 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
@@ -67,7 +68,8 @@ public final class StaticPodFence {
 
   /** The kubelet runs on: it has other pods, and without manifests it starts none of these. */
   private void fence(RunContext run) {
-    HostFile.must(host, DataDirectoryScripts.noteUnit("kubelet", record));
+    runChecked(
+        host, "recording the kubelet's state", DataDirectoryScripts.noteUnit("kubelet", record));
     pods.moveAside();
     pods.stop(run);
     if (DataDirectoryScripts.ranBefore(host, record)) {
@@ -77,6 +79,7 @@ public final class StaticPodFence {
 
   private void lift() {
     pods.moveAllBack();
-    HostFile.must(host, Command.of("rm", "-f", "--", record).asRoot());
+    runChecked(
+        host, "removing the record of the fence", Command.of("rm", "-f", "--", record).asRoot());
   }
 }

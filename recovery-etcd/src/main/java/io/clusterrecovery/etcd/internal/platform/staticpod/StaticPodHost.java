@@ -1,20 +1,21 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.Wait;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ManifestMoves;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses.PodProcess;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,16 +54,18 @@ public final class StaticPodHost {
 
   /** Writes a manifest of this run's own in the place of one that was moved aside. */
   void place(String name, String text) {
-    HostFile.must(
+    runChecked(
         host,
-        Command.of("sh", "-c", StaticPodScripts.PLACE, "sh", files.folder(), name)
+        "writing the manifest " + name,
+        HostScripts.sh(StaticPodScripts.PLACE, files.folder(), name)
             .asRoot()
             .stdin(Secret.of(text)));
   }
 
   /** As {@link #stop(RunContext)}, after it was written down how the kubelet was. */
   void stop(String noted, RunContext run) {
-    HostFile.must(host, DataDirectoryScripts.noteUnit("kubelet", noted));
+    runChecked(
+        host, "recording the kubelet's state", DataDirectoryScripts.noteUnit("kubelet", noted));
     stop(run);
   }
 
@@ -83,7 +86,7 @@ public final class StaticPodHost {
   }
 
   void startKubelet() {
-    HostFile.must(host, SystemdUnit.start("kubelet"));
+    runChecked(host, "starting the kubelet", SystemdUnit.start("kubelet"));
   }
 
   /**
@@ -119,10 +122,8 @@ public final class StaticPodHost {
   /** What the container that runs a manifest now has logged, as the kubelet keeps it. */
   List<String> logged(PodManifest manifest, List<String> phrases) {
     String lines = String.join("\n", phrases);
-    return HostFile.must(
-            host,
-            Command.of("sh", "-c", StaticPodScripts.LOGGED, "sh", container(manifest), lines)
-                .asRoot())
+    return runScript(
+            host, "reading etcd's log", StaticPodScripts.LOGGED, container(manifest), lines)
         .out()
         .lines()
         .toList();
@@ -131,9 +132,11 @@ public final class StaticPodHost {
   private void end() {
     List<String> pids =
         StaticPodProcesses.on(host).of(files).stream().map(p -> String.valueOf(p.pid())).toList();
-    List<String> all = new ArrayList<>(List.of("-c", StaticPodScripts.END, "sh"));
-    all.addAll(pids);
-    HostFile.must(host, Command.of("sh", all.toArray(String[]::new)).asRoot());
+
+    runChecked(
+        host,
+        "ending the processes of static pods",
+        HostScripts.sh(StaticPodScripts.END, pids).asRoot());
   }
 
   private List<String> withEtcd() {

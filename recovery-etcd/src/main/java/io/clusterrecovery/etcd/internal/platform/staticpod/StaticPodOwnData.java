@@ -132,7 +132,12 @@ public final class StaticPodOwnData implements Restoration {
   }
 
   private void copyAside() {
-    CopyLock.run(host, DataDirectoryScripts.COPY_ASIDE, paths.dataDir(), paths.oldData());
+    CopyLock.run(
+        host,
+        "copying etcd's data",
+        DataDirectoryScripts.COPY_ASIDE,
+        paths.dataDir(),
+        paths.oldData());
   }
 
   /** As long as the original manifest is aside, etcd was not started without the flag. */

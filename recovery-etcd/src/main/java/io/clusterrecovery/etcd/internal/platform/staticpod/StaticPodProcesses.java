@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import java.util.Arrays;
@@ -56,7 +56,7 @@ public record StaticPodProcesses(List<PodProcess> all) {
   }
 
   public static StaticPodProcesses on(RemoteHost host) {
-    String listed = HostFile.must(host, Command.of("sh", "-c", LIST).asRoot()).out();
+    String listed = runScript(host, "listing the processes of static pods", LIST).out();
     return new StaticPodProcesses(listed.lines().flatMap(StaticPodProcesses::parse).toList());
   }
 

@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.Optional;
 
 /** Which etcd a host has: by the program of its container, else by the name of its image. */
@@ -24,7 +24,7 @@ final class StaticPodVersion {
   }
 
   private static Optional<Version> asked(RemoteHost host, long pid) {
-    CommandResult said = host.run(Command.of("sh", "-c", ASK, "sh", String.valueOf(pid)).asRoot());
+    CommandResult said = host.run(HostScripts.sh(ASK, String.valueOf(pid)).asRoot());
     return said.succeeded() ? Version.in(said.wholeOut()) : Optional.empty();
   }
 }

@@ -1,8 +1,4 @@
-/**
- * etcd in a static pod of the kubelet.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** etcd in a static pod of the kubelet. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 

@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,9 +35,9 @@ record EtcdProgram(String path, Optional<Version> version) {
           """;
 
   static EtcdProgram of(RemoteHost host, EtcdUnit unit) {
-    List<String> arguments = new ArrayList<>(List.of("-c", FIND, "sh", unit.name()));
+    List<String> arguments = new ArrayList<>(List.of(unit.name()));
     arguments.addAll(unit.programs());
-    String found = host.run(Command.of("sh", arguments.toArray(String[]::new)).asRoot()).wholeOut();
+    String found = host.run(HostScripts.sh(FIND, arguments).asRoot()).wholeOut();
     String path = found.lines().findFirst().orElse("");
     return new EtcdProgram(path, Version.in(found.substring(path.length())));
   }

@@ -1,5 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Poll;
@@ -88,8 +91,8 @@ record ForcedEtcd(RemoteHost host) {
   /** Returns when the copy is a cluster of one, and nothing uses it. */
   void run(String text, RunContext run) {
     HostFile.write(host, FILE, Secret.of(text));
-    HostFile.must(host, Command.of("systemctl", "daemon-reload").asRoot());
-    HostFile.must(host, SystemdUnit.start(UNIT));
+    runChecked(host, "reloading systemd", Command.of("systemctl", "daemon-reload").asRoot());
+    runChecked(host, "starting " + UNIT, SystemdUnit.start(UNIT));
     run.await(Wait.named("a cluster of one on " + host.name(), LIMIT).every(PACE), this::ready);
     end(run);
   }
@@ -119,6 +122,6 @@ record ForcedEtcd(RemoteHost host) {
       return;
     }
     SystemdStop.andAwait(UNIT, host, run);
-    HostFile.must(host, Command.of("sh", "-c", REMOVE, "sh", FILE, UNIT).asRoot());
+    runScript(host, "removing " + UNIT, REMOVE, FILE, UNIT);
   }
 }

@@ -1,11 +1,15 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.setup.JoinSettings;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -65,21 +69,20 @@ record JoinDropIn(RemoteHost host, String unit) {
 
   /** Removes all of it. */
   void remove() {
-    HostFile.must(
-        host, Command.of("sh", "-c", SETTLE, "sh", dropIn(), variables(), configFile()).asRoot());
+    runScript(
+        host, "removing etcd's settings for the join", SETTLE, dropIn(), variables(), configFile());
   }
 
   private void copy(EtcdUnit etcd, String text) {
     Optional<String> original = etcd.configFile();
-    HostFile.must(
+    runChecked(
         host,
-        Command.of("sh", "-c", COPY, "sh", original.orElseThrow(), configFile())
-            .asRoot()
-            .stdin(Secret.of(text)));
+        "writing etcd's configuration for the join",
+        HostScripts.sh(COPY, original.orElseThrow(), configFile()).asRoot().stdin(Secret.of(text)));
   }
 
   private void reload() {
-    HostFile.must(host, Command.of("systemctl", "daemon-reload").asRoot());
+    runChecked(host, "reloading systemd", Command.of("systemctl", "daemon-reload").asRoot());
   }
 
   private String dropIn() {

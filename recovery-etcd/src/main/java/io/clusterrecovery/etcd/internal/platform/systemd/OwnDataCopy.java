@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +40,7 @@ record OwnDataCopy(RemoteHost host, RestorePaths paths, DataSwap swap) {
   void make(RunContext run) {
     RestoreCommand.end(host, run.runId());
     new ForcedEtcd(host).end(run);
-    Command copy = Command.of("sh", "-c", COPY, "sh", paths.dataDir(), paths.restored());
+    Command copy = HostScripts.sh(COPY, paths.dataDir(), paths.restored());
     CommandResult result =
         host.start(RestoreCommand.jobName(run.runId()), copy.asRoot().limit(LIMIT))
             .follow(0, run.within(LIMIT), line -> run.line(line.text()));

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
@@ -12,7 +14,6 @@ import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
 import io.clusterrecovery.etcd.internal.caches.CachingProgram;
 import io.clusterrecovery.etcd.internal.caches.HostCaches;
 import io.clusterrecovery.etcd.internal.caches.Supervisor;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +91,10 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
 
   private long etcdStart(RemoteHost on) {
     String pid =
-        HostFile.must(on, Command.of("systemctl", "show", etcd, "--property=MainPID"))
+        runChecked(
+                on,
+                "reading the state of " + etcd,
+                Command.of("systemctl", "show", etcd, "--property=MainPID"))
             .text()
             .replaceFirst("^MainPID=", "");
     return CachingProcesses.startOf(on, pid);

@@ -1,13 +1,13 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Change;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
@@ -107,8 +107,7 @@ public final class SystemdFence {
    */
   private void fence(String unit, RunContext acting) {
     String record = UnitFence.record(run, unit);
-    HostFile.must(
-        host, Command.of("sh", "-c", FENCE, "sh", unit, UnitFence.dropIn(unit), record).asRoot());
+    runScript(host, "fencing " + unit, FENCE, unit, UnitFence.dropIn(unit), record);
     SystemdStop.await(unit, host, acting);
   }
 }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
@@ -12,7 +14,6 @@ import io.clusterrecovery.etcd.MemberStarter.Start;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.PeerCertificate;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateRules;
 import io.clusterrecovery.etcd.internal.host.PeerNameRules;
@@ -149,8 +150,9 @@ public final class SystemdJoin implements Start {
 
   @Override
   public void clear() {
-    systemctl("stop", unit);
-    HostFile.must(host, DataDirectoryScripts.moveLearnerAside(paths));
+    runChecked(host, "stopping " + unit, Command.of("systemctl", "stop", unit).asRoot());
+    runChecked(
+        host, "moving the learner's data aside", DataDirectoryScripts.moveLearnerAside(paths));
   }
 
   @Override
@@ -182,9 +184,5 @@ public final class SystemdJoin implements Start {
   public void undo() {
     clear();
     dropIn.remove();
-  }
-
-  private void systemctl(String... arguments) {
-    HostFile.must(host, Command.of("systemctl", arguments).asRoot());
   }
 }

@@ -124,10 +124,10 @@ public final class SystemdOwnData implements Restoration {
 
   @Override
   public void carryOut(RunContext run) {
-    UnitStartBlock guard = new UnitStartBlock(host, seen.name());
+    UnitStartBlock startBlock = new UnitStartBlock(host, seen.name());
     if (!inPlace()) {
       order.gate().pass(run, List.of(stopping()));
-      run.change(stopping(), () -> guard.stop(paths, run));
+      run.change(stopping(), () -> startBlock.stop(paths, run));
       if (isToBeCopied()) {
         OwnDataCopy copy = new OwnDataCopy(host, paths, swap);
         run.change(copying(), () -> copy.make(run));
@@ -135,7 +135,7 @@ public final class SystemdOwnData implements Restoration {
       }
       swap.carryOut(run);
     }
-    run.change(starting(), guard::start);
+    run.change(starting(), startBlock::start);
   }
 
   private String forcedUnit() {

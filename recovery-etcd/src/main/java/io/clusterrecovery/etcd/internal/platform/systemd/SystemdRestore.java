@@ -1,7 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Change;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -9,7 +10,6 @@ import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.PeerNameRules;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
@@ -97,14 +97,14 @@ public final class SystemdRestore implements Restoration {
 
   @Override
   public void carryOut(RunContext run) {
-    UnitStartBlock guard = new UnitStartBlock(host, unit);
+    UnitStartBlock startBlock = new UnitStartBlock(host, unit);
     if (!inPlace()) {
       aside.restore(run);
       order.gate().pass(run, List.of(stopping()));
-      run.change(stopping(), () -> guard.stop(paths, run));
+      run.change(stopping(), () -> startBlock.stop(paths, run));
       aside.moveIn(run);
     }
-    run.change(starting(), guard::start);
+    run.change(starting(), startBlock::start);
   }
 
   @Override
@@ -114,9 +114,10 @@ public final class SystemdRestore implements Restoration {
 
   static List<String> logged(RemoteHost host, String unit, List<String> phrases) {
     String lines = String.join("\n", phrases);
-    Command script =
-        Command.of("sh", "-c", DataDirectoryScripts.LOGGED, "sh", unit, lines).asRoot();
-    return HostFile.must(host, script).out().lines().toList();
+    return runScript(host, "reading etcd's log", DataDirectoryScripts.LOGGED, unit, lines)
+        .out()
+        .lines()
+        .toList();
   }
 
   @Override

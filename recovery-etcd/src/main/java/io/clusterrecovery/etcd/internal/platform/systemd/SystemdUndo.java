@@ -75,10 +75,10 @@ public final class SystemdUndo {
     }
     long stopped = users.etcdIsStopped();
     data.carryOut(run);
-    UnitStartBlock guard = new UnitStartBlock(host, unit);
-    guard.lift();
+    UnitStartBlock startBlock = new UnitStartBlock(host, unit);
+    startBlock.lift();
     if (starts) {
-      run.change(start(), guard::start);
+      run.change(start(), startBlock::start);
       users.carryOut(stopped, run);
     }
     data.dropAside();

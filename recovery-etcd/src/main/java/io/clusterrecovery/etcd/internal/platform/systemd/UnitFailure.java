@@ -1,9 +1,9 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.Optional;
 
 /** Why the etcd of a unit does not come up. */
@@ -27,7 +27,7 @@ final class UnitFailure {
   /** {@return the state of the unit and its last words; empty as long as etcd may come up} */
   static Optional<String> of(RemoteHost host, String unit) {
     CommandResult result =
-        host.run(Command.of("sh", "-c", FAILURE, "sh", unit).asRoot().limit(HostData.LOOK_LIMIT));
+        host.run(HostScripts.sh(FAILURE, unit).asRoot().limit(HostData.LOOK_LIMIT));
     return Optional.of(result.text()).filter(text -> !text.isEmpty());
   }
 }

@@ -1,11 +1,11 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import java.util.Optional;
 
@@ -65,7 +65,7 @@ final class UnitFence {
   }
 
   private static void lift(RemoteHost host, String unit, String how) {
-    HostFile.must(host, Command.of("sh", "-c", LIFT, "sh", unit, dropIn(unit), how).asRoot());
+    runScript(host, "lifting the fence of " + unit, LIFT, unit, dropIn(unit), how);
   }
 
   static String service(String unit) {

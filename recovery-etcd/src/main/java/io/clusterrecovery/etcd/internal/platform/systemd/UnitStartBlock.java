@@ -1,17 +1,18 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
+import io.clusterrecovery.internal.shared.HostCommands;
 
 /**
- * Keeps a unit from starting while its data is copied or moved: an API server that fails without
- * etcd, and that systemd starts again, would start etcd as well. The drop-in is below {@code /run},
- * so after a reboot etcd starts as always, with its old data.
+ * Blocks the start of etcd's unit while its data is copied or moved. Otherwise systemd would start
+ * etcd as a dependency each time it restarts the failing API server. The drop-in is below {@code
+ * /run}, so after a reboot etcd starts as always, with its old data.
  */
 record UnitStartBlock(RemoteHost host, String unit) {
   /** Argument: the drop-in. Its condition is that it does not exist itself. */
@@ -46,22 +47,25 @@ record UnitStartBlock(RemoteHost host, String unit) {
 
   /** Stops an etcd without quorum until it is started or the guard is lifted. */
   void stop(RestorePaths paths, RunContext run) {
-    HostFile.must(host, DataDirectoryScripts.noteUnit(unit, paths.unitState()));
-    script(INSTALL);
+    runChecked(
+        host,
+        "recording the state of " + unit,
+        DataDirectoryScripts.noteUnit(unit, paths.unitState()));
+    runScript("blocking the start of " + unit, INSTALL);
     SystemdStop.withoutQuorum(unit, host, run);
   }
 
   void lift() {
-    script(LIFT);
+    runScript("unblocking the start of " + unit, LIFT);
   }
 
   /** Starts the unit, whether it was guarded or not. */
   void start() {
-    script(START);
+    runScript("starting " + unit, START);
   }
 
-  private void script(String script) {
-    HostFile.must(host, Command.of("sh", "-c", script, "sh", dropIn(), unit).asRoot());
+  private void runScript(String action, String script) {
+    HostCommands.runScript(host, action, script, dropIn(), unit);
   }
 
   private String dropIn() {

@@ -1,10 +1,10 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import java.util.Optional;
 
@@ -37,8 +37,15 @@ final class UnloadedEdit {
 
   /** {@return why the unit must not be used, if it has such an edit} */
   static Optional<Refusal> refusal(RemoteHost host, EtcdUnit unit) {
-    Command look = Command.of("sh", "-c", SCRIPT, "sh", UnitFence.service(unit.name())).asRoot();
-    if (!unit.exists() || HostFile.must(host, look).out().lines().noneMatch(UnloadedEdit::isEdit)) {
+    if (!unit.exists()
+        || runScript(
+                host,
+                "the check for edits that systemd has not loaded",
+                SCRIPT,
+                UnitFence.service(unit.name()))
+            .out()
+            .lines()
+            .noneMatch(UnloadedEdit::isEdit)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -1,8 +1,4 @@
-/**
- * etcd in a unit of systemd.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** etcd in a unit of systemd. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.platform.systemd;
 

@@ -119,7 +119,7 @@ class InterruptedCopyIT {
   private static CompletableFuture<?> start(SshHost on, String script, String to) {
     return Concurrently.start(
         () -> {
-          CopyLock.run(on, script, DATA, to);
+          CopyLock.run(on, "copying etcd's data", script, DATA, to);
           return true;
         });
   }

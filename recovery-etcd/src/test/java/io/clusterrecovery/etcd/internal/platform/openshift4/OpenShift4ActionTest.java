@@ -28,8 +28,9 @@ class OpenShift4ActionTest {
 
   @ParameterizedTest
   @MethodSource
-  void left_fromWhatWasSeen_isWhatIsLeft(Seen seen, boolean inPlace, List<OpenShift4Action> moves) {
-    assertThat(OpenShift4Action.left(seen)).isEqualTo(moves);
+  void left_fromWhatWasSeen_isWhatIsLeft(
+      Seen seen, boolean inPlace, List<OpenShift4Action> actions) {
+    assertThat(OpenShift4Action.left(seen)).isEqualTo(actions);
     assertThat(seen.inPlace()).isEqualTo(inPlace);
   }
 
@@ -80,8 +81,8 @@ class OpenShift4ActionTest {
         row(seen(OWN_DATA, usual, "moved kubelet data"), true));
   }
 
-  private static Arguments row(Seen seen, boolean inPlace, OpenShift4Action... moves) {
-    return Arguments.of(seen, inPlace, List.of(moves));
+  private static Arguments row(Seen seen, boolean inPlace, OpenShift4Action... actions) {
+    return Arguments.of(seen, inPlace, List.of(actions));
   }
 
   private static Seen seen(OpenShift4Source source, Kind pod, String words) {

@@ -25,8 +25,8 @@ class OpenShift41ActionTest {
   @ParameterizedTest
   @MethodSource
   void left_fromWhatWasSeen_isWhatIsLeft(
-      OpenShift41Seen seen, Script script, Stage stage, List<OpenShift41Action> moves) {
-    assertThat(OpenShift41Action.left(seen.facts(), script, stage)).isEqualTo(moves);
+      OpenShift41Seen seen, Script script, Stage stage, List<OpenShift41Action> actions) {
+    assertThat(OpenShift41Action.left(seen.facts(), script, stage)).isEqualTo(actions);
   }
 
   static Stream<Arguments> left_fromWhatWasSeen_isWhatIsLeft() {

@@ -24,9 +24,9 @@ class OpenShift41UndoActionTest {
   @ParameterizedTest
   @MethodSource
   void left_fromWhatWasSeen_isWhatIsLeft(
-      OpenShift41Seen seen, int told, Undo.Stage stage, List<OpenShift41UndoAction> moves) {
+      OpenShift41Seen seen, int told, Undo.Stage stage, List<OpenShift41UndoAction> actions) {
     RestoreScriptJob.Seen script = ended(told);
-    assertThat(OpenShift41UndoAction.left(seen.facts(), script, true)).isEqualTo(moves);
+    assertThat(OpenShift41UndoAction.left(seen.facts(), script, true)).isEqualTo(actions);
     assertThat(OpenShift41UndoAction.stage(seen.facts(), script)).isEqualTo(stage);
   }
 

@@ -4,10 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.etcd.IssuedCertificate;
 import io.clusterrecovery.etcd.internal.host.PeerCertificate;
-import java.io.ByteArrayInputStream;
+import io.clusterrecovery.internal.shared.Certificates;
 import java.io.IOException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
@@ -47,10 +46,7 @@ final class IssuedCertificates {
     try {
       JsonNode request = JSON.readTree(Base64.getDecoder().decode(line));
       byte[] pem = Base64.getDecoder().decode(request.path("status").path("certificate").asText());
-      X509Certificate certificate =
-          (X509Certificate)
-              CertificateFactory.getInstance("X.509")
-                  .generateCertificate(new ByteArrayInputStream(pem));
+      X509Certificate certificate = Certificates.first(pem);
       return Optional.of(
           new IssuedCertificate(
               request.path("metadata").path("name").asText(),

@@ -9,6 +9,7 @@ import io.clusterrecovery.SignerPods;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.IssuedCertificate;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
+import io.clusterrecovery.internal.shared.InnerSteps;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,38 +77,19 @@ final class SignerExecution {
 
   /** An interrupt waits until that is done; another one does not. */
   RuntimeException closedAfter(RuntimeException failure) {
-    boolean interrupted = Thread.interrupted();
-    try {
-      close();
-      return failure;
-    } catch (RecoveryException e) {
-      return both(failure, e);
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    return InnerSteps.cleanUpAfter(
+        failure, run, this::close, (one, two) -> both(one, two, failure));
   }
 
-  private RecoveryException both(RuntimeException failure, RecoveryException second) {
-    RecoveryException first =
-        failure instanceof RecoveryException told
-            ? told
-            : run.failure(
-                Code.UNEXPECTED,
-                "An unexpected error occurred: " + FailureText.of(failure) + ".",
-                "Look at the cause in the log of your program.",
-                failure);
-    RecoveryException both =
-        run.failure(
-            first.code(),
-            "%s In addition, the signer on %s could not be deleted: %s"
-                .formatted(first.found(), where(), FailureText.of(second) + "."),
-            "%s Run the step again: that also deletes the signer's pod. If you do not, the kubelet stops the pod %d min after its start."
-                .formatted(first.next(), settings.life().toMinutes()),
-            failure);
-    both.addSuppressed(second);
-    return both;
+  private RecoveryException both(
+      RecoveryException first, RecoveryException second, RuntimeException failure) {
+    return run.failure(
+        first.code(),
+        "%s In addition, the signer on %s could not be deleted: %s"
+            .formatted(first.found(), where(), FailureText.of(second) + "."),
+        "%s Run the step again: that also deletes the signer's pod. If you do not, the kubelet stops the pod %d min after its start."
+            .formatted(first.next(), settings.life().toMinutes()),
+        failure);
   }
 
   /** What cannot be listed must not keep the signer running. */

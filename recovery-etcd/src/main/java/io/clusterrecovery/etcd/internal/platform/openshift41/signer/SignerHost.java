@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41.signer;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
@@ -9,7 +11,6 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.IssuedCertificate;
 import io.clusterrecovery.etcd.internal.host.HostData;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ListeningPorts;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Facts;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
@@ -54,14 +55,18 @@ record SignerHost(RemoteHost host) {
 
   boolean listens() {
     Command ports = Command.of("ss", "-ltn").limit(HostData.LOOK_LIMIT);
-    return ListeningPorts.parse(HostFile.must(host, ports).out()).has(SignerSettings.PORT);
+    return ListeningPorts.parse(runChecked(host, "the check of the signer's port", ports).out())
+        .has(SignerSettings.PORT);
   }
 
   /** What the process that listens has issued. */
   List<IssuedCertificate> issued() {
-    Command look =
-        Command.of("sh", "-c", IssuedCertificates.SCRIPT, "sh", String.valueOf(SignerSettings.PORT))
-            .asRoot();
-    return IssuedCertificates.parse(HostFile.must(host, look).out());
+    return IssuedCertificates.parse(
+        runScript(
+                host,
+                "listing the signer's certificates",
+                IssuedCertificates.SCRIPT,
+                String.valueOf(SignerSettings.PORT))
+            .out());
   }
 }

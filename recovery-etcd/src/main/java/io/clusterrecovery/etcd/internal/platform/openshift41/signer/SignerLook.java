@@ -1,12 +1,14 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41.signer;
 
-import io.clusterrecovery.Command;
+import static io.clusterrecovery.etcd.internal.host.HostAnswers.after;
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.SignerPods;
-import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.ListeningPorts;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,10 +56,13 @@ record SignerLook(
   }
 
   static SignerLook at(SignerSettings settings, RunContext run) {
-    List<String> arguments = new ArrayList<>(List.of("-c", LOOK, "sh", settings.registryConfig()));
+    List<String> arguments = new ArrayList<>(List.of(settings.registryConfig()));
     arguments.addAll(settings.kubeconfigs());
     String printed =
-        HostFile.must(settings.host(), Command.of("sh", arguments.toArray(String[]::new)).asRoot())
+        runChecked(
+                settings.host(),
+                "the check of what the signer needs",
+                HostScripts.sh(LOOK, arguments).asRoot())
             .out();
     try {
       return parse(printed, settings.pods().find(run), "");
@@ -68,18 +73,10 @@ record SignerLook(
 
   static SignerLook parse(String printed, Optional<SignerPods.Pod> pod, String silence) {
     return new SignerLook(
-        values("there ", printed).stream().collect(Collectors.toSet()),
-        values("kubeconfig ", printed),
+        after("there ", printed.lines().toList()).stream().collect(Collectors.toSet()),
+        after("kubeconfig ", printed.lines().toList()),
         ListeningPorts.parse(printed).has(SignerSettings.PORT),
         pod,
         silence);
-  }
-
-  private static List<String> values(String key, String printed) {
-    return printed
-        .lines()
-        .filter(line -> line.startsWith(key))
-        .map(line -> line.substring(key.length()))
-        .toList();
   }
 }

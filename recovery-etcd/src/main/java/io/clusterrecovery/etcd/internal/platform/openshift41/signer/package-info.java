@@ -1,8 +1,4 @@
-/**
- * The service that signs certificates for new masters of OpenShift 4.1.
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
- */
+/** The service that signs certificates for new masters of OpenShift 4.1. */
 @NullMarked
 package io.clusterrecovery.etcd.internal.platform.openshift41.signer;
 

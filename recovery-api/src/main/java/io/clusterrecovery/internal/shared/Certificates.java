@@ -1,0 +1,30 @@
+package io.clusterrecovery.internal.shared;
+
+import java.io.ByteArrayInputStream;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.List;
+
+/** Parses X.509 certificates in PEM or DER. It does not verify them. */
+public final class Certificates {
+  private Certificates() {}
+
+  /** {@return the first certificate} The rest of the input, such as a key, is not read. */
+  public static X509Certificate first(byte[] encoded) throws CertificateException {
+    return (X509Certificate) factory().generateCertificate(new ByteArrayInputStream(encoded));
+  }
+
+  /** {@return all certificates of a bundle, at least one} */
+  public static List<X509Certificate> all(byte[] encoded) throws CertificateException {
+    var all = factory().generateCertificates(new ByteArrayInputStream(encoded));
+    if (all.isEmpty()) {
+      throw new CertificateException("no certificate found");
+    }
+    return all.stream().map(X509Certificate.class::cast).toList();
+  }
+
+  private static CertificateFactory factory() throws CertificateException {
+    return CertificateFactory.getInstance("X.509");
+  }
+}

@@ -1,0 +1,78 @@
+package io.clusterrecovery.internal.shared;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.TimedOutException;
+import java.util.List;
+
+/**
+ * Runs commands that must succeed. A failure names the action, such as "copying etcd's data",
+ * because the first line of a script tells the operator nothing.
+ */
+public final class HostCommands {
+  private HostCommands() {}
+
+  /** Runs a script with {@code sh} as root, and checks it as {@link #runChecked} does. */
+  public static CommandResult runScript(
+      RemoteHost host, String action, String script, String... arguments) {
+    return runChecked(host, action, HostScripts.sh(script, arguments).asRoot());
+  }
+
+  /**
+   * Runs a command.
+   *
+   * @param action a phrase that fits into "On the host, … failed"
+   * @return a result with exit status 0 and the complete output
+   */
+  public static CommandResult runChecked(RemoteHost host, String action, Command command) {
+    CommandResult result = run(host, action, command);
+    if (!result.succeeded()) {
+      throw failed(host, action, result);
+    }
+    if (result.dropped() > 0) {
+      throw new StepFailedException(
+          Code.FILE_TOO_LARGE,
+          "On %s, %s printed %d bytes more than the SDK keeps, so its output is incomplete."
+              .formatted(host.name(), action, result.dropped()),
+          List.of(),
+          "nothing",
+          "Find out on that host why the command prints so much, then run the step again.",
+          null);
+    }
+    return result;
+  }
+
+  /** {@return the failure of an action whose command ended with this result} */
+  public static StepFailedException failed(RemoteHost host, String action, CommandResult result) {
+    return new StepFailedException(
+        Code.COMMAND_FAILED,
+        "On %s, %s failed with %s.".formatted(host.name(), action, result.summary()),
+        List.of(),
+        action,
+        "Correct the cause on that host, then run the step again.",
+        null);
+  }
+
+  /**
+   * A host knows only the command. Where its failure quotes the command, the action replaces it.
+   */
+  private static CommandResult run(RemoteHost host, String action, Command command) {
+    try {
+      return host.run(command);
+    } catch (StepFailedException e) {
+      String found = e.found().replace(command.toString(), action);
+      throw found.equals(e.found())
+          ? e
+          : new StepFailedException(e.code(), found, e.changed(), e.unknown(), e.next(), e);
+    } catch (TimedOutException e) {
+      String awaited = e.waitingFor().replace(command.toString(), action);
+      throw awaited.equals(e.waitingFor())
+          ? e
+          : new TimedOutException(
+              awaited, e.limit(), e.found(), e.changed(), e.unknown(), e.next(), e);
+    }
+  }
+}

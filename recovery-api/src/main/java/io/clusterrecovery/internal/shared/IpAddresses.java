@@ -1,0 +1,49 @@
+package io.clusterrecovery.internal.shared;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Parses IP addresses, and never asks a resolver. Like Kubernetes and etcd, it rejects the short
+ * forms and leading zeros of IPv4 that Java accepts. An IPv4-mapped address becomes IPv4.
+ */
+public final class IpAddresses {
+  private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+  private static final Pattern V4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
+  private static final Pattern LIKE_V6 = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F:.]*");
+
+  private IpAddresses() {}
+
+  public static boolean isIpv4(String text) {
+    return V4.matcher(text).matches();
+  }
+
+  /** {@return the address, if the text is one without brackets, zone and port} */
+  public static Optional<InetAddress> parse(String text) {
+    boolean v6 = LIKE_V6.matcher(text).matches();
+    try {
+      // Java never looks up a text in brackets.
+      return v6 || isIpv4(text)
+          ? Optional.of(InetAddress.getByName(v6 ? "[" + text + "]" : text))
+          : Optional.empty();
+    } catch (UnknownHostException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** {@return the address, if the host of a URL is one} Brackets and a zone are ignored. */
+  public static Optional<InetAddress> parseHost(String host) {
+    return parse(host.contains(":") ? host.replaceAll("^\\[|%.*|]$", "") : host);
+  }
+
+  /** {@return the address, if there are 4 or 16 bytes} */
+  public static Optional<InetAddress> of(byte[] bytes) {
+    try {
+      return Optional.of(InetAddress.getByAddress(bytes));
+    } catch (UnknownHostException e) {
+      return Optional.empty();
+    }
+  }
+}
