@@ -5,28 +5,49 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javassist.ClassPool;
+import javassist.bytecode.ConstPool;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every refusal and failure advises something. The table {@code advice.txt} names the tests that do
- * what is advised, and tells why there is none for the rest.
+ * Every refusal and failure advises something, and the advice can be followed: the calls that it
+ * names exist, and a test makes them. The table {@code advice.txt} names the tests that meet a
+ * refusal and do what it advises, and tells why there is none for the rest.
  */
 class AdviceTest {
   private static final String BASE = "io.clusterrecovery";
   private static final List<String> REFUSAL = List.of("Code", "String", "String");
+
+  /** A call as advice writes it, such as {@code acceptAlias()} or {@code lost(…)}. */
+  private static final Pattern CALL = Pattern.compile("(?<![\\w$-])([a-z][A-Za-z0-9]+)\\((?!s\\))");
+
+  private static final JavaClasses CLASSES =
+      new ClassFileImporter()
+          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .importPackages(BASE);
 
   /** One class with what it says, and the tests that do it. */
   private record Row(String refuser, List<String> tests) {
@@ -46,23 +67,98 @@ class AdviceTest {
   }
 
   @Test
-  void table_namesTestsThatExist() throws IOException {
-    Set<String> tests = tests();
+  void table_eachRowWithTests_hasOneThatExpectsAFailureOfThatClass() throws IOException {
+    Map<String, String> tests = testSources();
+    List<Row> tested = rows().stream().filter(row -> !row.tests().isEmpty()).toList();
 
-    assertThat(rows()).anyMatch(row -> !row.tests().isEmpty());
-    assertThat(rows())
-        .allSatisfy(row -> assertThat(tests).as(row.refuser()).containsAll(row.tests()));
+    assertThat(tested).isNotEmpty();
+    assertThat(tests.keySet())
+        .containsAll(tested.stream().flatMap(row -> row.tests().stream()).toList());
+    assertThat(tested)
+        .filteredOn(row -> row.tests().stream().noneMatch(test -> expects(tests.get(test), row)))
+        .as("rows whose tests neither name a code of the class nor quote it")
+        .isEmpty();
+  }
+
+  @Test
+  void advice_eachCallThatItNames_isPublicAndMadeByATest() throws IOException {
+    Set<String> offered =
+        CLASSES.stream()
+            .filter(type -> !type.getPackageName().contains(".internal"))
+            .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
+            .flatMap(type -> type.getMethods().stream())
+            .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+            .map(JavaMethod::getName)
+            .collect(Collectors.toSet());
+    String tests = String.join("\n", testSources().values());
+    Map<String, String> advised = new TreeMap<>();
+    for (String refuser : refusers()) {
+      texts(refuser)
+          .flatMap(text -> CALL.matcher(text).results())
+          .forEach(call -> advised.put(call.group(1), refuser));
+    }
+
+    assertThat(advised).containsKey("acceptPublicZone");
+    assertThat(advised.entrySet())
+        .filteredOn(call -> !offered.contains(call.getKey()))
+        .as("advised calls that no public class has")
+        .isEmpty();
+    assertThat(advised.entrySet())
+        .filteredOn(
+            call ->
+                !tests.contains("." + call.getKey() + "(") && !tests.contains("::" + call.getKey()))
+        .as("advised calls that no test makes")
+        .isEmpty();
+  }
+
+  private static boolean expects(@Nullable String test, Row row) {
+    String source = requireNonNull(test);
+    return codes(row.refuser()).stream().anyMatch(source::contains)
+        || texts(row.refuser()).flatMap(AdviceTest::phrases).anyMatch(source::contains);
+  }
+
+  /** Each three words in a row that are long enough to be no chance. */
+  private static Stream<String> phrases(String text) {
+    List<String> words = List.of(text.split("[,.]? ", -1));
+    return IntStream.rangeClosed(3, words.size())
+        .mapToObj(end -> String.join(" ", words.subList(end - 3, end)))
+        .filter(phrase -> phrase.length() >= 13);
+  }
+
+  /** Empty for a class that passes the codes of others on. */
+  private static Set<String> codes(String refuser) {
+    return withNested(refuser)
+        .flatMap(type -> type.getFieldAccessesFromSelf().stream())
+        .filter(access -> access.getTargetOwner().isEquivalentTo(Code.class))
+        .map(access -> access.getTarget().getName())
+        .collect(Collectors.toSet());
+  }
+
+  /** The texts in its class files, except scripts for hosts and regular expressions. */
+  private static Stream<String> texts(String refuser) {
+    return withNested(refuser)
+        .map(type -> ClassPool.getDefault().getOrNull(type.getName()))
+        .map(type -> type.getClassFile2().getConstPool())
+        .flatMap(
+            pool ->
+                IntStream.range(1, pool.getSize())
+                    .filter(index -> pool.getTag(index) == ConstPool.CONST_String)
+                    .mapToObj(pool::getStringInfo))
+        .filter(text -> text.contains(" ") && !text.matches("(?s).*[\\n\\\\|].*"));
+  }
+
+  private static Stream<JavaClass> withNested(String refuser) {
+    String name = BASE + "." + refuser;
+    return CLASSES.stream()
+        .filter(type -> type.getName().equals(name) || type.getName().startsWith(name + "$"));
   }
 
   private static Set<String> refusers() {
-    return new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages(BASE)
-            .stream()
-            .filter(type -> !type.getPackageName().startsWith(BASE + ".testkit"))
-            .filter(AdviceTest::refuses)
-            .map(type -> type.getName().substring(BASE.length() + 1).replaceFirst("\\$.*", ""))
-            .collect(Collectors.toCollection(TreeSet::new));
+    return CLASSES.stream()
+        .filter(type -> !type.getPackageName().startsWith(BASE + ".testkit"))
+        .filter(AdviceTest::refuses)
+        .map(type -> type.getName().substring(BASE.length() + 1).replaceFirst("\\$.*", ""))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Whether it hands a code, the finding and the advice to something. */
@@ -83,26 +179,17 @@ class AdviceTest {
     }
   }
 
-  private static Set<String> tests() throws IOException {
-    try (Stream<Path> modules = Files.walk(Path.of("../.."), 2)) {
-      return modules
-          .map(module -> module.resolve("src/test/java"))
-          .filter(Files::isDirectory)
-          .flatMap(AdviceTest::classes)
-          .collect(Collectors.toSet());
+  /** The text of each test class, by its simple name. */
+  private static Map<String, String> testSources() throws IOException {
+    Map<String, String> sources = new HashMap<>();
+    for (String module : List.of("api", "ssh", "etcd", "k8s", "aws", "site", "cli", "drill")) {
+      try (Stream<Path> files = Files.walk(Checkout.module(module).resolve("src/test/java"))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          String name = file.getFileName().toString().replace(".java", "");
+          sources.merge(name, Files.readString(file), String::concat);
+        }
+      }
     }
-  }
-
-  private static Stream<String> classes(Path sources) {
-    try (Stream<Path> files = Files.walk(sources)) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(file -> file.endsWith(".java"))
-          .map(file -> file.replaceFirst("\\.java$", ""))
-          .toList()
-          .stream();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return sources;
   }
 }

@@ -2,35 +2,76 @@ package io.clusterrecovery.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.regex.MatchResult;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The comment of a large package lists its classes in the order in which they work. */
+/**
+ * The comment of a large package lists its classes in an order in which they can be read: each
+ * class comes after one that uses it, unless it is used from outside the package.
+ */
 class ReadingOrderTest {
   private static final Pattern LISTED = Pattern.compile("<li>\\{@link (\\w+)}");
 
+  private static final JavaClasses CLASSES =
+      new ClassFileImporter()
+          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .importPackages("io.clusterrecovery.etcd", "io.clusterrecovery.k8s");
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "recovery-etcd/src/main/java/io/clusterrecovery/etcd/internal/restore",
-        "recovery-etcd/src/main/java/io/clusterrecovery/etcd/internal/growth",
-        "recovery-k8s/src/main/java/io/clusterrecovery/k8s/internal/csr"
-      })
-  void packageInfo_listsEachClassOnce(String folder) throws IOException {
-    Path sources = Checkout.file(folder);
+  @CsvSource({"etcd, restore", "etcd, growth", "k8s, csr"})
+  void packageInfo_listsEachClassOnceAndAfterOneThatUsesIt(String module, String topic)
+      throws IOException {
+    String name = "io.clusterrecovery.%s.internal.%s".formatted(module, topic);
+    Path sources = Checkout.module(module).resolve("src/main/java/" + name.replace('.', '/'));
     String comment = Files.readString(sources.resolve("package-info.java"));
-    List<String> listed =
-        LISTED.matcher(comment).results().map((MatchResult found) -> found.group(1)).toList();
+    List<String> listed = LISTED.matcher(comment).results().map(found -> found.group(1)).toList();
 
     assertThat(listed).containsExactlyInAnyOrderElementsOf(classes(sources));
+    assertThat(tooEarly(name, listed)).as("listed before all classes that use them").isEmpty();
+    List<String> backwards = new ArrayList<>(listed);
+    Collections.reverse(backwards);
+    assertThat(tooEarly(name, backwards)).as("the same, in the list read backwards").isNotEmpty();
+  }
+
+  private static List<String> tooEarly(String inPackage, List<String> listed) {
+    List<String> early = new ArrayList<>();
+    for (int i = 0; i < listed.size(); i++) {
+      List<String> unread =
+          listed.subList(i, listed.size()).stream().map(each -> inPackage + "." + each).toList();
+      Set<String> users = users(unread.get(0));
+      if (unread.containsAll(users)) {
+        early.add(listed.get(i) + ", used by " + users);
+      }
+    }
+    return early;
+  }
+
+  /** Nested classes count as the class around them. */
+  private static Set<String> users(String type) {
+    return CLASSES.stream()
+        .filter(each -> outermost(each).equals(type))
+        .flatMap(each -> each.getDirectDependenciesToSelf().stream())
+        .map(dependency -> outermost(dependency.getOriginClass()))
+        .collect(Collectors.toSet());
+  }
+
+  private static String outermost(JavaClass type) {
+    return type.getName().replaceFirst("\\$.*", "");
   }
 
   private static List<String> classes(Path sources) throws IOException {

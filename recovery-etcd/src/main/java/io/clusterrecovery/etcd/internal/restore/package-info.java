@@ -19,11 +19,11 @@
  *   <li>{@link RevisionBump} decides by how much revisions are raised.
  *   <li>{@link RestoreRefusals} collects what speaks against the restore.
  *   <li>{@link RestoreRules} decides whether snapshot, names and members belong together.
- *   <li>{@link SnapshotFit} decides whether the snapshot is of this cluster, and new enough.
  *   <li>{@link ServingCheck} decides whether the restored etcd will serve.
  *   <li>{@link UnfinishedRestore} tells of an earlier restore that stopped half way.
  *   <li>{@link RestoreTime} says how long the restore takes.
  *   <li>{@link Comparison} asks the survivor what it says of the snapshot.
+ *   <li>{@link SnapshotFit} decides whether the snapshot is of this cluster, and new enough.
  *   <li>{@link RestoreLoss} tells what the snapshot does not hold.
  *   <li>{@link OwnDataAge} decides whether the survivor's own data is newer.
  *   <li>{@link OwnDataTrial} finds out whether that data could be restored instead.

@@ -1,18 +1,23 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.netty.handler.ssl.SslContext;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.Provider;
 import java.security.Security;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
+import org.bouncycastle.openssl.PEMEncryptor;
+import org.bouncycastle.openssl.jcajce.JcePEMEncryptorBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +98,27 @@ class EtcdTlsTest {
     host.lacks("/key");
 
     assertThat(cached.context()).isSameAs(first);
+  }
+
+  @Test
+  void connect_encryptedKeyRefusedAndTheAdviceFollowed_hasAClient() throws Exception {
+    KeyPair keys = ClientPems.keys("RSA");
+    Path certificate = file("client.crt", ClientPems.written(ClientPems.certificate("c", keys)));
+    PEMEncryptor password =
+        new JcePEMEncryptorBuilder("AES-128-CBC")
+            .setProvider(new BouncyCastleProvider())
+            .build("x".toCharArray());
+    Path key = file("client.key", ClientPems.traditional(keys.getPrivate(), password));
+    URI url = URI.create("https://127.0.0.1:1");
+    EtcdCluster.Builder etcd = EtcdCluster.at(url).tls(certificate, certificate, key);
+
+    assertThatThrownBy(() -> EtcdEndpoints.of(etcd.build()).connect(url))
+        .hasMessageContaining("keyPassword(secret)");
+
+    try (EtcdClient client =
+        EtcdEndpoints.of(etcd.keyPassword(Secret.of("x")).build()).connect(url)) {
+      assertThat(client).isNotNull();
+    }
   }
 
   private void replace(Path certificate, Path key) throws Exception {

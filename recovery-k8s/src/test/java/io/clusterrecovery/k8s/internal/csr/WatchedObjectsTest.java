@@ -113,6 +113,9 @@ class WatchedObjectsTest {
         List.of(document("ours"), RequestFixture.client("master-9").named("theirs").document()));
     requests.list();
     assertThat(known.all())
+        .extracting(CertificateRequest::name)
+        .containsExactlyInAnyOrder("ours", "theirs");
+    assertThat(known.all())
         .allSatisfy(
             r -> {
               boolean ours = r.node().equals("master-3");
