@@ -39,8 +39,8 @@
     <!-- bin/test runs the tests that need the lab, from one queue. -->
     <skipITs>true</skipITs>
     <lab.groups.excluded>full</lab.groups.excluded>
-    <!-- "released" leaves out the tests that need the jars of the released version. -->
-    <released.excluded>none</released.excluded>
+    <!-- Tests with this tag need jars that are built from git history. bin/test runs them. -->
+    <released.excluded>released</released.excluded>
   </properties>
 
   <dependencyManagement>
@@ -172,7 +172,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <excludedGroups>${released.excluded}</excludedGroups>
-          <argLine>-XX:+EnableDynamicAgentLoading -Xshare:auto</argLine>
+          <argLine>-XX:+EnableDynamicAgentLoading -Xshare:auto -XX:TieredStopAtLevel=1</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>

@@ -7,6 +7,7 @@ import io.clusterrecovery.RecoveryStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,9 +15,10 @@ import org.junit.jupiter.api.Test;
  * registers targets, the process is killed, all between any two looks. A seed that fails is shown,
  * and fails again.
  */
-// Takes about 60 s: it makes fifteen hundred histories.
+// Takes about 60 s: with all rounds, it makes fifteen hundred histories.
+@Tag("rounds")
 class FloorPropertyTest {
-  private static final int HISTORIES = 1_000;
+  private static final int HISTORIES = Boolean.getBoolean("allRounds") ? 1_000 : 100;
 
   @Test
   void update_anyHistory_neverTakesAGroupBelowItsFloor() {

@@ -17,14 +17,18 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files made to mislead, and files damaged at random. */
+@Tag("rounds")
 class SnapshotDamageTest {
   private static final Duration SOON = Duration.ofSeconds(20);
+
+  private static final int ROUNDS = Boolean.getBoolean("allRounds") ? 1000 : 100;
 
   @TempDir Path folder;
 
@@ -182,7 +186,8 @@ class SnapshotDamageTest {
   @Test
   void inspect_everyBitOfASmallFileFlipped_isFoundUnderATrailer() throws Exception {
     byte[] whole = BoltBytes.withTrailer(small(1024));
-    for (int place = 0; place < whole.length; place++) {
+    int stride = Boolean.getBoolean("allRounds") ? 1 : 7;
+    for (int place = 0; place < whole.length; place += stride) {
       byte[] damaged = whole.clone();
       damaged[place] ^= (byte) (1 << place % 8);
       assertThat(codeOf(damaged)).as("bit flipped in byte " + place).isNotEqualTo(Code.UNEXPECTED);
@@ -204,7 +209,7 @@ class SnapshotDamageTest {
     assertTimeoutPreemptively(
         Duration.ofMinutes(2),
         () -> {
-          for (int i = 0; i < 3000; i++) {
+          for (int i = 0; i < 3 * ROUNDS; i++) {
             codeOf(damaged(whole, random));
           }
         });
@@ -217,7 +222,7 @@ class SnapshotDamageTest {
     byte[] whole = small(BoltBytes.PAGE);
     SnapshotContents content = Snapshot.inspect(file(whole)).contents();
     int refused = 0;
-    for (int i = 0; i < 1000; i++) {
+    for (int i = 0; i < ROUNDS; i++) {
       ByteBuffer bytes = ByteBuffer.wrap(whole.clone()).order(ByteOrder.LITTLE_ENDIAN);
       int field = 24 + 8 * random.nextInt(6);
       long value = random.nextBoolean() ? random.nextLong() : random.nextInt(20);
@@ -233,7 +238,7 @@ class SnapshotDamageTest {
         refused++;
       }
     }
-    assertThat(refused).isGreaterThan(500);
+    assertThat(refused).isGreaterThan(ROUNDS / 2);
   }
 
   private static byte[] damaged(byte[] whole, Random random) {

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What goes wrong at each stage of a restore under systemd: a typed error, the old data there, and
  * a rollback that works. As the old data comes back each time, one host serves for all.
  */
-@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SystemdFaultsIT {
   private SystemdSurvivor left;

@@ -9,7 +9,6 @@ import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.Fault;
 import io.clusterrecovery.testkit.InjectedFault;
 import io.clusterrecovery.testkit.Lab;
-import io.clusterrecovery.testkit.LabExtension;
 import io.clusterrecovery.testkit.LabHost;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
@@ -22,16 +21,14 @@ import java.util.List;
 import java.util.Map;
 import okhttp3.Response;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An API server that only its own host reaches. */
 // Takes about 40 s: a kubelet has to become Ready.
+@ExtendWith(OneMaster.class)
 class ApiTunnelIT {
   private static final String HOST = "master-0";
-
-  @RegisterExtension
-  static final LabExtension LAB = LabExtension.of(Lab.builder().hosts(HOST).kubernetes(true));
 
   @TempDir Path dir;
 
@@ -46,7 +43,7 @@ class ApiTunnelIT {
       limitCalls(client, Duration.ofMinutes(1));
       try (SshHost ssh = LabSsh.to(lab, host)) {
         try (ApiTunnel tunnel = ApiTunnel.open(ssh, client)) {
-          assertThat(nodes(client)).containsExactly(HOST);
+          assertThat(nodes(client)).contains(HOST);
           assertThat(tunnel.lastFailure()).isEmpty();
           requireOperationsGoThrough(client);
           requireSessionRemade(host, client);
@@ -75,7 +72,7 @@ class ApiTunnelIT {
   private static void requireSessionRemade(LabHost host, ApiClient client)
       throws ApiException, IOException {
     host.inject(Fault.CONNECTIONS_CUT);
-    assertThat(nodes(client)).containsExactly(HOST);
+    assertThat(nodes(client)).contains(HOST);
   }
 
   /** The tunnel ends at 127.0.0.1, and the certificate holds that too: it is not what counts. */

@@ -15,23 +15,20 @@ import io.clusterrecovery.k8s.internal.api.RoleGiver;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.Fault;
 import io.clusterrecovery.testkit.Lab;
-import io.clusterrecovery.testkit.LabExtension;
 import io.clusterrecovery.testkit.LabHost;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** With a real API server and kubelet. */
 // Takes about 80 s: a kubelet has to become Ready.
+@ExtendWith(OneMaster.class)
 class ControlPlaneIT {
   private static final String NODES = "/api/v1/nodes";
   private static final DocumentedRole ROLE = DocumentedRole.of("control-plane-role.yaml");
-
-  @RegisterExtension
-  static final LabExtension LAB = LabExtension.of(Lab.builder().hosts("master-0").kubernetes(true));
 
   private static Lab lab;
   private static LabHost host;

@@ -24,17 +24,17 @@ import io.clusterrecovery.k8s.internal.cleaning.SignerPod;
 import io.clusterrecovery.k8s.internal.openshift.SignerManifestTest;
 import io.clusterrecovery.testkit.Fault;
 import io.clusterrecovery.testkit.Lab;
-import io.clusterrecovery.testkit.LabExtension;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** With OpenShift's own kinds of objects in a real API server. */
 // Takes about 90 s: a kubelet has to become Ready.
+@ExtendWith(OneMaster.class)
 class OpenShiftIT {
   private static final String NAMESPACE = "default";
   private static final String MACHINE =
@@ -55,9 +55,6 @@ class OpenShiftIT {
       """;
 
   private static final String SIGNER = SignerManifestTest.manifest("master-0");
-
-  @RegisterExtension
-  static final LabExtension LAB = LabExtension.of(Lab.builder().hosts("master-0").kubernetes(true));
 
   private static Lab lab;
   private static OpenShiftApis openShift;

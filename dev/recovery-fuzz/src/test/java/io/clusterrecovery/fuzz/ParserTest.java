@@ -5,13 +5,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each parser reads or refuses what is nearly right. A failure names the input. */
+@Tag("rounds")
 class ParserTest {
-  private static final int INPUTS = 1500;
+  private static final int INPUTS = Boolean.getBoolean("allRounds") ? 1500 : 150;
   private static final long SEED = 25;
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -14,21 +15,23 @@ import org.junit.jupiter.params.provider.EnumSource;
  * what they do. A seed that fails is shown, and fails again in the same way with {@code
  * -Dhistory=SEED}.
  */
-// Takes about 90 s: it makes as many histories as fit into a minute.
+// Takes about 90 s: with all rounds, it makes 1,500 histories.
+@Tag("rounds")
 class SimulatedRecoveryTest {
-  private static final Duration TIME = Duration.ofMinutes(1);
-  private static final int ENOUGH_TO_FIND = 1_000;
+  /** Only ends a run that hangs: a slow machine makes the same histories as a fast one. */
+  private static final Duration TIME = Duration.ofMinutes(20);
 
-  /** As many as two cores make in a minute; a faster machine makes the same ones. */
-  private static final int MOST = 1_500;
+  private static final int ENOUGH_TO_FIND = 1_000;
+  private static final int HISTORIES = Boolean.getBoolean("allRounds") ? 1_500 : 200;
 
   @Test
-  void histories_ofAMinute_keepWhatIsPromised() {
-    Optional<Long> wanted = Optional.ofNullable(Long.getLong("history"));
-    Histories histories = new Histories(wanted.orElse(0L), Set.of());
+  void histories_ofFixedSeeds_keepWhatIsPromised() {
+    Optional<Long> seed = Optional.ofNullable(Long.getLong("history"));
+    long count = seed.isPresent() ? 1 : HISTORIES;
+    Histories histories = new Histories(seed.orElse(0L), Set.of());
 
-    assertThat(histories.run(wanted.isPresent() ? 1 : MOST, TIME)).isEmpty();
-    assertThat(histories.done()).isPositive();
+    assertThat(histories.run(count, TIME)).isEmpty();
+    assertThat(histories.done()).isEqualTo(count);
   }
 
   @ParameterizedTest

@@ -28,13 +28,12 @@ record BuiltModule(Path folder) {
     return folder.getFileName().toString();
   }
 
-  /** Its test classes that need the lab, or sockets of their own. */
-  List<LabClass> labClasses() throws IOException {
+  List<LabClass> testClasses() throws IOException {
     Path sources = folder.resolve("src/test/java");
     try (Stream<Path> files = Files.walk(sources)) {
       return files
           .map(file -> sources.relativize(file).toString())
-          .filter(file -> file.endsWith("IT.java"))
+          .filter(file -> file.endsWith("IT.java") || file.endsWith("Test.java"))
           .sorted()
           .map(file -> file.replaceFirst("\\.java$", "").replace('/', '.'))
           .map(name -> new LabClass(this, name, source(name)))

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Runs test classes, each in a JVM of its own, which ends with this one. */
+/** Runs test classes, each batch in a JVM of its own, which ends with this one. */
 final class Forks implements AutoCloseable {
   /** A JVM that is told to end takes its lab down first. */
   private static final Duration END_LIMIT = Duration.ofMinutes(2);
@@ -20,7 +20,6 @@ final class Forks implements AutoCloseable {
   private static final Duration DUMP_LIMIT = Duration.ofSeconds(10);
 
   private final Path jvm;
-  private final List<String> excludedTags;
   private final Duration limit;
   private final Set<Process> running = ConcurrentHashMap.newKeySet();
   private boolean closed;
@@ -28,17 +27,18 @@ final class Forks implements AutoCloseable {
   /**
    * Takes what all classes have in common.
    *
-   * @param limit a class that takes longer has failed
+   * @param jvm starts the classes that need the lab
+   * @param limit a batch that takes longer has failed
    */
-  Forks(Path jvm, List<String> excludedTags, Duration limit) {
+  Forks(Path jvm, Duration limit) {
     this.jvm = jvm;
-    this.excludedTags = List.copyOf(excludedTags);
     this.limit = limit;
   }
 
   /** {@return whether there were tests, and all of them held} */
-  boolean run(LabClass each, Path output) throws IOException, InterruptedException {
-    List<String> command = command(each);
+  boolean run(Batch each, List<String> excludedTags, Path output)
+      throws IOException, InterruptedException {
+    List<String> command = command(each, excludedTags);
     Process process;
     synchronized (this) {
       if (closed) {
@@ -70,17 +70,22 @@ final class Forks implements AutoCloseable {
     return closed;
   }
 
-  private List<String> command(LabClass each) throws IOException {
-    List<String> command = new ArrayList<>(List.of(jvm.toString()));
-    // A JVM that lives as short as a test class gains nothing by the second compiler.
-    command.addAll(List.of("-XX:+EnableDynamicAgentLoading", "-XX:TieredStopAtLevel=1"));
+  private List<String> command(Batch each, List<String> excludedTags) throws IOException {
+    List<String> command = new ArrayList<>();
+    if (each.needsLab()) {
+      // A JVM that mostly waits for its lab gains nothing by the second compiler.
+      command.addAll(List.of(jvm.toString(), "-XX:TieredStopAtLevel=1"));
+    } else {
+      command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    }
+    command.addAll(List.of("-XX:+EnableDynamicAgentLoading", "-DallRounds=true"));
     command.add("-Dbasedir=" + each.module().folder());
     command.addAll(List.of("-cp", each.module().classPath() + ":" + console()));
     command.addAll(List.of("org.junit.platform.console.ConsoleLauncher", "execute"));
     command.addAll(List.of("--disable-banner", "--disable-ansi-colors", "--details=testfeed"));
     command.add("--fail-if-no-tests");
     excludedTags.forEach(tag -> command.add("--exclude-tag=" + tag));
-    command.add("--select-class=" + each.name());
+    each.classes().forEach(type -> command.add("--select-class=" + type.name()));
     return command;
   }
 

@@ -1,8 +1,8 @@
 package io.clusterrecovery.testkit.queue;
 
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A test class that waits for its turn.
@@ -10,7 +10,7 @@ import java.util.Map;
  * @param source its text
  */
 record LabClass(BuiltModule module, String name, String source) {
-  private static final double USUAL_SECONDS = 10;
+  private static final Pattern EXTENSION = Pattern.compile("(?m)^@ExtendWith\\((\\w+)\\.class\\)$");
 
   String simpleName() {
     return name.substring(name.lastIndexOf('.') + 1);
@@ -21,19 +21,17 @@ record LabClass(BuiltModule module, String name, String source) {
     return source.lines().anyMatch(("@Tag(\"" + tag + "\")")::equals);
   }
 
-  /**
-   * Puts those first that take longest, so that no long one is left alone at the end.
-   *
-   * @param lastTime the seconds that classes took in the last run, as far as there was one
-   */
-  static List<LabClass> longestFirst(List<LabClass> classes, Map<String, Double> lastTime) {
-    return classes.stream()
-        .sorted(Comparator.comparingDouble(each -> -each.expectedSeconds(lastTime)))
-        .toList();
+  boolean hasTestTagged(String tag) {
+    return source.lines().anyMatch(("  @Tag(\"" + tag + "\")")::equals);
   }
 
-  private double expectedSeconds(Map<String, Double> lastTime) {
-    return lastTime.getOrDefault(
-        name, Reason.in(source).map(reason -> (double) reason.seconds()).orElse(USUAL_SECONDS));
+  boolean needsLab() {
+    return name.endsWith("IT");
+  }
+
+  /** The extension that gives it a lab. Classes with the same one run in one JVM, and share it. */
+  Optional<String> sharedLab() {
+    Matcher extension = EXTENSION.matcher(source);
+    return needsLab() && extension.find() ? Optional.of(extension.group(1)) : Optional.empty();
   }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.tools.ToolProvider;
@@ -22,11 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** With small test classes that need no lab, compiled here, each in a JVM of its own. */
 class LabTestsTest {
   private static final Path JVM = Path.of(System.getProperty("java.home"), "bin", "java");
+  private static final Selection USUAL = new Selection(false, Set.of(), Set.of(), 1, 1);
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
   private final PrintStream screen = new PrintStream(written, true, StandardCharsets.UTF_8);
-  private final Forks forks = new Forks(JVM, List.of("full"), LIMIT);
+  private final Forks forks = new Forks(JVM, LIMIT);
 
   @TempDir Path root;
 
@@ -44,7 +46,7 @@ class LabTestsTest {
         "@Test void a() { mark(\"quick\"); } @Test @Tag(\"full\") void b() { mark(\"b\"); }");
     addTagged("LongIT", "@Test void a() { mark(\"long\"); }");
 
-    assertThat(new LabTests(root, List.of("full"), forks, screen).run(true)).isTrue();
+    assertThat(new LabTests(root, USUAL, forks, screen).run()).isTrue();
 
     assertThat(root.resolve("sample/quick")).exists();
     assertThat(root.resolve("sample/b")).doesNotExist();
@@ -57,7 +59,7 @@ class LabTestsTest {
     add("BadIT", "@Test void a() { throw new AssertionError(\"the reason\"); }");
     add("GoodIT", "@Test void a() { mark(\"good\"); }");
 
-    assertThat(new LabTests(root, List.of("full"), forks, screen).run(true)).isFalse();
+    assertThat(new LabTests(root, USUAL, forks, screen).run()).isFalse();
 
     assertThat(root.resolve("sample/good")).exists();
     assertThat(screen())
@@ -73,15 +75,15 @@ class LabTestsTest {
   void run_classWithoutTests_fails() throws Exception {
     add("EmptyIT", "");
 
-    assertThat(new LabTests(root, List.of("full"), forks, screen).run(true)).isFalse();
+    assertThat(new LabTests(root, USUAL, forks, screen).run()).isFalse();
   }
 
   @Test
   void run_classDoesNotEnd_isEndedAndFails() throws Exception {
     add("EndlessIT", "@Test void endless() throws Exception { Thread.currentThread().join(); }");
-    Forks impatient = new Forks(JVM, List.of("full"), Duration.ofSeconds(1));
+    Forks impatient = new Forks(JVM, Duration.ofSeconds(1));
 
-    assertThat(new LabTests(root, List.of("full"), impatient, screen).run(true)).isFalse();
+    assertThat(new LabTests(root, USUAL, impatient, screen).run()).isFalse();
 
     assertThat(root.resolve("sample/target/lab-tests/EndlessIT.txt"))
         .content()
@@ -93,7 +95,7 @@ class LabTestsTest {
     add("QuickIT", "@Test void a() { mark(\"quick\"); }");
     forks.close();
 
-    assertThat(new LabTests(root, List.of("full"), forks, screen).run(true)).isFalse();
+    assertThat(new LabTests(root, USUAL, forks, screen).run()).isFalse();
 
     assertThat(root.resolve("sample/quick")).doesNotExist();
     assertThat(screen()).doesNotContain("QuickIT");
@@ -119,7 +121,7 @@ class LabTestsTest {
 
   private boolean runQuick() {
     try {
-      return new LabTests(root, List.of("full"), forks, screen).run(true);
+      return new LabTests(root, USUAL, forks, screen).run();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }
@@ -127,6 +129,7 @@ class LabTestsTest {
 
   @Test
   void run_withoutLab_showsUnitTestsOnly() throws Exception {
+    Selection withoutLab = new Selection(false, Set.of("lab"), Set.of(), 1, 1);
     add("QuickIT", "@Test void a() { mark(\"quick\"); }");
     write("src/test/java/UnitTest.java", "class UnitTest {}");
     write(
@@ -134,10 +137,22 @@ class LabTestsTest {
         "<testsuite xmlns:xsi=\"x\" version=\"3.0\" name=\"UnitTest\" time=\"1,012.3\""
             + " tests=\"1\">");
 
-    assertThat(new LabTests(root, List.of("none"), forks, screen).run(false)).isTrue();
+    assertThat(new LabTests(root, withoutLab, forks, screen).run()).isTrue();
 
     assertThat(root.resolve("sample/quick")).doesNotExist();
     assertThat(screen()).contains("1012 s  UnitTest");
+  }
+
+  @Test
+  void run_classWithRounds_getsAllOfThem() throws Exception {
+    compile(
+        "GeneratedTest",
+        "@Tag(\"rounds\")\n",
+        "@Test void a() { mark(\"all-\" + Boolean.getBoolean(\"allRounds\")); }");
+
+    assertThat(new LabTests(root, USUAL, forks, screen).run()).isTrue();
+
+    assertThat(root.resolve("sample/all-true")).exists();
   }
 
   private void add(String name, String body) throws IOException {

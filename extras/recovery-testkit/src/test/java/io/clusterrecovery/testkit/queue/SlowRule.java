@@ -12,7 +12,7 @@ import java.util.Locale;
  * longer those classes took that say their time, and half as long again is chance.
  */
 final class SlowRule {
-  /** The tag of tests that are left out of the quick run. */
+  /** The tag of tests that are left out unless a run is asked for with {@code --full}. */
   static final String LONG = "full";
 
   private static final int LIMIT_SECONDS = 30;

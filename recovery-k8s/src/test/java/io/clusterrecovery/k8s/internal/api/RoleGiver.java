@@ -15,6 +15,7 @@ import io.kubernetes.client.openapi.ApiClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** Gives roles to users of a real cluster, who then have nothing else. */
@@ -25,9 +26,11 @@ public final class RoleGiver {
   /** Nobody else is given that: who may ask for it has the role. */
   private static final String MARKER = "/role-of-";
 
+  /** Test classes can share a cluster. */
+  private static final AtomicInteger GIVEN = new AtomicInteger();
+
   private final Path kubeconfig;
   private final KubeApi api;
-  private int given;
 
   public RoleGiver(Path kubeconfig) {
     this.kubeconfig = kubeconfig;
@@ -36,7 +39,7 @@ public final class RoleGiver {
 
   /** {@return a client of somebody new who has that role, once the API server knows of it} */
   public ApiClient give(DocumentedRole documented) {
-    String user = "operator-" + given++;
+    String user = "operator-" + GIVEN.getAndIncrement();
     JsonObject role = documented.role().deepCopy();
     role.getAsJsonObject("metadata").addProperty("name", user);
     JsonArray rules = role.getAsJsonArray("rules");

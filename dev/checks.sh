@@ -1,0 +1,91 @@
+# shellcheck shell=bash
+# The checks of bin/test that use the built SDK from outside. They run at the top of the checkout.
+
+# The projects that embed the SDK find it here, not in the user's own repository.
+repository=file://$PWD/target/repository
+snapshot=extras/recovery-cli/src/test/resources/snapshot.db.gz
+
+recover_processes() {
+  echo "Recovering three etcd processes, of which two are lost"
+  rm -rf target/quick-drill
+  bin/drill --processes --quiet --report target/quick-drill < /dev/null > target/quick-drill.log 2>&1 ||
+    { cat target/quick-drill.log && return 1; }
+  echo "The cluster was recovered. Report: target/quick-drill/report.html"
+}
+
+# Takes the linters from the PATH, else from conda-forge.
+lint() {
+  local tools=${XDG_CACHE_HOME:-$HOME/.cache}/cluster-recovery/linters-1 conda
+  local PATH=$PATH:$tools/bin
+  if ! type shellcheck actionlint > /dev/null 2>&1; then
+    conda=$(command -v micromamba mamba conda | head -n 1)
+    [ -z "$conda" ] || "$conda" create -q -y -p "$tools" --override-channels -c conda-forge \
+      shellcheck=0.11.0 actionlint=1.7.12 > /dev/null
+  fi
+  if type shellcheck actionlint > /dev/null 2>&1; then
+    dev/shellcheck && actionlint .github/workflows/*.yml
+  else
+    not_run+=("shellcheck and actionlint. Put both, or micromamba, on the PATH.")
+  fi
+}
+
+# A plain project that has only what was deployed. It runs on the class path and the module path.
+build_consumer() {
+  local project=recovery-examples/consumer target=recovery-examples/consumer/target
+  mvn -B -q -f "$project" "-Drecovery.repository=$repository" clean package &&
+    java -cp "$target/consumer-1.jar:$target/lib/*" example.CheckBackup "$snapshot" &&
+    java -cp "$target/consumer-1.jar:$target/lib/*" example.EachClient &&
+    java "@$project/module-path.txt" -p "$target/consumer-1.jar:$target/lib" -m consumer/example.EachClient
+}
+
+# The archive for other hosts, unpacked and used without a home, a locale or a place to write to.
+unpack_archive() {
+  local folder=target/dist
+  rm -rf "$folder" && bin/dist "$folder" && tar -xzf "$folder"/*.tar.gz -C "$folder" &&
+    (cd "$folder"/*/ && sha256sum --check --quiet SHA256SUMS) &&
+    env -i "PATH=$PATH" ${JAVA_HOME:+"JAVA_HOME=$JAVA_HOME"} TMPDIR=/nowhere \
+      "$folder"/*/bin/recover inspect "$snapshot"
+}
+
+# The archive's prompt answers with this Java: at its first start, and again with the class data
+# archive that the first start has made.
+ask_prompt() {
+  local java=$1 cache=$PWD/target/dist/cache
+  rm -rf "$cache"
+  ask_once "$java" "$cache" &&
+    timeout 120 sh -c "until ls $cache/cluster-recovery/shell-*.jsa 2> /dev/null; do sleep 0.2; done" &&
+    ask_once "$java" "$cache"
+}
+
+ask_once() {
+  echo '"answer " + EtcdCluster.at(URI.create("http://127.0.0.1:1")).build()' |
+    env -i "PATH=$PATH" "JAVA_HOME=$1" "XDG_CACHE_HOME=$2" target/dist/*/bin/shell |
+    grep '"answer etcd at '
+}
+
+# A project outside of this build, with versions that Spring Boot chooses.
+embed() {
+  mvn -B -ntp -f "$1" "-Drecovery.repository=$repository" \
+    "-Dlab.jvm=$PWD/extras/recovery-testkit/jvm/bin/java" clean verify
+}
+
+embed_older() {
+  local version=3.5.7
+  local older=$PWD/target/spring-boot-$version
+  mkdir -p "$older"
+  cp -r recovery-examples/spring-boot/src "$older"
+  sed "s|<version>4\.[0-9.]*</version>|<version>$version</version>|" \
+    recovery-examples/spring-boot/pom.xml > "$older/pom.xml"
+  embed "$older"
+}
+
+# JAVA25_HOME names the JDK. Else it is looked for where packages put theirs.
+test_on_jdk25() {
+  local java
+  for java in "${JAVA25_HOME:-/nowhere}"/bin/java /usr/lib/jvm/*-25-*/bin/java; do
+    [ -x "$java" ] || continue
+    ask_prompt "${java%/bin/java}" && mvn -B -ntp -T 2 "-Djvm=$java" test
+    return
+  done
+  echo "On another JDK: NOT RUN, there is none of version 25"
+}

@@ -1,0 +1,67 @@
+package io.clusterrecovery.testkit.queue;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Test classes that run in one JVM: one class, or those of a module that share a lab. */
+record Batch(List<LabClass> classes) {
+  private static final double USUAL_SECONDS = 10;
+
+  /** Keeps the order of the classes. */
+  static List<Batch> of(List<LabClass> classes) {
+    Map<String, List<LabClass>> byLab = new LinkedHashMap<>();
+    for (LabClass each : classes) {
+      String key = each.module().name() + "/" + each.sharedLab().orElse(each.name());
+      byLab.computeIfAbsent(key, any -> new ArrayList<>()).add(each);
+    }
+    return byLab.values().stream().map(Batch::new).toList();
+  }
+
+  /**
+   * Puts those first that take longest, so that no long one is left alone at the end.
+   *
+   * @param lastTime the seconds that batches took in the last run, as far as there was one
+   */
+  static List<Batch> longestFirst(List<Batch> batches, Map<String, Double> lastTime) {
+    return batches.stream()
+        .sorted(
+            Comparator.comparingDouble(
+                each -> -lastTime.getOrDefault(each.name(), each.declaredSeconds())))
+        .toList();
+  }
+
+  BuiltModule module() {
+    return classes.get(0).module();
+  }
+
+  boolean needsLab() {
+    return classes.get(0).needsLab();
+  }
+
+  /** The name of its class, or of the extension that holds the shared lab. */
+  String name() {
+    LabClass first = classes.get(0);
+    return classes.size() == 1 ? first.name() : first.sharedLab().orElseThrow();
+  }
+
+  String simpleName() {
+    return name().substring(name().lastIndexOf('.') + 1);
+  }
+
+  double declaredSeconds() {
+    return classes.stream()
+        .map(each -> Reason.in(each.source()).map(reason -> (double) reason.seconds()))
+        .mapToDouble(seconds -> seconds.orElse(USUAL_SECONDS))
+        .sum();
+  }
+
+  Optional<Reason> reason() {
+    return classes.size() == 1
+        ? Reason.in(classes.get(0).source())
+        : Optional.of(new Reason((int) declaredSeconds(), "its classes share a lab"));
+  }
+}

@@ -1,0 +1,89 @@
+package io.clusterrecovery.testkit.queue;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Decides which test classes a run has.
+ *
+ * @param full whether tests with the tag {@code full} run too
+ * @param without what this machine lacks: {@code lab}, {@code released}
+ * @param only simple names of the classes to run; empty for all
+ * @param shard which part of the classes runs, from 1 to {@code shards}
+ */
+record Selection(boolean full, Set<String> without, Set<String> only, int shard, int shards) {
+  /** The first shard also analyses the code and runs the quick tests, on both cores. */
+  private static final double SECONDS_BEFORE_THE_FIRST_SHARD = 1_200;
+
+  /** Reads the system properties that {@code bin/test} sets. */
+  static Selection ofSystemProperties() {
+    String[] shard = System.getProperty("shard", "1/1").split("/", -1);
+    return new Selection(
+        Boolean.getBoolean("full"),
+        words("without"),
+        words("only"),
+        Integer.parseInt(shard[0]),
+        Integer.parseInt(shard[1]));
+  }
+
+  private static Set<String> words(String property) {
+    return Arrays.stream(System.getProperty(property, "").split(" ", -1))
+        .filter(word -> !word.isEmpty())
+        .collect(Collectors.toSet());
+  }
+
+  /** Every machine gets the same shards: they depend only on the times that classes declare. */
+  List<Batch> batches(List<LabClass> classes) {
+    double[] seconds = new double[shards];
+    seconds[0] = SECONDS_BEFORE_THE_FIRST_SHARD;
+    List<Batch> mine = new ArrayList<>();
+    List<Batch> all = Batch.of(classes.stream().filter(this::includes).toList());
+    for (Batch batch : Batch.longestFirst(all, Map.of())) {
+      int shortest =
+          IntStream.range(0, shards)
+              .boxed()
+              .min(Comparator.comparingDouble(each -> seconds[each]))
+              .orElseThrow();
+      seconds[shortest] += batch.declaredSeconds();
+      if (shortest == shard - 1) {
+        mine.add(batch);
+      }
+    }
+    return mine;
+  }
+
+  /** A class that is asked for by name runs even if all of it is tagged {@code full}. */
+  List<String> excludedTags(Batch batch) {
+    List<String> tags = new ArrayList<>();
+    if (!full && batch.classes().stream().noneMatch(each -> each.isTagged(SlowRule.LONG))) {
+      tags.add(SlowRule.LONG);
+    }
+    if (without.contains("released")) {
+      tags.add("released");
+    }
+    return tags;
+  }
+
+  boolean includes(LabClass each) {
+    if (!only.isEmpty()) {
+      return only.contains(each.simpleName());
+    }
+    if ((!full && each.isTagged(SlowRule.LONG))
+        || (without.contains("released") && each.isTagged("released"))) {
+      return false;
+    }
+    if (each.needsLab()) {
+      return !without.contains("lab");
+    }
+    // Maven has run the other unit tests whole.
+    return each.isTagged("rounds")
+        || each.isTagged("released")
+        || (full && each.hasTestTagged(SlowRule.LONG));
+  }
+}

@@ -1,0 +1,131 @@
+package io.clusterrecovery.testkit.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SelectionTest {
+  private static final Selection CI = new Selection(false, Set.of(), Set.of(), 1, 1);
+  private static final BuiltModule MODULE = new BuiltModule(Path.of("recovery-sample"));
+
+  private static final List<LabClass> CLASSES =
+      List.of(
+          type("PlainTest", ""),
+          type("GeneratedTest", "@Tag(\"rounds\")"),
+          type("ApiTest", "@Tag(\"released\")"),
+          type("PartlyLongTest", "  @Tag(\"full\")"),
+          type("LabIT", ""),
+          type("LongIT", "@Tag(\"full\")"),
+          type("OneIT", "@ExtendWith(Host.class)"),
+          type("OtherIT", "@ExtendWith(Host.class)"));
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, none, '', GeneratedTest ApiTest LabIT Host",
+    "true, none, '', GeneratedTest ApiTest PartlyLongTest LabIT LongIT Host",
+    "false, lab, '', GeneratedTest ApiTest",
+    "false, released, '', GeneratedTest LabIT Host",
+    "false, none, PlainTest, PlainTest",
+    "false, none, LongIT, LongIT",
+    "false, none, OneIT, OneIT"
+  })
+  void batches_options_selectClassesAndShareLabs(
+      boolean full, String without, String only, String expected) {
+    Selection selection =
+        new Selection(full, Set.of(without), only.isEmpty() ? Set.of() : Set.of(only), 1, 1);
+
+    assertThat(selection.batches(CLASSES))
+        .extracting(Batch::name)
+        .containsExactlyInAnyOrder(expected.split(" ", -1));
+  }
+
+  @Test
+  void excludedTags_longClassAskedForByName_leavesItsTestsIn() {
+    Selection selection = new Selection(false, Set.of(), Set.of("LongIT"), 1, 1);
+
+    assertThat(selection.excludedTags(selection.batches(CLASSES).get(0))).isEmpty();
+    assertThat(selection.excludedTags(new Batch(List.of(type("LabIT", "")))))
+        .containsExactly("full");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 7})
+  void batches_shardsOfThisProject_haveEachClassOnce(int shards) throws IOException {
+    List<LabClass> all = classesOfThisProject();
+    List<LabClass> sharded = new ArrayList<>();
+
+    for (int shard = 1; shard <= shards; shard++) {
+      new Selection(false, Set.of(), Set.of(), shard, shards)
+          .batches(all)
+          .forEach(batch -> sharded.addAll(batch.classes()));
+    }
+
+    assertThat(sharded)
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(all.stream().filter(CI::includes).toList());
+  }
+
+  @Test
+  void includes_testsOfTheFivePromises_runInCi() throws IOException {
+    List<String> promised =
+        Files.readAllLines(Checkout.file("docs/reliability.md")).stream()
+            .filter(line -> line.matches("\\| [1-5]\\b.*"))
+            .flatMap(row -> Pattern.compile("`(\\w+IT)`").matcher(row).results())
+            .map(found -> found.group(1))
+            .toList();
+
+    assertThat(promised).hasSizeGreaterThanOrEqualTo(5);
+    assertThat(classesOfThisProject().stream().filter(CI::includes).map(LabClass::simpleName))
+        .containsAll(promised);
+  }
+
+  @Test
+  void longestFirst_lastRunAndWhatClassesSay_lastRunCountsMore() {
+    List<Batch> batches =
+        Batch.of(
+            List.of(
+                type("Took1IT", ""),
+                type("UnknownIT", ""),
+                type("Says60IT", "// Takes about 60 s: it has to."),
+                type("Took90IT", "// Takes about 20 s: it has to.")));
+
+    assertThat(Batch.longestFirst(batches, Map.of("Took90IT", 90.0, "Took1IT", 1.0)))
+        .extracting(Batch::name)
+        .containsExactly("Took90IT", "Says60IT", "UnknownIT", "Took1IT");
+  }
+
+  @Test
+  void read_whatWasWritten_isThere(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("target/times");
+    Times.write(file, List.of(new ClassTime("a.SlowIT", 90.04, Optional.empty())));
+
+    assertThat(Times.read(file)).isEqualTo(Map.of("a.SlowIT", 90.0));
+    assertThat(Times.read(folder.resolve("none"))).isEmpty();
+  }
+
+  private static LabClass type(String name, String source) {
+    return new LabClass(MODULE, name, source + "\n");
+  }
+
+  private static List<LabClass> classesOfThisProject() throws IOException {
+    List<LabClass> all = new ArrayList<>();
+    for (BuiltModule module : BuiltModule.in(Checkout.file(""))) {
+      all.addAll(module.testClasses());
+    }
+    return all;
+  }
+}
