@@ -3,7 +3,6 @@ package io.clusterrecovery.aws.internal.credentials;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.aws.internal.calls.AwsFailures;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.Optional;
@@ -148,7 +147,7 @@ public final class CredentialFailures {
   }
 
   private Refusal ofRole(AwsServiceException answer) {
-    boolean expired = AwsFailures.errorCode(answer).startsWith("ExpiredToken");
+    boolean expired = code(answer).startsWith("ExpiredToken");
     Optional<String> token =
         source.tokenFile().or(() -> source.setting(origin, "web_identity_token_file"));
     if (expired && token.isPresent()) {
@@ -197,8 +196,14 @@ public final class CredentialFailures {
         : String.valueOf(answer.awsErrorDetails().serviceName());
   }
 
+  private static String code(AwsServiceException answer) {
+    return answer.awsErrorDetails() == null
+        ? ""
+        : String.valueOf(answer.awsErrorDetails().errorCode());
+  }
+
   private static String said(AwsServiceException answer) {
-    return Stream.of(AwsFailures.errorCode(answer), answer.awsErrorDetails().errorMessage())
+    return Stream.of(code(answer), answer.awsErrorDetails().errorMessage())
         .filter(part -> part != null && !part.isBlank())
         .collect(Collectors.joining(": "))
         .replaceFirst("\\.$", "");
