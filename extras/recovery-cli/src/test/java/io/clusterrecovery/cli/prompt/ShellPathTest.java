@@ -24,7 +24,12 @@ class ShellPathTest {
   void of_thisClassPath_isEnoughForTheExamples(@TempDir Path classes) throws Exception {
     String path = ShellPath.of(System.getProperty("java.class.path"));
     List<Path> examples =
-        Stream.of("ApproveRequests", "CorrectDns", "CorrectLoadBalancer", "GrowEtcd")
+        Stream.of(
+                "ApproveRequests",
+                "CorrectDns",
+                "CorrectLoadBalancer",
+                "GrowEtcd",
+                "ExampleSettings")
             .map(
                 name ->
                     Path.of(
