@@ -124,7 +124,7 @@ class ModulesTest {
           Sha256;        MessageDigest\\.getInstance;                         ''
           Certificates;  CertificateFactory;                                  ''
           IpAddresses;   InetAddress\\.getByName;                             ''
-          DaemonThreads; setDaemon\\(;                                        LiveLine
+          DaemonThreads; setDaemon\\(;                                        ''
           """)
   void library_doesEachCommonJobInOneWay(String way, String byHand, String exempt)
       throws IOException {

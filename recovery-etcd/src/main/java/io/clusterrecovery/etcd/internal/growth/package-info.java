@@ -31,8 +31,6 @@
  *   <li>{@link GrowthUndo} takes a learner off the list that will not come.
  *   <li>{@link GrowthAgain} looks once more, for a second try.
  * </ol>
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
  */
 @NullMarked
 package io.clusterrecovery.etcd.internal.growth;

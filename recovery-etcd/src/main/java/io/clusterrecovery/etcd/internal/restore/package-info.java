@@ -43,8 +43,6 @@
  *   <li>{@link RestoreRollback} puts the old data back.
  *   <li>{@link RollbackRules} decides whether somebody would lose by that.
  * </ol>
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
  */
 @NullMarked
 package io.clusterrecovery.etcd.internal.restore;

@@ -50,8 +50,6 @@
  *   <li>{@link IssuedCertificates} compares what was issued with what was asked for.
  *   <li>{@link CsrHistory} tells each change once.
  * </ol>
- *
- * <p>What is public here is so for the other packages of this module; it may change in any release.
  */
 @NullMarked
 package io.clusterrecovery.k8s.internal.csr;

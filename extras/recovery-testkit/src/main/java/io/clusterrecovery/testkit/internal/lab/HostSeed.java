@@ -1,9 +1,8 @@
 package io.clusterrecovery.testkit.internal.lab;
 
+import io.clusterrecovery.internal.shared.Resources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -96,14 +95,7 @@ public final class HostSeed {
   }
 
   public static String resource(String name) {
-    try (InputStream in = HostSeed.class.getResourceAsStream(RESOURCES + name)) {
-      if (in == null) {
-        throw new IllegalStateException(name + " is missing from the test kit's jar");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.text(HostSeed.class, RESOURCES + name);
   }
 
   private static Path parent(Path file) {

@@ -2,8 +2,8 @@ package io.clusterrecovery.testkit.internal.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.testkit.LabException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,7 +15,6 @@ import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Base64;
@@ -135,8 +134,7 @@ public final class KubeApi {
   }
 
   private static Certificate certificate(String pem) throws GeneralSecurityException {
-    return CertificateFactory.getInstance("X.509")
-        .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
+    return Certificates.first(pem.getBytes(StandardCharsets.UTF_8));
   }
 
   private static PrivateKey key(String pem) throws GeneralSecurityException {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit.internal.machine;
 
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.testkit.LabException;
 import io.clusterrecovery.testkit.Ran;
 import java.io.IOException;
@@ -38,9 +39,11 @@ public final class Exec {
     try {
       Process process = new ProcessBuilder(argv).redirectErrorStream(true).start();
       CompletableFuture<String> out =
-          CompletableFuture.supplyAsync(() -> read(process.getInputStream()), Exec::thread);
+          CompletableFuture.supplyAsync(
+              () -> read(process.getInputStream()), DaemonThreads.perTask("lab-exec"));
       CompletableFuture<Void> in =
-          CompletableFuture.runAsync(() -> write(process.getOutputStream(), stdin), Exec::thread);
+          CompletableFuture.runAsync(
+              () -> write(process.getOutputStream(), stdin), DaemonThreads.perTask("lab-exec"));
       return finish(process, limit, out, in, argv);
     } catch (IOException e) {
       throw new LabException("cannot run " + argv.get(0) + ": " + e.getMessage(), e);
@@ -86,11 +89,5 @@ public final class Exec {
       // A command that ends without reading all of its input is judged by its exit status.
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static void thread(Runnable work) {
-    Thread thread = new Thread(work, "lab-exec");
-    thread.setDaemon(true);
-    thread.start();
   }
 }

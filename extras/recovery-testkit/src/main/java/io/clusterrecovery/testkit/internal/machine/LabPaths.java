@@ -1,13 +1,11 @@
 package io.clusterrecovery.testkit.internal.machine;
 
+import io.clusterrecovery.internal.shared.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -91,11 +89,6 @@ public final class LabPaths {
   }
 
   private static String recipeDigest() {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(resource("rootfs/recipe.sh"));
-      return HexFormat.of().formatHex(digest).substring(0, 12);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return Sha256.hex(resource("rootfs/recipe.sh"), 12);
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit.internal.machine;
 
+import io.clusterrecovery.internal.shared.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -8,12 +9,7 @@ import java.util.concurrent.Executor;
 
 /** Runs pieces of work beside each other, each in a thread of its own, and waits for all. */
 public final class Parallel {
-  private static final Executor THREADS =
-      work -> {
-        Thread thread = new Thread(work, "lab");
-        thread.setDaemon(true);
-        thread.start();
-      };
+  private static final Executor THREADS = DaemonThreads.perTask("lab");
 
   private Parallel() {}
 
