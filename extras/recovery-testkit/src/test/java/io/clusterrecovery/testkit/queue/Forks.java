@@ -52,7 +52,7 @@ final class Forks implements AutoCloseable {
         return process.exitValue() == 0;
       }
       // Says in the output where each thread stands.
-      new ProcessBuilder("kill", "-QUIT", "" + process.pid())
+      new ProcessBuilder("sh", "-c", "kill -QUIT " + process.pid())
           .start()
           .waitFor(DUMP_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
       end(process);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code bin/lab-install --download} does, against a server on loopback. */
-class TakeReleaseTest {
+class TakeReleaseIT {
   private static final String SCRIPT = "tools/take-release";
 
   @TempDir private Path folder;
