@@ -44,8 +44,9 @@ public record Supervisor(Kind kind, String name) {
   }
 
   /**
-   * With cgroup v1, systemd has a hierarchy of its own; with v2 there is one for all. Where somebody
-   * has mounted the first beside v2, as for old containers, the host's processes are in its root.
+   * With cgroup v1, systemd has a hierarchy of its own; with v2 there is one for all. Where
+   * somebody has mounted the first beside v2, as for old containers, the host's processes are in
+   * its root.
    */
   private static Optional<String> unitOf(List<String> groups) {
     return path(groups, ":name=systemd:")
