@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /** Measures the SDK side by side with what people use otherwise; see {@code bin/bench --help}. */
 public final class Bench {
-  private static final Map<String, Benchmark> ALL =
+  static final Map<String, Benchmark> ALL =
       new TreeMap<>(
           Map.of(
               "csr", new CsrBench(),
@@ -60,7 +60,7 @@ public final class Bench {
     }
   }
 
-  private static Benchmark named(String figure, Map<String, Benchmark> known) {
+  static Benchmark named(String figure, Map<String, Benchmark> known) {
     Benchmark benchmark = known.get(figure);
     if (benchmark == null) {
       throw new IllegalArgumentException(

@@ -22,6 +22,11 @@ final class InspectBench implements Benchmark {
   private static final double MOST_MEBIBYTES = 64;
 
   @Override
+  public List<String> jvmOptions() {
+    return List.of("-Xmx63m");
+  }
+
+  @Override
   public List<Measurement> run(BenchOptions options, Consumer<String> tell) throws Exception {
     Path file = new BenchSnapshot(tell).of(options.size());
     Tool etcdutl = new Tool(etcdutl(), Map.of());

@@ -23,6 +23,16 @@ final class ManyBench implements Benchmark {
   private static final double MOST_MEBIBYTES = 64;
 
   @Override
+  public boolean needsLab() {
+    return false;
+  }
+
+  @Override
+  public List<String> jvmOptions() {
+    return List.of("-Xmx63m", "-XX:+UseSerialGC");
+  }
+
+  @Override
   public List<Measurement> run(BenchOptions options, Consumer<String> tell) throws Exception {
     List<Measurement> results = new ArrayList<>();
     ManyStage stage = new ManyStage();

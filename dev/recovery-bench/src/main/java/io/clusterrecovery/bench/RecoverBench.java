@@ -26,6 +26,17 @@ final class RecoverBench implements Benchmark {
   private static final List<String> JAVA_OPTIONS = List.of("-XX:+UseSerialGC", "-XX:-UsePerfData");
 
   @Override
+  public List<String> programs() {
+    return List.of("curl");
+  }
+
+  /** Of the bench itself. The SDK's process has the options of the command {@code recover}. */
+  @Override
+  public List<String> jvmOptions() {
+    return List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+  }
+
+  @Override
   public List<Measurement> run(BenchOptions options, Consumer<String> tell) throws Exception {
     List<Measurement> results = new ArrayList<>();
     if (options.wants(WHOLE)) {

@@ -21,6 +21,16 @@ final class StartupBench implements Benchmark {
   private static final double SHARE = 0.5;
 
   @Override
+  public boolean needsLab() {
+    return false;
+  }
+
+  @Override
+  public List<String> programs() {
+    return List.of("script");
+  }
+
+  @Override
   public List<Measurement> run(BenchOptions options, Consumer<String> tell) throws Exception {
     Path root = Path.of(System.getProperty("bench.root", ".")).toAbsolutePath();
     Path shell = root.resolve("bin/shell");

@@ -28,6 +28,17 @@ final class UploadBench implements Benchmark {
       "upload, 1 Gbit/s 1 ms, whole process, until the last byte is there, against scp";
 
   @Override
+  public List<String> programs() {
+    return List.of("gcc", "zstd");
+  }
+
+  /** A collector with threads of its own would take the cores that the two ends share. */
+  @Override
+  public List<String> jvmOptions() {
+    return List.of("-Xmx60m", "-XX:+UseSerialGC");
+  }
+
+  @Override
   public List<Measurement> run(BenchOptions options, Consumer<String> tell) throws Exception {
     Path file = new BenchSnapshot(tell).of(options.size());
     double ratio = zstdRatio(file);

@@ -3,7 +3,9 @@ package io.clusterrecovery.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.drill.Drill;
+import io.clusterrecovery.drill.DrillLauncher;
 import io.clusterrecovery.drill.Exit;
+import io.clusterrecovery.drill.Launch;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -52,6 +54,7 @@ class ReleasedCommandsTest {
     "drill, usage, --kill-at --shard --per-drill --continue",
     "drill, usage, openshift4 openshift412 --begun-by --processes",
     "drill, usage, --clusters --labs --kills --seed --simulated",
+    "drill, usage, --download",
     "drill, exit status, 0 1 2 3 4 5 130",
     "bench, usage, csr expand inspect many recover restore startup upload",
     "bench, usage, --json --rounds --size --only",
@@ -102,7 +105,21 @@ class ReleasedCommandsTest {
         "lab-install --etcd 3.6.16 --etcd 3.5.35 --etcd 3.4.23"
       })
   void command_releasedOptionsWhereNothingCanBeHad_ends3(String line) {
-    assertThat(run(line.split(" ")).status()).isEqualTo(3);
+    assertThat(runScript(line.split(" ")).status()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "drill",
+        "drill --keep",
+        "drill --stop all",
+        "drill --clusters 2",
+        "bench csr",
+        "bench startup"
+      })
+  void launcher_whereNothingCanBeInstalled_ends3(String line) {
+    assertThat(launch(line.split(" ")).status()).isEqualTo(3);
   }
 
   @ParameterizedTest
@@ -167,7 +184,28 @@ class ReleasedCommandsTest {
 
   private record Ended(int status, String printed) {}
 
+  /** The scripts of these two only build the modules; their launchers read the command line. */
   private Ended run(String... line) {
+    return List.of("drill", "bench").contains(line[0]) ? launch(line) : runScript(line);
+  }
+
+  /** Every command that the launcher runs fails. */
+  private static Ended launch(String[] line) {
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+    List<String> words = List.of(line).subList(1, line.length);
+    try {
+      Launch launch =
+          line[0].equals("drill")
+              ? DrillLauncher.prepare(words, command -> false, out, out)
+              : BenchLauncher.prepare(words, command -> false, out, out);
+      return new Ended(launch.exit().status(), printed.toString(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private Ended runScript(String... line) {
     return run(stubs + ":" + System.getenv("PATH"), line);
   }
 
@@ -176,6 +214,7 @@ class ReleasedCommandsTest {
     command[0] = BIN.resolve(line[0]).toString();
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("PATH", path);
+    builder.environment().remove("JAVA_HOME");
     builder.environment().put("XDG_CACHE_HOME", folder.toString());
     try {
       Process process = builder.start();

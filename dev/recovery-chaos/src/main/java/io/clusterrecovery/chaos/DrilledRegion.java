@@ -2,6 +2,7 @@ package io.clusterrecovery.chaos;
 
 import io.clusterrecovery.drill.LabCluster;
 import io.clusterrecovery.drill.LostCluster;
+import io.clusterrecovery.drill.ManyOptions;
 import io.clusterrecovery.drill.processes.ProcessCluster;
 import java.nio.file.Path;
 import java.util.List;

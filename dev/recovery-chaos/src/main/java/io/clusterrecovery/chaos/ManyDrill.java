@@ -3,7 +3,9 @@ package io.clusterrecovery.chaos;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.bench.PartMissingException;
+import io.clusterrecovery.drill.DrillArguments;
 import io.clusterrecovery.drill.Exit;
+import io.clusterrecovery.drill.ManyOptions;
 import io.clusterrecovery.examples.LibraryLogs;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -55,7 +57,7 @@ public final class ManyDrill {
 
   static Exit run(List<String> arguments, PrintStream out) {
     try {
-      ManyOptions options = ManyOptions.parse(arguments);
+      ManyOptions options = ManyOptions.of(DrillArguments.parse(arguments));
       Files.createDirectories(options.folder());
       if (options.simulated()) {
         out.println(SimulatedRegion.recover(options.clusters(), options.folder()));

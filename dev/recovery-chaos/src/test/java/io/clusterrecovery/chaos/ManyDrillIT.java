@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.drill.Exit;
-import io.clusterrecovery.testkit.LabBuilder;
-import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -24,11 +22,10 @@ class ManyDrillIT {
   @Test
   void run_partsAreKilled_eachClusterIsRecoveredAndNothingChangesTwice(@TempDir Path folder) {
     ByteArrayOutputStream screen = new ByteArrayOutputStream();
-    String etcd = LabPaths.etcd(LabBuilder.ETCD_VERSION).resolve("usr/local/bin").toString();
 
     Exit exit =
         ManyDrill.run(
-            Stream.concat(Stream.of(etcd, folder.toString()), Stream.of(OPTIONS)).toList(),
+            Stream.concat(Stream.of("--report", folder.toString()), Stream.of(OPTIONS)).toList(),
             new PrintStream(screen, true, UTF_8));
 
     assertThat(exit).as(screen.toString(UTF_8)).isEqualTo(Exit.HELD);

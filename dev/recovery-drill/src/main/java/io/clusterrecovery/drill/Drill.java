@@ -9,9 +9,12 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.drill.RecoveryRunner.Survived;
+import io.clusterrecovery.drill.processes.ProcessDrill;
 import io.clusterrecovery.examples.LibraryLogs;
 import io.clusterrecovery.testkit.Lab;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +22,8 @@ import java.util.Map;
 
 /** The drill: a control plane of three loses two hosts, and the SDK brings it back. */
 public final class Drill {
+  static final String WITHOUT_LAB = "drill: there is no lab here, so it recovers plain processes";
+
   /** How often a plan is made that etcd outdates before it runs, as after it was restarted. */
   private static final int PLANS = 3;
 
@@ -31,9 +36,26 @@ public final class Drill {
   }
 
   /** Runs the command; see {@code bin/drill --help}. */
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws IOException {
     LibraryLogs.onlyWarnings();
-    System.exit(status(List.of(arguments), System.out));
+    int status = status(List.of(arguments), System.out);
+    if (status == Exit.PART_MISSING.status()
+ && !isEnding()
+        && DrillArguments.parse(List.of(arguments)).labOption().isEmpty()) {
+      System.out.println(WITHOUT_LAB);
+      ProcessDrill.main(arguments);
+    } else {
+      System.exit(status);
+    }
+  }
+
+  /** Ctrl-C takes the lab away under its boot. Only a JVM that is ending refuses this call. */
+  private static boolean isEnding() {
+    try {
+      return Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+    } catch (IllegalStateException e) {
+      return true;
+    }
   }
 
   /** Runs the command, printing to the given stream; gives its exit status. */
@@ -72,8 +94,15 @@ public final class Drill {
   }
 
   private KillAll.Killed run(List<KillPoint> points) {
-    try (DrillStage stage = DrillStage.open(options, out, this::tell);
-        SteadyWriter writer = SteadyWriter.start(stage.lab())) {
+    Lab lab;
+    try {
+      lab = DrillStage.boot(options, this::tell);
+    } catch (RuntimeException e) {
+      out.println("drill: the lab does not boot: " + FailureText.of(e));
+      return new KillAll.Killed(Exit.PART_MISSING, List.of());
+    }
+    try (DrillStage stage = DrillStage.open(lab, options, out);
+        SteadyWriter writer = SteadyWriter.start(lab)) {
       return recover(stage, writer, points);
     } catch (RuntimeException e) {
       out.println("drill: " + e);
@@ -193,10 +222,11 @@ public final class Drill {
     }
   }
 
-  /** The real parts, as the launcher found them, a line "NAME VERSION" each. */
+  /** The real parts, as {@code bin/lab-install} prints them: a line "NAME VERSION" each. */
   private static Map<String, String> versions(Lab lab) {
     Map<String, String> versions = new LinkedHashMap<>();
-    String parts = System.getenv().getOrDefault("DRILL_VERSIONS", "");
+    Path install = Launch.ROOT.resolve("bin/lab-install");
+    String parts = Files.exists(install) ? new Tool(install, Map.of()).run("--print-versions") : "";
     parts
         .lines()
         .map(line -> line.strip().split("\\s+", 2))

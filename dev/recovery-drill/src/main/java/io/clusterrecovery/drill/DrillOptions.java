@@ -1,12 +1,9 @@
 package io.clusterrecovery.drill;
 
-import static io.clusterrecovery.drill.OptionValue.value;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -50,53 +47,38 @@ public record DrillOptions(
     }
   }
 
-  private static final int DEFAULT_OBJECTS = 5_000;
   private static final int MOST_OBJECTS = 100_000;
 
   /** The command line, or why it is wrong as an {@link IllegalArgumentException}. */
   static DrillOptions parse(List<String> arguments) {
-    Deque<String> left = new ArrayDeque<>(arguments);
-    ListedPlatform platform = DrillPlatforms.all().get(0);
-    String etcd = null;
-    Path scripts = null;
-    Source source = Source.SNAPSHOT;
-    Path report = null;
-    String stop = null;
-    boolean keep = false;
-    boolean quiet = false;
-    int objects = DEFAULT_OBJECTS;
-    KillOptions kill = KillOptions.NOWHERE;
-    Path begunBy = null;
-    while (!left.isEmpty()) {
-      String option = left.pop();
-      switch (option) {
-        case "--platform" -> platform = DrillPlatforms.named(value(option, left));
-        case "--etcd" -> etcd = value(option, left);
-        case "--from" -> source = source(value(option, left));
-        case "--scripts" -> scripts = Path.of(value(option, left)).toAbsolutePath();
-        case "--report" -> report = report(value(option, left));
-        case "--keep" -> keep = true;
-        case "--stop" -> stop = value(option, left);
-        case "--objects" -> objects = objects(value(option, left));
-        case "--quiet" -> quiet = true;
-        case "--kill-at" -> kill = kill.at(value(option, left));
-        case "--list-points" -> kill = kill.listing();
-        case "--shard" -> kill = kill.sharded(value(option, left));
-        case "--per-drill" -> kill = kill.perDrill(value(option, left));
-        case "--continue" -> kill = kill.continuing(value(option, left));
-        case "--begun-by" -> begunBy = jars(value(option, left));
-        default -> throw new IllegalArgumentException("unknown option " + option);
-      }
-    }
-    String version = etcd == null ? platform.etcdVersions().get(0) : etcd;
-    requireFitting(platform, version, source, scripts);
-    kill.requireFitting(report, keep);
-    if (begunBy != null && !kill.kills()) {
+    return of(DrillArguments.parse(arguments));
+  }
+
+  static DrillOptions of(DrillArguments given) {
+    ListedPlatform platform =
+        given.platform == null ? DrillPlatforms.all().get(0) : DrillPlatforms.named(given.platform);
+    String etcd = given.etcd == null ? platform.etcdVersions().get(0) : given.etcd;
+    Source source = source(given.from);
+    Path scripts = given.scripts == null ? null : given.scripts.toAbsolutePath();
+    requireFitting(platform, etcd, source, scripts);
+    KillOptions kill = KillOptions.of(given);
+    kill.requireFitting(given.report, given.keep);
+    if (given.begunBy != null && !kill.kills()) {
       throw new IllegalArgumentException("--begun-by needs --kill-at: another process goes on");
     }
     DrillOptions options =
         new DrillOptions(
-            platform, version, source, scripts, report, keep, stop, objects, quiet, kill, begunBy);
+            platform,
+            etcd,
+            source,
+            scripts,
+            given.report == null ? null : report(given.report),
+            given.keep,
+            given.stop,
+            CommandLines.within("--objects", given.objects, 1, MOST_OBJECTS),
+            given.quiet,
+            kill,
+            given.begunBy == null ? null : jars(given.begunBy));
     options.drillsToKill();
     return options;
   }
@@ -107,16 +89,16 @@ public record DrillOptions(
   }
 
   /** An earlier report must not be taken for this one's. */
-  private static Path report(String folder) {
-    Path path = Path.of(folder).toAbsolutePath();
+  private static Path report(Path folder) {
+    Path path = folder.toAbsolutePath();
     if (Files.exists(path.resolve("journal")) || Files.exists(path.resolve("report.json"))) {
       throw new IllegalArgumentException(path + " holds a report already; name another folder");
     }
     return path;
   }
 
-  private static Path jars(String folder) {
-    Path path = Path.of(folder).toAbsolutePath();
+  private static Path jars(Path folder) {
+    Path path = folder.toAbsolutePath();
     String[] jars = path.toFile().list((in, name) -> name.endsWith(".jar"));
     if (jars == null || jars.length == 0) {
       throw new IllegalArgumentException("--begun-by needs a folder with jars: " + path);
@@ -166,18 +148,5 @@ public record DrillOptions(
       throw new IllegalArgumentException(
           "--scripts needs a folder that has %s: %s".formatted(wanted, folder));
     }
-  }
-
-  private static int objects(String text) {
-    int objects;
-    try {
-      objects = Integer.parseInt(text);
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("--objects needs a number, not " + text, e);
-    }
-    if (objects < 1 || objects > MOST_OBJECTS) {
-      throw new IllegalArgumentException("--objects must be 1 to " + MOST_OBJECTS);
-    }
-    return objects;
   }
 }

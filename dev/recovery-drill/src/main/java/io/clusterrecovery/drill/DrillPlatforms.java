@@ -58,9 +58,16 @@ final class DrillPlatforms {
   }
 
   private static ListedPlatform platform(String[] words) {
-    List<String> etcds =
-        Stream.of(words[2].split(",", -1)).map(etcd -> etcd.replaceFirst(":.*", "")).toList();
-    return new ListedPlatform(words[0], etcds, parts(words[1]));
+    List<String[]> etcds =
+        Stream.of(words[2].split(",", -1)).map(each -> each.split(":", -1)).toList();
+    return new ListedPlatform(
+        words[0],
+        etcds.stream().map(each -> each[0]).toList(),
+        etcds.stream()
+            .filter(each -> each.length > 1)
+            .collect(Collectors.toMap(each -> each[0], each -> each[1])),
+        words[3],
+        parts(words[1]));
   }
 
   private static DrillPlatform parts(String className) {

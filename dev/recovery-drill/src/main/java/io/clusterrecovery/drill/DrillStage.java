@@ -24,11 +24,14 @@ final class DrillStage implements AutoCloseable {
     this.out = out;
   }
 
-  static DrillStage open(DrillOptions options, PrintStream out, Consumer<String> tell) {
+  static Lab boot(DrillOptions options, Consumer<String> tell) {
     LabBuilder builder = Lab.builder().hosts("master-0", "master-1", "master-2");
     options.platform().parts().setUp(builder);
     Optional.ofNullable(options.scripts()).ifPresent(builder::scripts);
-    Lab lab = builder.etcd(options.etcd()).aws(true).keep(options.keep()).listener(tell).start();
+    return builder.etcd(options.etcd()).aws(true).keep(options.keep()).listener(tell).start();
+  }
+
+  static DrillStage open(Lab lab, DrillOptions options, PrintStream out) {
     return new DrillStage(lab, folder(options, lab), options, out);
   }
 

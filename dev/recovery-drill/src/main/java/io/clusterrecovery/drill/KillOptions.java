@@ -2,7 +2,6 @@ package io.clusterrecovery.drill;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,38 +19,27 @@ record KillOptions(
   static final KillOptions NOWHERE = new KillOptions(List.of(), false, 1, 1, 1, null);
   private static final String ALL = "all";
 
-  KillOptions at(String where) {
-    List<String> more = Stream.concat(points.stream(), Stream.of(where)).toList();
-    return new KillOptions(more, list, shard, shards, perDrill, file);
-  }
-
-  KillOptions listing() {
-    return new KillOptions(points, true, shard, shards, perDrill, file);
-  }
-
-  /** Takes {@code I/N}. */
-  KillOptions sharded(String text) {
-    if (!text.matches("[1-9]\\d{0,3}/[1-9]\\d{0,3}")) {
-      throw new IllegalArgumentException("--shard needs I/N, such as 1/4, not " + text);
+  static KillOptions of(DrillArguments given) {
+    if (!given.shard.matches("[1-9]\\d{0,3}/[1-9]\\d{0,3}")) {
+      throw new IllegalArgumentException("--shard needs I/N, such as 1/4, not " + given.shard);
     }
-    int slash = text.indexOf('/');
-    int i = Integer.parseInt(text.substring(0, slash));
-    int n = Integer.parseInt(text.substring(slash + 1));
-    if (i > n) {
-      throw new IllegalArgumentException("there is no part " + i + " of " + n);
+    int slash = given.shard.indexOf('/');
+    int shard = Integer.parseInt(given.shard.substring(0, slash));
+    int shards = Integer.parseInt(given.shard.substring(slash + 1));
+    if (shard > shards) {
+      throw new IllegalArgumentException("there is no part " + shard + " of " + shards);
     }
-    return new KillOptions(points, list, i, n, perDrill, file);
-  }
-
-  KillOptions perDrill(String number) {
-    if (!number.matches("[1-9]\\d{0,2}")) {
-      throw new IllegalArgumentException("--per-drill needs a number of points, not " + number);
+    if (given.perDrill < 1) {
+      throw new IllegalArgumentException(
+          "--per-drill needs a number of points, not " + given.perDrill);
     }
-    return new KillOptions(points, list, shard, shards, Integer.parseInt(number), file);
-  }
-
-  KillOptions continuing(String file) {
-    return new KillOptions(points, list, shard, shards, perDrill, Path.of(file).toAbsolutePath());
+    return new KillOptions(
+        List.copyOf(given.killAt),
+        given.listPoints,
+        shard,
+        shards,
+        given.perDrill,
+        given.continued == null ? null : given.continued.toAbsolutePath());
   }
 
   /** Refuses what does not go together. */

@@ -1,19 +1,28 @@
 package io.clusterrecovery.drill;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A platform of the drill, as it is listed.
  *
  * @param name the value of {@code --platform}
  * @param etcdVersions the versions of etcd that it runs, the usual one first
+ * @param kubernetesByEtcd the Kubernetes of each etcd that does not go with the usual one
+ * @param description what it is, for the help
  * @param parts what the drill has to know of it
  */
-record ListedPlatform(String name, List<String> etcdVersions, DrillPlatform parts) {
+record ListedPlatform(
+    String name,
+    List<String> etcdVersions,
+    Map<String, String> kubernetesByEtcd,
+    String description,
+    DrillPlatform parts) {
 
-  /** Copies the list. */
+  /** Copies the collections. */
   ListedPlatform {
     etcdVersions = List.copyOf(etcdVersions);
+    kubernetesByEtcd = Map.copyOf(kubernetesByEtcd);
   }
 
   @Override

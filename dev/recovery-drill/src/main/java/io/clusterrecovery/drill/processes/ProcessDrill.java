@@ -9,6 +9,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.drill.Check;
+import io.clusterrecovery.drill.DrillArguments;
 import io.clusterrecovery.drill.DrillReport;
 import io.clusterrecovery.drill.Exit;
 import io.clusterrecovery.examples.LibraryLogs;
@@ -24,15 +25,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The drill for whoever is not root: three etcds as processes of this user, of which two get lost.
- * {@code bin/drill} starts it.
+ * The drill without a lab: three etcds as processes of this user, of which two get lost. {@code
+ * bin/drill} starts it.
  */
 public final class ProcessDrill {
   private static final String WHAT_IS_LEFT_OUT =
       """
       This drill needs no root. It runs three real etcds as processes of this user,
       and a simulated AWS. It has no hosts, no SSH, no certificates and no Kubernetes.
-      Run bin/drill as root to see these too.
       """;
 
   private static final Duration DEADLINE = Duration.ofMinutes(10);
@@ -49,24 +49,19 @@ public final class ProcessDrill {
     this.folder = folder;
   }
 
-  /**
-   * Runs the drill.
-   *
-   * @param arguments the folder with etcd's programs, the folder for the reports, and {@code
-   *     --quiet} to print only the tables at the end
-   */
-  public static void main(String[] arguments) throws IOException {
+  /** Runs the drill; see {@code bin/drill --help}. */
+  public static void main(String[] words) throws IOException {
     LibraryLogs.onlyWarnings();
-    Path programs = Path.of(arguments[0]);
-    Path reports = Files.createDirectories(Path.of(arguments[1]).toAbsolutePath());
-    boolean quiet = List.of(arguments).contains("--quiet");
-    System.exit(run(programs, reports, System.out, quiet).status());
+    DrillArguments arguments = DrillArguments.parse(List.of(words));
+    Path reports = Files.createDirectories(arguments.reportFolder());
+    System.exit(run(arguments.etcdPrograms(), reports, System.out, arguments.quiet()).status());
   }
 
   /** Runs the drill. Nothing of it is left but the folder with the reports. */
   static Exit run(Path programs, Path folder, PrintStream out, boolean quiet) {
     PrintStream told = quiet ? new PrintStream(OutputStream.nullOutputStream(), false, UTF_8) : out;
-    told.println(WHAT_IS_LEFT_OUT);
+    boolean root = System.getProperty("user.name").equals("root");
+    told.println(WHAT_IS_LEFT_OUT + (root ? "" : "Run bin/drill as root to see these too.\n"));
     Path data = temporary();
     ProcessCluster cluster = new ProcessCluster(data, folder, programs);
     Thread ending = new Thread(cluster::close, "end etcd");

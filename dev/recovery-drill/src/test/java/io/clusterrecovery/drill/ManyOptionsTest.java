@@ -1,9 +1,8 @@
-package io.clusterrecovery.chaos;
+package io.clusterrecovery.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +27,9 @@ class ManyOptionsTest {
     "--clusters 1001 --simulated, --clusters must be 1 to 1000",
     "--clusters 5 --simulated --kills 1, --kills and --labs do not go with --simulated",
     "--clusters 5 --labs 6, --labs must be 0 to 5",
-    "--clusters 5 --seed x, --seed must be",
+    "--clusters 5 --seed x, --seed",
+    "--clusters 5 --seed -1, --seed must be",
+    "--clusters 5 --keep, --keep needs a lab",
     "--clusters 5 --quiet, --quiet does not go with --clusters"
   })
   void parse_wrong_saysWhy(String line, String why) {
@@ -36,8 +37,6 @@ class ManyOptionsTest {
   }
 
   private static ManyOptions parse(String line) {
-    List<String> arguments = new ArrayList<>(List.of("/etcd", "/reports"));
-    arguments.addAll(List.of(line.split(" ", -1)));
-    return ManyOptions.parse(arguments);
+    return ManyOptions.of(DrillArguments.parse(List.of(line.split(" ", -1))));
   }
 }
