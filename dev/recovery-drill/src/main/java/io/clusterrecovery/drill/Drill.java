@@ -40,7 +40,7 @@ public final class Drill {
     LibraryLogs.onlyWarnings();
     int status = status(List.of(arguments), System.out);
     if (status == Exit.PART_MISSING.status()
- && !isEnding()
+        && !isEnding()
         && DrillArguments.parse(List.of(arguments)).labOption().isEmpty()) {
       System.out.println(WITHOUT_LAB);
       ProcessDrill.main(arguments);

@@ -1,6 +1,5 @@
 package io.clusterrecovery.drill;
 
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

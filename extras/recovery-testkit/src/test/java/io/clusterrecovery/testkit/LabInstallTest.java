@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Where {@code bin/lab-install} takes Kubernetes from. A copy of the script runs with a cache that has
- * all other parts, with stand-ins for micromamba and Go, and with a release on loopback.
+ * Where {@code bin/lab-install} takes Kubernetes from. A copy of the script runs with a cache that
+ * has all other parts, with stand-ins for micromamba and Go, and with a release on loopback.
  */
 class LabInstallTest {
   private static final String TOOLS = "extras/recovery-testkit/tools";
@@ -70,11 +70,18 @@ class LabInstallTest {
         touch venv-moto-5.2.5/.complete
         """
             .formatted(TOOLS, RECIPE, PROGRAMS);
-    Exec.ok("sh", "-ec", script, "sh", Checkout.file("").toString(), folder.toString(),
+    Exec.ok(
+        "sh",
+        "-ec",
+        script,
+        "sh",
+        Checkout.file("").toString(),
+        folder.toString(),
         String.valueOf(server.getAddress().getPort()));
     stub("id", "echo 0");
     stub("go", "[ $1 != build ] && echo go1.26.0");
-    for (String program : "systemd-nspawn mmdebstrap ip ssh ssh-keygen nsenter mount apt-get".split(" ", -1)) {
+    for (String program :
+        "systemd-nspawn mmdebstrap ip ssh ssh-keygen nsenter mount apt-get".split(" ", -1)) {
       stub(program, "exit 1");
     }
   }
@@ -127,7 +134,13 @@ class LabInstallTest {
   private Ran install(String named, String... options) {
     List<String> command =
         new ArrayList<>(
-            List.of("env", "-u", "KUBEBUILDER_ASSETS", "no_proxy=*", "LAB_KUBERNETES=" + named, "XDG_CACHE_HOME=" + folder,
+            List.of(
+                "env",
+                "-u",
+                "KUBEBUILDER_ASSETS",
+                "no_proxy=*",
+                "LAB_KUBERNETES=" + named,
+                "XDG_CACHE_HOME=" + folder,
                 "PATH=" + folder.resolve("stubs") + ":" + System.getenv("PATH"),
                 folder.resolve("bin/lab-install").toString()));
     command.addAll(List.of(options));
@@ -135,7 +148,8 @@ class LabInstallTest {
   }
 
   private void stub(String program, String does) throws IOException {
-    Path script = Files.writeString(folder.resolve("stubs/" + program), "#!/bin/sh\n" + does + "\n");
+    Path script =
+        Files.writeString(folder.resolve("stubs/" + program), "#!/bin/sh\n" + does + "\n");
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 }
