@@ -63,19 +63,21 @@ public final class Container {
                 "--hostname=" + name));
     nspawn.addAll(options);
     List<Path> groups = pods ? cgroups.foldersForPods(name) : cgroups.folders(name);
-    launch(groups, folder.supervisor(), folder.console(), nspawn);
-    return Await.value("process 1 of " + name, LIMIT, this::leader);
+    Process supervisor = launch(groups, folder.supervisor(), folder.console(), nspawn);
+    Await.until("process 1 of " + name, LIMIT, () -> isRunning() || !supervisor.isAlive());
+    return leader().orElseThrow(() -> new LabException(
+        "%s did not start; its console ends with: %s".formatted(name, folder.lastWords())));
   }
 
   /** Starts a process that belongs to the lab and outlives this JVM. */
-  public static void launch(List<Path> groups, Path pidFile, Path output, List<String> command) {
+  public static Process launch(List<Path> groups, Path pidFile, Path output, List<String> command) {
     List<String> argv =
         new ArrayList<>(List.of("/bin/sh", "-c", LAUNCH, "lab-launch", pidFile.toString()));
     groups.forEach(group -> argv.add(group.toString()));
     argv.add("--");
     argv.addAll(command);
     try {
-      new ProcessBuilder(argv)
+      return new ProcessBuilder(argv)
           .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
           .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
           .redirectErrorStream(true)
