@@ -65,8 +65,12 @@ public final class Container {
     List<Path> groups = pods ? cgroups.foldersForPods(name) : cgroups.folders(name);
     Process supervisor = launch(groups, folder.supervisor(), folder.console(), nspawn);
     Await.until("process 1 of " + name, LIMIT, () -> isRunning() || !supervisor.isAlive());
-    return leader().orElseThrow(() -> new LabException(
-        "%s did not start; its console ends with: %s".formatted(name, folder.lastWords())));
+    return leader()
+        .orElseThrow(
+            () ->
+                new LabException(
+                    "%s did not start; its console ends with: %s"
+                        .formatted(name, folder.lastWords())));
   }
 
   /** Starts a process that belongs to the lab and outlives this JVM. */
