@@ -5,7 +5,10 @@ import okhttp3.Call;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
-/** An answer that comes line by line and may go on for long. Closed by any thread. */
+/**
+ * An answer that comes line by line and may go on for long. Only the thread that reads may close
+ * it: OkHttp reads the rest of an answer when it is closed, and fails if two threads read at once.
+ */
 final class LineStream implements AutoCloseable {
   private final Call call;
   private final Response response;
@@ -26,6 +29,11 @@ final class LineStream implements AutoCloseable {
     } catch (IOException e) {
       throw ApiFailure.noAnswer("watching", e);
     }
+  }
+
+  /** Ends the answer, from any thread. A thread that waits for a line gets a failure. */
+  void cancel() {
+    call.cancel();
   }
 
   @Override

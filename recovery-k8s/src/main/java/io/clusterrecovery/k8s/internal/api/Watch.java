@@ -8,6 +8,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * One watch of one kind of object, read by a thread of its own so that whoever waits for events can
@@ -64,19 +65,18 @@ final class Watch implements AutoCloseable {
 
   @Override
   public void close() {
-    lines.close();
+    lines.cancel();
     reader.interrupt();
   }
 
   private void read() {
     try {
-      try {
+      try (lines) {
         for (String line = lines.next(); line != null; line = lines.next()) {
           events.put(WatchEvent.parse(line));
         }
       } catch (RuntimeException e) {
-        // What can't be read ends the watch, as a broken connection does; it is made again.
-        lines.close();
+        LoggerFactory.getLogger(Watch.class).debug("a watch broke off, and is made again", e);
       }
       events.put(WatchEvent.ENDED);
     } catch (InterruptedException e) {
