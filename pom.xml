@@ -273,6 +273,8 @@
             <!-- What is below internal promises nothing to callers. -->
             <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
             <doclint>none</doclint>
+            <!-- Without it, a machine without a locale reads some sources as ASCII. -->
+            <additionalJOption>-J-Dfile.encoding=UTF-8</additionalJOption>
           </configuration>
         </plugin>
         <plugin>

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.SocketFactory;
+import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -29,7 +30,6 @@ import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
-import okhttp3.internal.tls.OkHostnameVerifier;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -125,12 +125,11 @@ public record EndpointProbe(OkHttpClient own) {
       trust.init(store);
       SSLContext tls = SSLContext.getInstance("TLS");
       tls.init(null, trust.getTrustManagers(), null);
+      HostnameVerifier names = new OkHttpClient().hostnameVerifier();
       http.sslSocketFactory(
               new NamedTlsSockets(tls.getSocketFactory(), endpoint.serverName()),
               (X509TrustManager) trust.getTrustManagers()[0])
-          .hostnameVerifier(
-              (host, session) ->
-                  OkHostnameVerifier.INSTANCE.verify(endpoint.serverName(), session));
+          .hostnameVerifier((host, session) -> names.verify(endpoint.serverName(), session));
     } catch (GeneralSecurityException | IOException e) {
       LoggerFactory.getLogger(EndpointProbe.class)
           .debug("the client's own authorities count for " + endpoint, e);

@@ -2,11 +2,12 @@ package io.clusterrecovery.ssh.internal.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jcraft.jsch.JSch;
+import com.jcraft.jsch.KeyPair;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.DaemonThreads;
-import io.clusterrecovery.ssh.Keygen;
 import io.clusterrecovery.ssh.SshHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,9 +46,9 @@ class GreetingTest {
     "Exceeded MaxStartups, (Exceeded MaxStartups)",
     "'', closes the connection at once.",
   })
-  void run_serverTurnsTheClientAway_saysWhyAndToWait(String said, String found) throws IOException {
+  void run_serverTurnsTheClientAway_saysWhyAndToWait(String said, String found) throws Exception {
     Path key = dir.resolve("key");
-    Keygen.newKey(key, "-t", "ed25519", "-N", "");
+    KeyPair.genKeyPair(new JSch(), KeyPair.ECDSA, 256).writePrivateKey(key.toString());
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         SshHost host =
             SshHost.at("127.0.0.1")

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script runs in a real shell, on a folder that looks like {@code /proc}. */
-class KubeletScriptTest {
+class KubeletScriptIT {
   private static final Instant NOW = Instant.parse("2026-11-23T01:00:00Z");
   private static final String DIGEST = "0123456789abcdef0123456789abcdef";
   private static final String STAT = "1 (a b) S 1 1 1 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 90000 0";
