@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Where {@code bin/lab-install} takes Kubernetes from. A copy of the script runs with a cache that
  * has all other parts, with stand-ins for micromamba and Go, and with a release on loopback.
  */
-class LabInstallTest {
+class LabInstallIT {
   private static final String TOOLS = "extras/recovery-testkit/tools";
   private static final String RECIPE =
       "extras/recovery-testkit/src/main/resources/io/clusterrecovery/testkit/rootfs/recipe.sh";
