@@ -2,10 +2,13 @@ package io.clusterrecovery.etcd.internal.survivor;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostCopy;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 
 /** Fetches a file of etcd's log from a host into memory. */
@@ -37,6 +40,28 @@ final class LogCopy {
       synchronized (LogCopy.class) {
         return reader.read(Files.readAllBytes(copy.file()));
       }
+    } catch (RecoveryException e) {
+      if (e.code() != Code.DIGEST_MISMATCH) {
+        throw e;
+      }
+      return readWhileWritten(host, path, reader);
+    }
+  }
+
+  /**
+   * An etcd without quorum writes its term to the log at each election, so a download never finds
+   * the file unchanged. etcd only appends ({@code WAL.Save}, server/storage/wal/wal.go). So pieces
+   * that are read from front to back give the log of some moment, at worst with a torn last record.
+   */
+  private static <T> T readWhileWritten(RemoteHost host, String path, Reader<T> reader)
+      throws IOException {
+    RemoteBlocks file = new RemoteBlocks(host, path);
+    long size = file.size();
+    require(size, path);
+    synchronized (LogCopy.class) {
+      ByteBuffer content = ByteBuffer.allocate((int) size);
+      file.read(0, content);
+      return reader.read(content.array());
     }
   }
 

@@ -2,9 +2,12 @@ package io.clusterrecovery.etcd.internal.survivor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.clusterrecovery.Code;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -61,6 +64,19 @@ class StoredMembersTest {
     assertThat(data.stored().why()).isEmpty();
     assertThat(names(data.members(), Role.VOTER)).isEqualTo(voters);
     assertThat(names(data.members(), Role.LEARNER)).isEqualTo(others);
+  }
+
+  /** An etcd without quorum writes to its log at each election. */
+  @Test
+  void read_logChangesDuringEachDownload_tellsWhoVotes() throws Exception {
+    doThrow(new RefusedException(Code.DIGEST_MISMATCH, "It has changed.", "Try again."))
+        .when(host)
+        .download(any(), any(Path.class), any());
+
+    HostDatabase data = HostDatabase.read(host, resource("restored-by-3.4-changed").toString());
+
+    assertThat(data.stored().why()).isEmpty();
+    assertThat(names(data.members(), Role.VOTER)).isEqualTo("a b");
   }
 
   /** What is needed of a log can be some hundred megabytes. */
