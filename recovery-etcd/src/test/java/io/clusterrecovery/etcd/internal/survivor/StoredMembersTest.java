@@ -7,6 +7,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.RemoteHost;
@@ -69,7 +70,7 @@ class StoredMembersTest {
   /** An etcd without quorum writes to its log at each election. */
   @Test
   void read_logChangesDuringEachDownload_tellsWhoVotes() throws Exception {
-    doThrow(new RefusedException(Code.DIGEST_MISMATCH, "It has changed.", "Try again."))
+    doThrow(new RefusedException(List.of(new Refusal(Code.DIGEST_MISMATCH, "It has changed.", ""))))
         .when(host)
         .download(any(), any(Path.class), any());
 
