@@ -64,7 +64,7 @@ final class OpenShift4Seed {
       """
       [Service]
       ExecStartPre=/bin/sh -c 'grep -q crashLoop /var/lib/kubelet/config.yaml || \
-        printf "crashLoopBackOff:\\n  maxContainerRestartPeriod: 10s\\n" >> /var/lib/kubelet/config.yaml'
+        printf "featureGates: {KubeletCrashLoopBackOffMax: true}\\ncrashLoopBackOff:\\n  maxContainerRestartPeriod: 10s\\n" >> /var/lib/kubelet/config.yaml'
       """;
 
   private final MasterParts parts;
