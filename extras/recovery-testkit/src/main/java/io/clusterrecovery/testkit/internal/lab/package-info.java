@@ -1,6 +1,4 @@
-/**
- * A lab: its hosts, how they are set up, and what clients need.
- */
+/** A lab: its hosts, how they are set up, and what clients need. */
 @NullMarked
 package io.clusterrecovery.testkit.internal.lab;
 

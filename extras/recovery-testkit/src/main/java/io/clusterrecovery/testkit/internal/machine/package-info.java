@@ -1,6 +1,4 @@
-/**
- * This machine: containers, networks, cgroups, folders.
- */
+/** This machine: containers, networks, cgroups, folders. */
 @NullMarked
 package io.clusterrecovery.testkit.internal.machine;
 

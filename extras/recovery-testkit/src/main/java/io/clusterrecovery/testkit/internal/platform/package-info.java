@@ -1,6 +1,4 @@
-/**
- * Labs whose control plane runs under systemd.
- */
+/** Labs whose control plane runs under systemd. */
 @NullMarked
 package io.clusterrecovery.testkit.internal.platform;
 

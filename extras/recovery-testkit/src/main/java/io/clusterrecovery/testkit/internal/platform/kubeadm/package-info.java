@@ -1,6 +1,4 @@
-/**
- * Labs that kubeadm makes.
- */
+/** Labs that kubeadm makes. */
 @NullMarked
 package io.clusterrecovery.testkit.internal.platform.kubeadm;
 

@@ -1,6 +1,4 @@
-/**
- * Labs that are set up as OpenShift 4.1 has it.
- */
+/** Labs that are set up as OpenShift 4.1 has it. */
 @NullMarked
 package io.clusterrecovery.testkit.internal.platform.openshift41;
 
