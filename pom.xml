@@ -24,6 +24,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
+    <picocli.version>4.7.7</picocli.version>
     <logback.version>1.5.38</logback.version>
     <junit.version>6.1.3</junit.version>
     <mockito.version>5.24.0</mockito.version>
@@ -58,6 +59,11 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>

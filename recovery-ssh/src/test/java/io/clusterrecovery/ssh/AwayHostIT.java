@@ -21,13 +21,15 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host that falls silent, with its network or by itself, and comes back. */
 // Takes about 40 s: hosts that do not answer are waited for.
-@ExtendWith(OneHost.class)
 class AwayHostIT {
+  /** Not shared: after these tests, the host stays unreachable for some seconds. */
+  @RegisterExtension static final OneHost HOST = new OneHost();
+
   /** Late enough for a busy machine; TCP alone would take a quarter of an hour. */
   private static final Duration NOTICED = KeepAlive.SILENCE.plusMinutes(2);
 
