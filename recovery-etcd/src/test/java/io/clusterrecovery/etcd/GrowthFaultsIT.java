@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Everything that can die while etcd grows, on real hosts; each test goes on from the last one. */
+// Takes about 120 s: hosts die and boot while 300 MB are copied.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class GrowthFaultsIT {
@@ -78,7 +79,7 @@ class GrowthFaultsIT {
     RecoveryException failure = failure(settings().add("two", EtcdLab.peer(second), dying));
 
     assertThat(failure).isNotInstanceOf(RefusedException.class);
-    assertThat(failure.getMessage()).contains("does not list two any more");
+    assertThat(failure.getMessage()).contains("The SDK removed two from the cluster");
     assertThat(members()).isEqualTo(before);
   }
 
@@ -131,7 +132,7 @@ class GrowthFaultsIT {
     RecoveryException failure = failure(settings().add("four", EtcdLab.peer(fourth), dying));
 
     assertThat(failure).isNotInstanceOf(RefusedException.class);
-    assertThat(failure.getMessage()).contains("does not list four any more");
+    assertThat(failure.getMessage()).contains("The SDK removed four from the cluster");
     assertThat(members()).isEqualTo(before);
   }
 

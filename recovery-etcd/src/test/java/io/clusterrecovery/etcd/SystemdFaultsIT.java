@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What goes wrong at each stage of a restore under systemd: a typed error, the old data there, and
  * a rollback that works. As the old data comes back each time, one host serves for all.
  */
+// Takes about 80 s: each fault has a restore and a rollback.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SystemdFaultsIT {
   private SystemdSurvivor left;
