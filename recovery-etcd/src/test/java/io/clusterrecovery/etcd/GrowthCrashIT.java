@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** This program dies at any moment of a growth, and is run again. */
-@Tag("full")
+// Takes about 90 s: it kills 24 growths, and runs each again.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GrowthCrashIT {
   private static final long SEED = 6;

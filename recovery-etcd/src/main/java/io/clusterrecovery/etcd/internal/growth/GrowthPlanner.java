@@ -132,8 +132,8 @@ public final class GrowthPlanner {
   }
 
   /**
-   * Voters learn of a change one after the other: what they differ in is looked at again for a few
-   * seconds before it is judged.
+   * Voters learn of a change one after the other, and a new voter may not serve reads at once. So
+   * the SDK looks again for a few seconds before it judges.
    */
   private List<VoterReport> settledReports() {
     MembershipObserver observer = new MembershipObserver(EtcdEndpoints.of(settings.cluster()));
@@ -144,10 +144,20 @@ public final class GrowthPlanner {
         () -> {
           List<VoterReport> reports = observer.reports();
           boolean late = run.clock().elapsed().minus(start).compareTo(SETTLE_LIMIT) > 0;
-          return late || !new MembershipAgreement(reports).mayYetCome()
+          return late || isSettled(reports)
               ? Poll.done(reports)
               : Poll.notYet("the voters do not agree yet");
         });
+  }
+
+  private boolean isSettled(List<VoterReport> reports) {
+    return !new MembershipAgreement(reports).mayYetCome()
+        && reports.stream().noneMatch(r -> !r.isHealthy() && isNewVoter(r.voter()));
+  }
+
+  private boolean isNewVoter(EtcdMember voter) {
+    return voter.started()
+        && settings.adds().stream().anyMatch(add -> add.isListedAs(voter) && !add.replaces(voter));
   }
 
   /** Where the members are not known, data on a new host may be right, and is not judged. */

@@ -168,6 +168,19 @@ class GrowthWatchTest {
   }
 
   @Test
+  void expand_runAgainWhileTheNewVoterDoesNotServeYet_waitsForIt() {
+    etcd.put(FakeEtcd.member("2", "two", EtcdMember.Role.VOTER));
+    etcd.atEachCall =
+        () -> {
+          if (clockPassed(Duration.ofSeconds(3))) {
+            etcd.serve(URI.create("http://two.test:2379"), "2");
+          }
+        };
+
+    assertThat(run().carryOut(settings().build()).voters()).isEqualTo(2);
+  }
+
+  @Test
   void expand_etcdWithoutLearners_addsAVoterAndSaysSo() {
     etcd.version = "3.3.27";
     MemberExpander expander = settings().build();
