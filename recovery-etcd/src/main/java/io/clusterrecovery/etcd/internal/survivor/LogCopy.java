@@ -1,9 +1,7 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostCopy;
@@ -26,15 +24,9 @@ final class LogCopy {
 
   /** Hosts are fetched at the same time, but only one file is in memory at a time. */
   static <T> T read(RemoteHost host, String path, Reader<T> reader) throws IOException {
-    String size =
-        runChecked(
-                host,
-                "reading the size of " + path,
-                Command.of("stat", "-L", "-c", "%s", "--", path).asRoot())
-            .text();
-    if (size.matches("\\d{1,18}")) {
-      require(Long.parseLong(size), path);
-    }
+    RemoteBlocks file = new RemoteBlocks(host, path);
+    long size = file.size();
+    require(size, path);
     try (HostCopy copy = HostCopy.of(host, path)) {
       require(Files.size(copy.file()), path);
       synchronized (LogCopy.class) {
@@ -44,7 +36,7 @@ final class LogCopy {
       if (e.code() != Code.DIGEST_MISMATCH) {
         throw e;
       }
-      return readWhileWritten(host, path, reader);
+      return readWhileWritten(file, (int) size, reader);
     }
   }
 
@@ -53,13 +45,10 @@ final class LogCopy {
    * the file unchanged. etcd only appends ({@code WAL.Save}, server/storage/wal/wal.go). So pieces
    * that are read from front to back give the log of some moment, at worst with a torn last record.
    */
-  private static <T> T readWhileWritten(RemoteHost host, String path, Reader<T> reader)
+  private static <T> T readWhileWritten(RemoteBlocks file, int size, Reader<T> reader)
       throws IOException {
-    RemoteBlocks file = new RemoteBlocks(host, path);
-    long size = file.size();
-    require(size, path);
     synchronized (LogCopy.class) {
-      ByteBuffer content = ByteBuffer.allocate((int) size);
+      ByteBuffer content = ByteBuffer.allocate(size);
       file.read(0, content);
       return reader.read(content.array());
     }
