@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A shell of this machine, in the home of its user. */
+/** A shell of this machine, in the home of its user if that folder exists. */
 public final class LocalShell implements Shell {
   private final String login;
   private final File home;
@@ -56,7 +56,8 @@ public final class LocalShell implements Shell {
     List<String> arguments = new ArrayList<>(way);
     arguments.addAll(List.of("/bin/sh", "-c", line));
     try {
-      Process process = new ProcessBuilder(arguments).directory(home).start();
+      Process process =
+          new ProcessBuilder(arguments).directory(home.isDirectory() ? home : null).start();
       return new LocalProcess(process, out, err);
     } catch (IOException e) {
       throw new UncheckedIOException("no process could be made", e);
