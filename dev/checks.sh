@@ -87,5 +87,5 @@ test_on_jdk25() {
     ask_prompt "${java%/bin/java}" && mvn -B -ntp -T 2 "-Djvm=$java" test
     return
   done
-  echo "On another JDK: NOT RUN, there is none of version 25"
+  not_run+=("the tests on JDK 25. Name such a JDK in JAVA25_HOME.")
 }
