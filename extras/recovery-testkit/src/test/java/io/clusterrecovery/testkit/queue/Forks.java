@@ -73,8 +73,8 @@ final class Forks implements AutoCloseable {
   private List<String> command(Batch each, List<String> excludedTags) throws IOException {
     List<String> command = new ArrayList<>();
     if (each.needsLab()) {
-      // A JVM that mostly waits for its lab gains nothing by the second compiler.
-      command.addAll(List.of(jvm.toString(), "-XX:TieredStopAtLevel=1"));
+      // A JVM that mostly waits for its lab gains nothing by the second compiler, or by G1.
+      command.addAll(List.of(jvm.toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     } else {
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     }
