@@ -121,7 +121,7 @@ public record Command(
     boolean half = value.codePoints().anyMatch(c -> c >= 0xD800 && c <= 0xDFFF);
     if (half || value.indexOf('\0') >= 0) {
       throw new IllegalArgumentException(
-          "a command must not contain %s, but a text of %d characters does"
+          "a command must not contain %s, but a text of %s characters does"
               .formatted(half ? "half a surrogate pair" : "a NUL", value.length()));
     }
   }

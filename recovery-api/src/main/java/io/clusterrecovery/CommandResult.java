@@ -42,7 +42,7 @@ public record CommandResult(
     if (dropped > 0) {
       throw refused(
           Code.FILE_TOO_LARGE,
-          "A command on a host printed %d bytes more than the SDK keeps, so its output is incomplete."
+          "A command on a host printed %s bytes more than the SDK keeps, so its output is incomplete."
               .formatted(dropped),
           "Find out why the command prints so much. For large content, write a file and download it.");
     }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Prints how a run goes on, in lines of 80 columns: each step, the warnings in its plan, its
@@ -78,7 +79,7 @@ public final class ConsoleProgress implements EventListener {
     } else if (event instanceof Event.Line e) {
       remember(e.text());
     } else if (event instanceof Event.Retried e) {
-      remember("%s failed at attempt %d: %s".formatted(e.call(), e.attempt(), e.failure()));
+      remember("%s failed at attempt %s: %s".formatted(e.call(), e.attempt(), e.failure()));
     } else {
       work(event);
     }
@@ -144,7 +145,7 @@ public final class ConsoleProgress implements EventListener {
       line(event, "  copied %s to %s".formatted(p.file(), p.host()));
       showCurrentWork(event);
     } else {
-      live.show(since(event), "copying %s to %s, %d %%".formatted(p.file(), p.host(), percent));
+      live.show(since(event), "copying %s to %s, %s %%".formatted(p.file(), p.host(), percent));
     }
   }
 
@@ -191,7 +192,7 @@ public final class ConsoleProgress implements EventListener {
   static String seconds(Duration time) {
     return time.toSeconds() < 60
         ? time.toSeconds() + " s"
-        : "%d:%02d min".formatted(time.toMinutes(), time.toSecondsPart());
+        : String.format(Locale.ROOT, "%s:%02d min", time.toMinutes(), time.toSecondsPart());
   }
 
   private static String atMost(Duration limit) {

@@ -137,7 +137,7 @@ public final class Fleet {
 
     @Override
     public String toString() {
-      return "%d hosts, not built yet".formatted(hosts.size());
+      return "%s hosts, not built yet".formatted(hosts.size());
     }
   }
 }

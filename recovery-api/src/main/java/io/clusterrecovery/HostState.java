@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ public record HostState(
   public record ClockReading(Duration ahead, Duration uncertainty) {
     @Override
     public String toString() {
-      return "%+.3f s (± %.3f s)".formatted(seconds(ahead), seconds(uncertainty));
+      return String.format(Locale.ROOT, "%+.3f s (± %.3f s)", seconds(ahead), seconds(uncertainty));
     }
 
     private static double seconds(Duration time) {
@@ -100,7 +101,7 @@ public record HostState(
         room.entrySet().stream()
             .map(
                 e ->
-                    "%s: %d bytes free at %s"
+                    "%s: %s bytes free at %s"
                         .formatted(host, e.getValue().freeBytes(), e.getKey()));
     return Stream.concat(Stream.of(host + ": clock " + clock), free).toList();
   }

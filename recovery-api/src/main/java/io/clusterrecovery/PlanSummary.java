@@ -48,7 +48,7 @@ final class PlanSummary {
     for (int i = 0; i < plan.steps().size(); i++) {
       RunbookPlan.Ahead ahead = plan.steps().get(i);
       Plan own = ahead.plan();
-      String number = "%d. ".formatted(i + 1);
+      String number = "%s. ".formatted(i + 1);
       if (own == null) {
         lines.add(Wrapped.of(number, ahead.step() + later(ahead.scope())));
       } else {
@@ -142,7 +142,7 @@ final class PlanSummary {
     List<String> names = losses.stream().flatMap(loss -> named(loss).stream()).toList();
     List<String> shown = new ArrayList<>(counts.subList(0, Math.min(counts.size(), MOST_COUNTS)));
     if (counts.size() > MOST_COUNTS) {
-      shown.add("%d more kinds".formatted(counts.size() - MOST_COUNTS));
+      shown.add("%s more kinds".formatted(counts.size() - MOST_COUNTS));
     }
     if (!names.isEmpty()) {
       String few = names.stream().limit(MOST_NAMES).collect(Collectors.joining(", "));
@@ -150,7 +150,7 @@ final class PlanSummary {
     }
     int more = names.size() - MOST_NAMES;
     if (more > 0 && counts.isEmpty()) {
-      shown.add("%d more, see details()".formatted(more));
+      shown.add("%s more, see details()".formatted(more));
     }
     return String.join("; ", shown);
   }

@@ -23,7 +23,7 @@ public record Progress(
     }
     String now = ended ? "ended" : doing;
     return Printable.line(
-        "step %d of %d '%s', %s%s"
+        "step %s of %s '%s', %s%s"
             .formatted(
                 number, of, step, Durations.words(elapsed), now.isEmpty() ? "" : ": " + now));
   }

@@ -40,7 +40,7 @@ final class ProgressCollector implements EventListener {
     int percent = p.total() == 0 ? 100 : (int) (100 * p.bytes() / p.total());
     if (percent != transferred) {
       transferred = percent;
-      doing = "%s to %s, %d %%".formatted(p.file(), p.host(), percent);
+      doing = "%s to %s, %s %%".formatted(p.file(), p.host(), percent);
     }
   }
 

@@ -209,12 +209,12 @@ public record Report(
   private String changedBeforeRefusal() {
     int changes = steps.stream().mapToInt(s -> s.changes().size()).sum();
     if (decisions().stream().noneMatch(decision -> decision.kind() == Decision.Kind.RESUMED)) {
-      return "The last step was refused and changed nothing. The steps before it made %d changes."
+      return "The last step was refused and changed nothing. The steps before it made %s changes."
           .formatted(changes);
     }
     return changes == 0
         ? "The last step was refused. An earlier attempt has begun a change."
-        : "The last step was refused. All attempts together have made %d changes."
+        : "The last step was refused. All attempts together have made %s changes."
             .formatted(changes);
   }
 

@@ -365,7 +365,7 @@ public final class RunContext {
   @Override
   public String toString() {
     String where = step.isEmpty() ? "" : ", step '" + step + "'";
-    return "run %s%s, %d changes so far".formatted(runId(), where, changed().size());
+    return "run %s%s, %s changes so far".formatted(runId(), where, changed().size());
   }
 
   private void tell(Event event) {

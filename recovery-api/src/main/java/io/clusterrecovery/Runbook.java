@@ -375,7 +375,7 @@ public final class Runbook {
 
     @Override
     public String toString() {
-      return "Runbook '%s' of %d steps, not built yet".formatted(name, steps.size());
+      return "Runbook '%s' of %s steps, not built yet".formatted(name, steps.size());
     }
   }
 }

@@ -216,6 +216,6 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
   }
 
   private static String numbered(int number, Ahead ahead) {
-    return "%d. %s\n%s".formatted(number, ahead.step(), ahead.text().indent(3).stripTrailing());
+    return "%s. %s\n%s".formatted(number, ahead.step(), ahead.text().indent(3).stripTrailing());
   }
 }

@@ -20,6 +20,6 @@ public record DnsRecord(String name, String type, long ttl, List<String> values)
   @Override
   public String toString() {
     return Printable.line(
-        "%s %s %s, TTL %d s".formatted(name, type, String.join(" ", values), ttl));
+        "%s %s %s, TTL %s s".formatted(name, type, String.join(" ", values), ttl));
   }
 }

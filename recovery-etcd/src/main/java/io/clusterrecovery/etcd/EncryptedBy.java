@@ -16,8 +16,8 @@ public record EncryptedBy(String provider, String version, String key, long obje
   /** {@return the words of {@link #toString()}, with control characters as they are} */
   public String phrase() {
     return provider.equals("identity")
-        ? "identity (%d)".formatted(objects)
-        : "%s:%s:%s (%d)".formatted(provider, version, key, objects);
+        ? "identity (%s)".formatted(objects)
+        : "%s:%s:%s (%s)".formatted(provider, version, key, objects);
   }
 
   @Override

@@ -278,7 +278,7 @@ public final class QuorumRestorerBuilder {
     }
     if (lastKnownRevision != 0) {
       throw new IllegalStateException(
-          "lastKnownResourceVersion was already set to '%d'".formatted(lastKnownRevision));
+          "lastKnownResourceVersion was already set to '%s'".formatted(lastKnownRevision));
     }
     this.lastKnownRevision = version;
     return this;

@@ -19,7 +19,7 @@ public record RehearsalResult(long revision, long keys, Duration took, String to
   @Override
   public String toString() {
     return Printable.line(
-        "etcd serves revision %d with %d keys after %s; restored by %s, served by %s"
+        "etcd serves revision %s with %s keys after %s; restored by %s, served by %s"
             .formatted(revision, keys, took, tool, server));
   }
 }

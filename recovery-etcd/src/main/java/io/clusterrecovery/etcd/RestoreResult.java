@@ -4,7 +4,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -49,7 +49,7 @@ public record RestoreResult(
   @Override
   public String toString() {
     String text =
-        "etcd restored in run %s: cluster %s of %s, revision %d, verified at %s%s%s%s%s"
+        "etcd restored in run %s: cluster %s of %s, revision %s, verified at %s%s%s%s%s"
             .formatted(
                 run,
                 clusterId,

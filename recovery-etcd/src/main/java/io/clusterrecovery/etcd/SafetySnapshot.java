@@ -16,7 +16,7 @@ public record SafetySnapshot(Optional<Path> file, long revision, String words) {
   @Override
   public String toString() {
     return Printable.line(
-        file.map(path -> "%s, revision %d, of %s".formatted(path, revision, words))
+        file.map(path -> "%s, revision %s, of %s".formatted(path, revision, words))
             .orElse("none: " + words));
   }
 }

@@ -38,11 +38,11 @@ public record SnapshotDiff(
   public String toString() {
     StringBuilder text = new StringBuilder();
     text.append(
-        "from revision %d to %d".formatted(from.contents().revision(), to.contents().revision()));
+        "from revision %s to %s".formatted(from.contents().revision(), to.contents().revision()));
     kinds.forEach(kind -> text.append("\n  ").append(kind));
     objects.forEach(object -> text.append("\n    ").append(object));
     if (unnamed() > 0) {
-      text.append("\n    and %d more".formatted(unnamed()));
+      text.append("\n    and %s more".formatted(unnamed()));
     }
     return text.toString();
   }

@@ -28,7 +28,7 @@ public record SurvivorOption(
 
   /** {@return the words of {@link #toString()}, with control characters as they are} */
   public String phrase() {
-    return "%s (%s): raft index %d, revision %d%s; %s"
+    return "%s (%s): raft index %s, revision %s%s; %s"
         .formatted(
             name,
             what,
@@ -47,7 +47,7 @@ public record SurvivorOption(
     boolean none = revisionsLost == 0 && timeLost.orElse(Duration.ZERO).isZero();
     return none
         ? "no other choice is newer"
-        : "would lose %d revisions%s"
+        : "would lose %s revisions%s"
             .formatted(revisionsLost, timeLost.map(t -> ", " + t.toSeconds() + " s").orElse(""));
   }
 }

@@ -57,7 +57,7 @@ record BindServer(Path programs, String address, int port, Path key) {
   /** Sends one update: the server checks all its prerequisites, then carries out all or nothing. */
   Updated update(String zone, List<String> lines) {
     String script =
-        "server %s %d\nzone %s.\n%s\nsend\n"
+        "server %s %s\nzone %s.\n%s\nsend\n"
             .formatted(address, port, zone, String.join("\n", lines));
     List<String> nsupdate =
         List.of(

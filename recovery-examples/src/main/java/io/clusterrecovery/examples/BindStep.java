@@ -118,7 +118,7 @@ final class BindStep implements RecoveryStep<Map<String, String>> {
               ? "prereq nxrrset %s. IN A".formatted(name)
               : "prereq yxrrset %s. IN A %s".formatted(name, old.get(0).value()));
       lines.add("update delete %s. A".formatted(name));
-      lines.add("update add %s. %d A %s".formatted(name, ttl(old), wanted.get(name)));
+      lines.add("update add %s. %s A %s".formatted(name, ttl(old), wanted.get(name)));
     }
     BindServer.Updated updated = server.update(zone, lines);
     // Whatever was answered, what the server holds now is what counts.
@@ -184,7 +184,7 @@ final class BindStep implements RecoveryStep<Map<String, String>> {
     return answers.isEmpty()
         ? "absent"
         : answers.stream()
-            .map(a -> "%s %s (TTL %d s)".formatted(a.type(), a.value(), a.ttl()))
+            .map(a -> "%s %s (TTL %s s)".formatted(a.type(), a.value(), a.ttl()))
             .collect(Collectors.joining(", "));
   }
 }

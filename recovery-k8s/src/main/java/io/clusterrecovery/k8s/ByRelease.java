@@ -86,6 +86,6 @@ public final class ByRelease<R> implements RecoveryStep<R> {
 
   @Override
   public String toString() {
-    return "before OpenShift 4.%d: %s; later: %s".formatted(minor, older, newer);
+    return "before OpenShift 4.%s: %s; later: %s".formatted(minor, older, newer);
   }
 }

@@ -74,7 +74,7 @@ public final class ReleaseCheck implements RecoveryStep<List<String>> {
         return found;
       }
       List<String> first = new ArrayList<>(found.subList(0, SHOWN));
-      first.add("%d more of these %s".formatted(found.size() - SHOWN, kind));
+      first.add("%s more of these %s".formatted(found.size() - SHOWN, kind));
       return first;
     } catch (ApiFailure e) {
       if (e.status() != 403) {

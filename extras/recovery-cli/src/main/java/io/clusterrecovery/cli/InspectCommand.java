@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotContents;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +41,11 @@ final class InspectCommand implements Callable<Integer> {
                     ? "undamaged: its checksum matches"
                     : "no damage seen, but no checksum: a restore needs --accept-snapshot-without-checksum")
             .add("file", "file", file.toString())
-            .add("bytes", "size", snapshot.size(), "%,d bytes%s".formatted(snapshot.size(), packed))
+            .add(
+                "bytes",
+                "size",
+                snapshot.size(),
+                String.format(Locale.ROOT, "%,d bytes%s", snapshot.size(), packed))
             .add(
                 "newestChange",
                 "newest change",

@@ -2,6 +2,7 @@ package io.clusterrecovery.temporal;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Which clusters are recovered, and how many at a time.
@@ -26,8 +27,11 @@ public record RecoveryRequest(List<String> clusters, int atOnce, int failuresAll
     }
     if (clusters.size() > MOST_CLUSTERS) {
       throw new IllegalArgumentException(
-          "a set has at most %,d clusters, not %,d: start several sets"
-              .formatted(MOST_CLUSTERS, clusters.size()));
+          String.format(
+              Locale.ROOT,
+              "a set has at most %,d clusters, not %,d: start several sets",
+              MOST_CLUSTERS,
+              clusters.size()));
     }
     if (atOnce < 1 || failuresAllowed < 0) {
       throw new IllegalArgumentException("atOnce must be 1 or more, failuresAllowed 0 or more");

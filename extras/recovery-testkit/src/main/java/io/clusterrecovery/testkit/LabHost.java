@@ -81,7 +81,7 @@ public final class LabHost {
     ProcessId leader = container.boot(network.file(name), setup.options(folder), setup.pods());
     if (!Await.holds(BOOT_LIMIT, () -> takesLogins(leader))) {
       throw new LabException(
-          "%s takes no SSH connections within %d s; its console ends with: %s"
+          "%s takes no SSH connections within %s s; its console ends with: %s"
               .formatted(name, BOOT_LIMIT.toSeconds(), folder.lastWords()));
     }
   }

@@ -172,7 +172,7 @@ public final class Journal implements AutoCloseable {
     JournalLines lines = JournalLines.of(content);
     if (lines.later()) {
       String found =
-          "The journal %s was written by a newer version of the SDK. This version cannot read line %d."
+          "The journal %s was written by a newer version of the SDK. This version cannot read line %s."
               .formatted(name, lines.broken());
       String next =
           "Resume that run with the newer version. For a new run, use a new journal file.";

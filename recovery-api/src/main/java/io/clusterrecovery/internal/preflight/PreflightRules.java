@@ -58,7 +58,7 @@ public final class PreflightRules {
     if (room.freeBytes() < needed) {
       refuse(
           Code.DISK_FULL,
-          "%s: %s needs %d bytes, but only %d are free."
+          "%s: %s needs %s bytes, but only %s are free."
               .formatted(host, path, needed, room.freeBytes()),
           "Free some space there, or choose another path.");
     }
@@ -94,7 +94,7 @@ public final class PreflightRules {
     } else if (certificate.until().isBefore(there.plus(wants.certificatesFor()))) {
       Duration left = Duration.between(there, certificate.until());
       warnings.add(
-          "%s expires at %s, in %d h.".formatted(which, certificate.until(), left.toHours()));
+          "%s expires at %s, in %s h.".formatted(which, certificate.until(), left.toHours()));
     }
   }
 

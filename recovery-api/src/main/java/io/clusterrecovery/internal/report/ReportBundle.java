@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
@@ -23,7 +24,7 @@ import java.util.zip.ZipOutputStream;
 
 /** What is handed to whoever helps: report, plans and journal in one archive. */
 public final class ReportBundle {
-  private static final String MASKED = "***, %d characters";
+  private static final String MASKED = "***, %s characters";
 
   private final Report report;
 
@@ -66,7 +67,9 @@ public final class ReportBundle {
       number++;
       Plan plan = step.plan();
       if (plan != null) {
-        parts.put("plan-%02d.txt".formatted(number), step.name() + "\n" + plan.details() + "\n");
+        parts.put(
+            String.format(Locale.ROOT, "plan-%02d.txt", number),
+            step.name() + "\n" + plan.details() + "\n");
       }
     }
     Path journal = report.journal();

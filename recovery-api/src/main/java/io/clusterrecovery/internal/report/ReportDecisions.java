@@ -73,7 +73,7 @@ public final class ReportDecisions {
   private static Line line(Decision first, int confirmed) {
     String what =
         confirmed > 1
-            ? "confirmed %d changes".formatted(confirmed)
+            ? "confirmed %s changes".formatted(confirmed)
             : DecisionText.words(first).replaceAll("\\s+", " ");
     return new Line(first.at().truncatedTo(ChronoUnit.SECONDS), what);
   }

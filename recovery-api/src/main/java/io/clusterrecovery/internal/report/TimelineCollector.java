@@ -40,7 +40,7 @@ final class TimelineCollector implements EventListener {
     } else if (event instanceof Event.Transfer e) {
       transferred(e);
     } else if (event instanceof Event.Retried e) {
-      String what = "%s, attempt %d failed: %s".formatted(e.call(), e.attempt(), e.failure());
+      String what = "%s, attempt %s failed: %s".formatted(e.call(), e.attempt(), e.failure());
       moments.add(point(e, e.step(), Moment.Kind.RETRY, what));
     } else if (event instanceof Event.Decided e) {
       moments.add(point(e, e.step(), Moment.Kind.DECISION, DecisionText.of(e.decision())));
@@ -65,7 +65,7 @@ final class TimelineCollector implements EventListener {
 
   private void transferred(Event.Transfer e) {
     TransferProgress p = e.progress();
-    String what = "%s to %s, %d bytes".formatted(p.file(), p.host(), p.total());
+    String what = "%s to %s, %s bytes".formatted(p.file(), p.host(), p.total());
     Instant began = transfers.computeIfAbsent(e.step() + what, key -> e.at());
     if (p.bytes() >= p.total()) {
       transfers.remove(e.step() + what);

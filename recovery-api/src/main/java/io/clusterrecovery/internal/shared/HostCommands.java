@@ -35,7 +35,7 @@ public final class HostCommands {
     if (result.dropped() > 0) {
       throw new StepFailedException(
           Code.FILE_TOO_LARGE,
-          "On %s, %s printed %d bytes more than the SDK keeps, so its output is incomplete."
+          "On %s, %s printed %s bytes more than the SDK keeps, so its output is incomplete."
               .formatted(host.name(), action, result.dropped()),
           List.of(),
           "nothing",

@@ -1,6 +1,7 @@
 package io.clusterrecovery.internal.text;
 
 import java.time.Duration;
+import java.util.Locale;
 
 /** How durations are printed for people. */
 public final class Durations {
@@ -12,8 +13,8 @@ public final class Durations {
       return millis + " ms";
     }
     if (millis < 60_000) {
-      return "%d.%d s".formatted(millis / 1_000, millis % 1_000 / 100);
+      return "%s.%s s".formatted(millis / 1_000, millis % 1_000 / 100);
     }
-    return "%d min %02d s".formatted(time.toMinutes(), time.toSecondsPart());
+    return String.format(Locale.ROOT, "%s min %02d s", time.toMinutes(), time.toSecondsPart());
   }
 }

@@ -26,7 +26,7 @@ public final class EventText {
     } else if (event instanceof Event.ChangeFinished e && e.outcome() != Outcome.DONE) {
       return "   %s: %s".formatted(e.change().phrase(), e.outcome());
     } else if (event instanceof Event.Retried e) {
-      return "%s failed at attempt %d, trying again: %s"
+      return "%s failed at attempt %s, trying again: %s"
           .formatted(e.call(), e.attempt(), e.failure());
     } else if (event instanceof Event.Decided e && !SHOWN.contains(e.decision().kind())) {
       return "   %s %s".formatted(e.decision().by(), DecisionText.words(e.decision()));

@@ -55,6 +55,6 @@ public final class Html {
 
   /** {@return a bar that shows how much of the most it is} */
   public static String meter(long value, long most) {
-    return "<meter min=\"0\" max=\"%d\" value=\"%d\"></meter>".formatted(Math.max(1, most), value);
+    return "<meter min=\"0\" max=\"%s\" value=\"%s\"></meter>".formatted(Math.max(1, most), value);
   }
 }

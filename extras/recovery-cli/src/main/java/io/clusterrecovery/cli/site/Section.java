@@ -78,7 +78,7 @@ public final class Section {
     } catch (MarkedYAMLException e) {
       int line = e.getProblemMark() == null ? 1 : e.getProblemMark().getLine() + 1;
       throw new SiteFileException(
-          "%s, line %d: this is not valid YAML: %s.".formatted(file, line, e.getProblem()));
+          "%s, line %s: this is not valid YAML: %s.".formatted(file, line, e.getProblem()));
     } catch (YAMLException e) {
       throw new SiteFileException("%s is not valid YAML: %s.".formatted(file, FailureText.of(e)));
     }
@@ -112,7 +112,7 @@ public final class Section {
         .orElseThrow(
             () ->
                 new SiteFileException(
-                    "%s, line %d: '%s' is missing %s.".formatted(file, line, key, place())));
+                    "%s, line %s: '%s' is missing %s.".formatted(file, line, key, place())));
   }
 
   /** {@return the text of a key, if it is there and not empty} */
@@ -205,12 +205,12 @@ public final class Section {
   public SiteFileException wrong(String key, String problem) {
     Node value = value(key);
     return value == null
-        ? new SiteFileException("%s, line %d: %s.".formatted(file, line, problem))
+        ? new SiteFileException("%s, line %s: %s.".formatted(file, line, problem))
         : wrong(value, problem);
   }
 
   private SiteFileException wrong(Node node, String problem) {
-    return new SiteFileException("%s, line %d: %s.".formatted(file, line(node), problem));
+    return new SiteFileException("%s, line %s: %s.".formatted(file, line(node), problem));
   }
 
   private @Nullable Node value(String key) {

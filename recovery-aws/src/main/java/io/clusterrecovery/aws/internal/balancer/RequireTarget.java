@@ -89,7 +89,7 @@ public final class RequireTarget {
       }
       if (some.size() < settings.floor()) {
         throw new IllegalStateException(
-            "at least %d targets must stay healthy, but fewer are given: %s"
+            "at least %s targets must stay healthy, but fewer are given: %s"
                 .formatted(settings.floor(), some));
       }
     }
@@ -116,7 +116,7 @@ public final class RequireTarget {
         || given.size() > MOST
         || given.stream().distinct().count() != given.size()) {
       throw new IllegalArgumentException(
-          "%s takes 1 to %d values, and none twice: %s".formatted(setter, MOST, given));
+          "%s takes 1 to %s values, and none twice: %s".formatted(setter, MOST, given));
     }
     return given;
   }

@@ -72,7 +72,7 @@ final class RollbackRules {
   private static Refusal tooFew(GroupSeen group, GroupActions actions, int floor) {
     return new Refusal(
         Code.LAST_HEALTHY_TARGET,
-        "The rollback would leave target group %s with fewer than %d healthy targets: %s would be deregistered."
+        "The rollback would leave target group %s with fewer than %s healthy targets: %s would be deregistered."
             .formatted(group.name(), floor, actions.leaving()),
         "Keep the target group as it is, or first register other healthy targets.");
   }

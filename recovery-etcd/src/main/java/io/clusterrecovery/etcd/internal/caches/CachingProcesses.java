@@ -79,7 +79,7 @@ public record CachingProcesses(long now, List<CachingProcess> all) {
     @Override
     public String toString() {
       String called = path.endsWith("/" + program.program()) ? "" : " as " + program.program();
-      return "process %d (%s%s, %s)".formatted(pid, path, called, keeper);
+      return "process %s (%s%s, %s)".formatted(pid, path, called, keeper);
     }
   }
 

@@ -61,7 +61,7 @@ public final class ClientUrls {
     }
     int port = Urls.port(url) < 0 ? PORT : Urls.port(url);
     return URI.create(
-        "%s//%s:%d".formatted(scheme, host.contains(":") ? "[" + host + "]" : host, port));
+        "%s//%s:%s".formatted(scheme, host.contains(":") ? "[" + host + "]" : host, port));
   }
 
   /** {@return the URL with a scheme} As with etcdctl, the certificates decide where it has none. */

@@ -26,7 +26,7 @@ public final class EndpointRoute implements AutoCloseable {
 
   public static EndpointRoute through(RemoteHost host, URI endpoint) {
     Tunnel tunnel = host.tunnel(Urls.host(endpoint), Urls.port(endpoint));
-    String local = "%s://127.0.0.1:%d".formatted(endpoint.getScheme(), tunnel.localPort());
+    String local = "%s://127.0.0.1:%s".formatted(endpoint.getScheme(), tunnel.localPort());
     return new EndpointRoute(endpoint, URI.create(local), tunnel);
   }
 

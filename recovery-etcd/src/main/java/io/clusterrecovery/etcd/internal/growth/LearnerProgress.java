@@ -57,7 +57,7 @@ final class LearnerProgress {
   /** How far it is, how fast, and how much longer it will take. */
   String words() {
     if (last.index().isPresent()) {
-      return "at log entry %d of %d%s"
+      return "at log entry %s of %s%s"
           .formatted(
               last.index().getAsLong(),
               last.leaderIndex(),

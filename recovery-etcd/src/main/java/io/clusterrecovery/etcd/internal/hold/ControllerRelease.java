@@ -67,7 +67,7 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
       plan.warn(
           "%s: %s%s"
               .formatted(
-                  LACKS, first, more > 0 ? "; and %d more, see details()".formatted(more) : ""));
+                  LACKS, first, more > 0 ? "; and %s more, see details()".formatted(more) : ""));
     }
     plan.warn(
         "Before you release the controllers, create again what the restored state lacks. After that,"
@@ -121,7 +121,7 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
                   .count();
           return there >= wanted
               ? Poll.done(true)
-              : Poll.notYet("%d of %d run".formatted(there, wanted));
+              : Poll.notYet("%s of %s run".formatted(there, wanted));
         });
   }
 

@@ -104,7 +104,7 @@ public record PodManifest(JsonNode pod) {
   public String with(String flag) {
     JsonNode changed = pod.deepCopy();
     String where = container().path("args").isEmpty() ? "command" : "args";
-    ((ArrayNode) changed.at("/spec/containers/%d/%s".formatted(index(), where))).add(flag);
+    ((ArrayNode) changed.at("/spec/containers/%s/%s".formatted(index(), where))).add(flag);
     try {
       return YAML.writeValueAsString(changed);
     } catch (JsonProcessingException e) {

@@ -49,7 +49,7 @@ public record PresenceDecision(EtcdMember member, EtcdProcesses processes) {
     return ports()
         .filter(processes.ports()::has)
         .findFirst()
-        .map("something listens on its port %d"::formatted)
+        .map("something listens on its port %s"::formatted)
         .or(
             () ->
                 held(

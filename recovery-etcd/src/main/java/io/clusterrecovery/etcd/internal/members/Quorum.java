@@ -14,7 +14,7 @@ public record Quorum(int voters) {
   /** Of two, both are needed: what is worth saying, since a second one adds no safety. */
   @Override
   public String toString() {
-    String words = "quorum %d of %d".formatted(needed(), voters);
+    String words = "quorum %s of %s".formatted(needed(), voters);
     return voters == 2 ? words + " needs both" : words;
   }
 }

@@ -96,11 +96,11 @@ public final class QuorumDecision {
       return "the members are unknown";
     }
     if (!votersKnown) {
-      return "%d of %d members are down; which of them are voters is unknown"
+      return "%s of %s members are down; which of them are voters is unknown"
           .formatted(others(MemberEvidence::isProvenDown).size(), members.size());
     }
     int unclear = others(m -> m.member().votes() && !m.answers() && !m.isProvenDown()).size();
-    return "%d of %d voters lost%s, quorum is %d"
+    return "%s of %s voters lost%s, quorum is %s"
         .formatted(
             lostVoters(),
             voters(),

@@ -69,7 +69,7 @@ public final class MountLook {
     List<BootMount> atBoot = new ArrayList<>();
     for (BootMount mount : configured) {
       int number = atBoot.size() + 1;
-      List<String> places = after("via %d ".formatted(number), walked.lines().toList());
+      List<String> places = after("via %s ".formatted(number), walked.lines().toList());
       atBoot.add(mount.leading(places, end(number, walked)));
     }
     return new DataMounts(
@@ -81,7 +81,7 @@ public final class MountLook {
   }
 
   private static String end(int number, String walked) {
-    return after("end %d ".formatted(number), walked.lines().toList()).stream()
+    return after("end %s ".formatted(number), walked.lines().toList()).stream()
         .findFirst()
         .orElse("/");
   }

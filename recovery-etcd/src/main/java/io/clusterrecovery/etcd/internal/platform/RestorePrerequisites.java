@@ -70,7 +70,7 @@ public final class RestorePrerequisites {
     return List.of(
         new Refusal(
             Code.DISK_FULL,
-            "%s has %d MiB free %s, but the restore needs %d MiB."
+            "%s has %s MiB free %s, but the restore needs %s MiB."
                 .formatted(host, free >> 20, where, needed >> 20),
             "Free some space there, for example by deleting old snapshots and logs."));
   }

@@ -106,7 +106,7 @@ public final class RehearsalExecution {
     if (served.revision() < wanted.revision() || served.keys() != servedKeys(wanted)) {
       throw run.failure(
           Code.VERIFICATION_FAILED,
-          "etcd serves revision %d with %d keys, but the snapshot has revision %d with %d keys."
+          "etcd serves revision %s with %s keys, but the snapshot has revision %s with %s keys."
               .formatted(served.revision(), served.keys(), wanted.revision(), servedKeys(wanted)),
           "Do not rely on this snapshot. Rehearse the restore with another one.",
           null);

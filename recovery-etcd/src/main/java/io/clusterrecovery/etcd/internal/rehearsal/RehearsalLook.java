@@ -134,7 +134,7 @@ public record RehearsalLook(
       refusals.add(
           new Refusal(
               Code.DISK_FULL,
-              "%s has %d MiB free in /var/lib/cluster-recovery, but the rehearsal needs %d MiB."
+              "%s has %s MiB free in /var/lib/cluster-recovery, but the rehearsal needs %s MiB."
                   .formatted(host, freeBytes >> 20, needed >> 20),
               "Free some space there, or rehearse on another host."));
     }

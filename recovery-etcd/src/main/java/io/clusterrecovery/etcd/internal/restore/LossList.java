@@ -64,7 +64,7 @@ final class LossList {
     objects.stream().limit(MOST_SHOWN).forEach(each -> plan.fact(RestoreLoss.FACT, each.phrase()));
     long more = objects.size() + diff.unnamed() - MOST_SHOWN;
     if (more > 0) {
-      plan.note("%d more objects would be lost that are not listed here.".formatted(more));
+      plan.note("%s more objects would be lost that are not listed here.".formatted(more));
     }
   }
 }

@@ -83,7 +83,7 @@ record LossSummary(List<ObjectChange> objects, boolean whole, boolean deletions)
     long rest = kinds.values().stream().skip(MOST_KINDS).mapToLong(List::size).sum();
     if (rest > 0) {
       lines.add(
-          "%d other kinds: %s objects".formatted(kinds.size() - MOST_KINDS, atLeast(whole, rest)));
+          "%s other kinds: %s objects".formatted(kinds.size() - MOST_KINDS, atLeast(whole, rest)));
     }
     return lines;
   }

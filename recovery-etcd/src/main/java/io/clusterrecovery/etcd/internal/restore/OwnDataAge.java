@@ -58,6 +58,6 @@ record OwnDataAge(Optional<Boolean> newer, Optional<Duration> time) {
   }
 
   private static String count(long number, String unit) {
-    return number == 0 ? "" : "%d %s%s".formatted(number, unit, number == 1 ? "" : "s");
+    return number == 0 ? "" : "%s %s%s".formatted(number, unit, number == 1 ? "" : "s");
   }
 }

@@ -26,7 +26,7 @@ final class RestoreTime {
             ? time.toSeconds() + " s"
             : Math.round(time.toSeconds() / 60.0) + " min";
     return uploaded && mib >= LARGE_MIB
-        ? "about %s, and the upload of %d MiB".formatted(known, mib)
+        ? "about %s, and the upload of %s MiB".formatted(known, mib)
         : "about " + known;
   }
 }

@@ -7,13 +7,13 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.etcd.internal.ChangesWithTasks;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.serving.ServingFailure;
+import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,7 +140,7 @@ final class RestoreVerification {
     }
     return running.revision() < expected.revision()
         ? Optional.of(
-            "its revision is %d, and that of the restored data is %d"
+            "its revision is %s, and that of the restored data is %s"
                 .formatted(running.revision(), expected.revision()))
         : Optional.empty();
   }

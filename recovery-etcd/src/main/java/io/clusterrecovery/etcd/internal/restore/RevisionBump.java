@@ -35,7 +35,7 @@ record RevisionBump(long snapshot, long highest) {
   /** A note: a survivor that starts anew may still be applying its log. */
   void describe(Plan.Builder plan) {
     plan.note(
-        "The snapshot has revision %d, and the highest revision seen is %d. If the restore tool can raise revisions, the restored etcd starts at revision %d."
+        "The snapshot has revision %s, and the highest revision seen is %s. If the restore tool can raise revisions, the restored etcd starts at revision %s."
             .formatted(snapshot, highest, snapshot + bump()));
   }
 }

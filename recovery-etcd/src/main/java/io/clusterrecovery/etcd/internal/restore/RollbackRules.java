@@ -65,7 +65,7 @@ final class RollbackRules {
   private static String shown(List<String> keys) {
     String first = String.join(", ", keys.subList(0, Math.min(MOST_SHOWN, keys.size())));
     return keys.size() > MOST_SHOWN
-        ? first + " and %d more".formatted(keys.size() - MOST_SHOWN)
+        ? first + " and %s more".formatted(keys.size() - MOST_SHOWN)
         : first;
   }
 }

@@ -83,7 +83,7 @@ final class SafetySnapshots {
         : List.of(
             new Refusal(
                 Code.DISK_FULL,
-                "This machine has %d MiB free in %s, but the safety snapshots need %d MiB."
+                "This machine has %s MiB free in %s, but the safety snapshots need %s MiB."
                     .formatted(free >> 20, folder, needed >> 20),
                 "Free some space there, or name another folder with safetySnapshotsIn(…)."));
   }

@@ -60,7 +60,7 @@ final class SnapshotFit {
         : Optional.of(
             refusal(
                 snapshot,
-                "is too old: its newest change was made at %s, %d hours ago, and the limit is %d hours"
+                "is too old: its newest change was made at %s, %s hours ago, and the limit is %s hours"
                     .formatted(kubernetes.newest().get(), age.toHours(), limit.toHours())));
   }
 

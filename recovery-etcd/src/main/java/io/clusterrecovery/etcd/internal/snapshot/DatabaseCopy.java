@@ -55,7 +55,7 @@ final class DatabaseCopy {
   private static void requireDeclared(long size, long declared) throws OverLimitException {
     if (size > declared + BEYOND_PAGES) {
       throw new OverLimitException(
-          "has a database of %d bytes in it, and more than %d MiB of other bytes after its end"
+          "has a database of %s bytes in it, and more than %s MiB of other bytes after its end"
               .formatted(declared, BEYOND_PAGES >> 20));
     }
   }
@@ -64,7 +64,7 @@ final class DatabaseCopy {
     if (size > room) {
       throw new OverLimitException(
           Code.DISK_FULL,
-          "needs %d bytes when unpacked, but %s has room for %d"
+          "needs %s bytes when unpacked, but %s has room for %s"
               .formatted(size, target.resolveSibling("..").normalize(), room));
     }
   }

@@ -67,7 +67,7 @@ final class RationedInput extends InputStream {
     left -= count;
     if (left < 0) {
       throw new OverLimitException(
-          "has more than %d MiB of headers or padding in one place".formatted(mebibytes));
+          "has more than %s MiB of headers or padding in one place".formatted(mebibytes));
     }
   }
 }

@@ -16,7 +16,7 @@ public final class SnapshotFacts {
 
   /** {@return a snapshot in one line, with control characters as they are} */
   public static String phrase(Snapshot snapshot) {
-    return "snapshot %s, %d bytes, checksum %s, revision %d, %d keys, members %s"
+    return "snapshot %s, %s bytes, checksum %s, revision %s, %s keys, members %s"
         .formatted(
             UnpackedSnapshots.name(snapshot.file()),
             snapshot.size(),
@@ -73,7 +73,7 @@ public final class SnapshotFacts {
           "snapshot's cluster", "unknown: the snapshot has no readable namespace kube-system");
     } else if (clusters.size() > 1) {
       plan.warn(
-          "%d Kubernetes clusters share this etcd: %s. A restore takes all of them back to the time of the snapshot."
+          "%s Kubernetes clusters share this etcd: %s. A restore takes all of them back to the time of the snapshot."
               .formatted(
                   clusters.size(),
                   String.join(", ", clusters.stream().map(ClusterIdentity::prefix).toList())));
@@ -81,7 +81,7 @@ public final class SnapshotFacts {
   }
 
   private static String database(SnapshotContents contents) {
-    return "revision %d, compacted up to %d, %d keys, raft index %d, cluster version %s, hash %s"
+    return "revision %s, compacted up to %s, %s keys, raft index %s, cluster version %s, hash %s"
         .formatted(
             contents.revision(),
             contents.compactedRevision(),

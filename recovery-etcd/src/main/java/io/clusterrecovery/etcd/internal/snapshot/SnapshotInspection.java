@@ -144,8 +144,8 @@ public final class SnapshotInspection {
     Code code = etcd ? Code.SNAPSHOT_TRUNCATED : Code.SNAPSHOT_NOT_ETCD;
     String found =
         etcd
-            ? "The snapshot %s is cut short: its size of %d bytes is %d bytes more than a multiple of 512."
-            : "The file %s is not an etcd snapshot: its size of %d bytes is %d bytes more than a multiple of 512.";
+            ? "The snapshot %s is cut short: its size of %s bytes is %s bytes more than a multiple of 512."
+            : "The file %s is not an etcd snapshot: its size of %s bytes is %s bytes more than a multiple of 512.";
     return refused(code, found.formatted(name, size, rest), next(), null);
   }
 

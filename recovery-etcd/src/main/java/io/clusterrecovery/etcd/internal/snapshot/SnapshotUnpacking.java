@@ -153,6 +153,6 @@ final class SnapshotUnpacking {
 
   private static IOException needsMemory(String format, int mebibytes) {
     return new OverLimitException(
-        "needs more memory than the limit of %d MiB for %s".formatted(mebibytes, format));
+        "needs more memory than the limit of %s MiB for %s".formatted(mebibytes, format));
   }
 }

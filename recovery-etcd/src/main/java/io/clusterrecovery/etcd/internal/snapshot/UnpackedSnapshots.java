@@ -207,7 +207,7 @@ public final class UnpackedSnapshots {
             null)
         : refused(
             Code.SNAPSHOT_NOT_ETCD,
-            "The file %s has %d snapshots in it: %s."
+            "The file %s has %s snapshots in it: %s."
                 .formatted(file, snapshots.size(), shown(snapshots)),
             "Unpack it, then give one of the snapshots.",
             null);
@@ -216,7 +216,7 @@ public final class UnpackedSnapshots {
   private static String shown(List<String> names) {
     String first = String.join(", ", names.subList(0, Math.min(SHOWN, names.size())));
     if (names.size() > SHOWN) {
-      return "%s and %d more".formatted(first, names.size() - SHOWN);
+      return "%s and %s more".formatted(first, names.size() - SHOWN);
     }
     return names.isEmpty() ? "nothing" : first;
   }

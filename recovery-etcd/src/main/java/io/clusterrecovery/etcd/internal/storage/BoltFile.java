@@ -125,7 +125,7 @@ public record BoltFile(BoltSource source, BoltMeta meta, List<String> damaged) {
   private static BoltFormatException cutShort(long length, long needed) {
     return new BoltFormatException(
         Code.SNAPSHOT_TRUNCATED,
-        "it is cut short: it has %d of %d bytes".formatted(length, needed));
+        "it is cut short: it has %s of %s bytes".formatted(length, needed));
   }
 
   private static ByteBuffer read(BoltSource source, long position) throws IOException {

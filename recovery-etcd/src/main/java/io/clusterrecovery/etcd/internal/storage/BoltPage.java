@@ -72,7 +72,7 @@ record BoltPage(ByteBuffer bytes, String name) {
             && valueSize >= 0
             && valueSize <= bytes.limit() - begin - keySize;
     if (!fits || (isLeaf() && bytes.getInt(at(i)) >>> 1 != 0)) {
-      throw BoltFormatException.corrupt("%s is damaged at element %d".formatted(name, i));
+      throw BoltFormatException.corrupt("%s is damaged at element %s".formatted(name, i));
     }
     return begin + keySize + valueSize;
   }

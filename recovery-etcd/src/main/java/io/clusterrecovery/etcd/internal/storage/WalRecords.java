@@ -69,7 +69,7 @@ public final class WalRecords {
     long length = frame & LENGTH;
     if (length <= 0 || length > file.remaining()) {
       throw new IOException(
-          "the file is not an etcd log: it has a record of %d bytes".formatted(length));
+          "the file is not an etcd log: it has a record of %s bytes".formatted(length));
     }
     return (int) length;
   }

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
-
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
@@ -57,7 +56,7 @@ final class LogCopy {
   private static void require(long size, String path) throws IOException {
     if (size > (long) MOST_MIB << 20) {
       throw new IOException(
-          "%s has %d bytes, and the limit for such a file is %d MiB"
+          "%s has %s bytes, and the limit for such a file is %s MiB"
               .formatted(path, size, MOST_MIB));
     }
   }

@@ -89,7 +89,7 @@ final class RemoteBlocks implements BoltSource {
     }
     if (blocks.size() == MOST_BLOCKS) {
       throw new IOException(
-          "the SDK would have to read more than %d bytes of the file"
+          "the SDK would have to read more than %s bytes of the file"
               .formatted(MOST_BLOCKS * BLOCK));
     }
     byte[] fetched = fetch(number);
@@ -110,12 +110,12 @@ final class RemoteBlocks implements BoltSource {
     uncached += length;
     if (uncached > MOST_UNCACHED) {
       throw new IOException(
-          "the SDK would have to read more than %d bytes of the file".formatted(MOST_UNCACHED));
+          "the SDK would have to read more than %s bytes of the file".formatted(MOST_UNCACHED));
     }
     byte[] bytes = decoded(command);
     if (bytes.length != length) {
       throw new EOFException(
-          "the host sent %d of %d bytes: the file is cut short, or the host cannot read it"
+          "the host sent %s of %s bytes: the file is cut short, or the host cannot read it"
               .formatted(bytes.length, length));
     }
     return bytes;
@@ -133,12 +133,12 @@ final class RemoteBlocks implements BoltSource {
   private String output(Command command) throws IOException {
     CommandResult result = host.run(command.asRoot());
     if (!result.succeeded()) {
-      String why = "reading the file ended with exit status %d: %s";
+      String why = "reading the file ended with exit status %s: %s";
       throw new IOException(why.formatted(result.exitStatus(), result.err().strip()));
     }
     if (result.dropped() > 0) {
       throw new IOException(
-          "the host's output was cut off: %d bytes are missing".formatted(result.dropped()));
+          "the host's output was cut off: %s bytes are missing".formatted(result.dropped()));
     }
     return result.text();
   }

@@ -153,11 +153,11 @@ final class RemotePages implements BoltSource {
     long end = page;
     for (Run run : inOrder) {
       if (run.page != end) {
-        lines.append("%d %d\n".formatted(page, end - page));
+        lines.append("%s %s\n".formatted(page, end - page));
         page = run.page;
       }
       end = run.page + run.count;
     }
-    return lines.append("%d %d\n".formatted(page, end - page)).toString();
+    return lines.append("%s %s\n".formatted(page, end - page)).toString();
   }
 }

@@ -104,7 +104,7 @@ record RemoteWal(RemoteHost host, String dataDirectory) {
     List<LogFile> since = log.subList((int) before - 1, log.size());
     long size = since.stream().mapToLong(LogFile::size).sum();
     if (size > MOST_BYTES) {
-      throw new IOException("the SDK would have to read %d bytes of the log".formatted(size));
+      throw new IOException("the SDK would have to read %s bytes of the log".formatted(size));
     }
     return since;
   }

@@ -73,7 +73,7 @@ public sealed interface SurvivorData {
               .map(id -> "the namespace kube-system has the uid " + id.phrase())
               .orElse("unknown: the data has no readable namespace kube-system"));
       plan.note(
-          "The survivor's own data is at revision %d, raft index %d."
+          "The survivor's own data is at revision %s, raft index %s."
               .formatted(read.data().revision(), read.data().consistentIndex()));
     } else if (this instanceof Unread unread) {
       plan.fact(

@@ -103,7 +103,7 @@ public final class SurvivorRules {
   private List<String> reasonsFor(Known best) {
     List<String> reasons = new ArrayList<>();
     reasons.add(
-        "%s has the highest known commit index of all voters: %d."
+        "%s has the highest known commit index of all voters: %s."
             .formatted(best.name(), best.commitIndex()));
     voters()
         .filter(k -> !k.equals(best) && k.commitIndex() == best.commitIndex())

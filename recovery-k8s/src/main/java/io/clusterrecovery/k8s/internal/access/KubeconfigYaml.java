@@ -55,7 +55,7 @@ final class KubeconfigYaml {
       boolean tab = String.valueOf(e.getProblem()).contains("(TAB)");
       throw noKubeconfig(
           name,
-          ": line %d %s"
+          ": line %s %s"
               .formatted(line, tab ? "has a tab in place of blanks" : "is not valid YAML"));
     } catch (RuntimeException e) {
       throw noKubeconfig(name, "");

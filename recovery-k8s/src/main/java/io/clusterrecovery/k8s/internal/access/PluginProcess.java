@@ -78,7 +78,7 @@ record PluginProcess(List<String> line, Map<String, String> environment, String 
       int most = InputLimit.CREDENTIAL.bytes();
       byte[] printed = process.getInputStream().readNBytes(most + 1);
       if (printed.length > most) {
-        throw new IOException("it is larger than %d MiB".formatted(most >> 20));
+        throw new IOException("it is larger than %s MiB".formatted(most >> 20));
       }
       return new String(printed, UTF_8);
     } catch (IOException e) {

@@ -59,7 +59,7 @@ final class DeadLeaders implements ClusterCheck<List<JsonObject>> {
     }
     return Diagnosis.curableIfAny(
         "no lease is held by a dead leader",
-        "%d leases are held by dead leaders",
+        "%s leases are held by dead leaders",
         stale.stream()
             .map(l -> remedy(l, holder(l, settings).orElse("a process from before the restore")))
             .toList());

@@ -36,9 +36,9 @@ final class DegradedOperators implements ClusterCheck<OnCluster<List<JsonObject>
     List<String> troubles = new ArrayList<>();
     operators.get().forEach(operator -> trouble(operator).ifPresent(troubles::add));
     return troubles.isEmpty()
-        ? Diagnosis.well("all %d operators are available".formatted(operators.get().size()))
+        ? Diagnosis.well("all %s operators are available".formatted(operators.get().size()))
         : Diagnosis.troubled(
-            "%d operators are degraded or not available".formatted(troubles.size()),
+            "%s operators are degraded or not available".formatted(troubles.size()),
             "read the conditions of these operators; if operators of the control plane do not"
                 + " recover, redeploy them",
             troubles);

@@ -59,7 +59,7 @@ final class LeaderLocks implements ClusterCheck<List<LeaderLocks.Held>> {
     }
     return Diagnosis.curableIfAny(
         "no lock is held by a lost host",
-        "%d locks are held by lost hosts",
+        "%s locks are held by lost hosts",
         facts.stream().map(LeaderLocks::remedy).toList());
   }
 

@@ -27,7 +27,7 @@ final class StaleNodes implements ClusterCheck<List<LostNode>> {
     }
     return Diagnosis.curableIfAny(
         "no Node object of a lost host",
-        "%d Node objects of lost hosts",
+        "%s Node objects of lost hosts",
         in(State.STALE, facts, settings).map(StaleNodes::remedy).toList());
   }
 

@@ -38,7 +38,7 @@ final class StalePods implements ClusterCheck<List<JsonObject>> {
   public Diagnosis judge(List<JsonObject> facts, CleanSettings settings) {
     return Diagnosis.curableIfAny(
         "no pod on a lost node",
-        "%d pods on lost nodes",
+        "%s pods on lost nodes",
         facts.stream().map(StalePods::remedy).toList());
   }
 

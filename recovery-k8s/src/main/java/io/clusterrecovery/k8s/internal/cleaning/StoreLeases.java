@@ -30,7 +30,7 @@ final class StoreLeases implements ClusterCheck<Optional<List<ApiServerLease>>> 
             .map(lease -> remedy(lease, settings))
             .toList();
     return Diagnosis.curableIfAny(
-        "no lease of a lost API server", "%d leases of lost API servers", remedies);
+        "no lease of a lost API server", "%s leases of lost API servers", remedies);
   }
 
   private static Remedy remedy(ApiServerLease lease, CleanSettings settings) {

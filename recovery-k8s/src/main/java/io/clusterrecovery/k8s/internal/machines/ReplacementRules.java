@@ -70,7 +70,7 @@ record ReplacementRules(
       refusals.add(
           new Refusal(
               Code.VERIFICATION_FAILED,
-              "There are %d lost masters, but only %d of them have a Machine or a new one."
+              "There are %s lost masters, but only %s of them have a Machine or a new one."
                   .formatted(settings.lost().size(), coming),
               "Make the other masters as they were made at first, and give all new masters by"
                   + " name."));

@@ -121,7 +121,7 @@ public final class ControlPlaneRun {
         .forEach(node -> signs.sort(node, after, found, others));
     if (found.size() < settings.controlPlaneNodes()) {
       missing.add(
-          "%d of %d control plane nodes are Ready"
+          "%s of %s control plane nodes are Ready"
               .formatted(found.size(), settings.controlPlaneNodes()));
       missing.addAll(others);
     }

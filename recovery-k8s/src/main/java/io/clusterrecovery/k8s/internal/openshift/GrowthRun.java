@@ -41,7 +41,7 @@ public final class GrowthRun {
         "operator-growth",
         "let its operator add members to etcd",
         "etcd",
-        "%d masters have no vote".formatted(missing.size()),
+        "%s masters have no vote".formatted(missing.size()),
         "all masters vote");
   }
 
@@ -84,7 +84,7 @@ public final class GrowthRun {
     return stallDetector.since(view.progress())
         ? Poll.never(
             Code.OPERATOR_STALLED,
-            "Nothing has changed for %d min: %s."
+            "Nothing has changed for %s min: %s."
                 .formatted(stallDetector.limit().toMinutes(), shown),
             view.advice())
         : Poll.notYet(shown);

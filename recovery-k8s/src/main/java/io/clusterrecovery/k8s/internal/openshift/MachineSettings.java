@@ -12,7 +12,7 @@ public record MachineSettings(Instant createdAfter, int count, boolean registere
   public static final Duration LIMIT = Duration.ofMinutes(20);
 
   public String shown() {
-    return "%d new Machines of the control plane, with node and address%s"
+    return "%s new Machines of the control plane, with node and address%s"
         .formatted(count, registered ? ", registered" : "");
   }
 
@@ -25,7 +25,7 @@ public record MachineSettings(Instant createdAfter, int count, boolean registere
     List<Machine> fresh = known.stream().filter(m -> !m.created().isBefore(after)).toList();
     List<String> missing = new ArrayList<>();
     if (fresh.size() < count) {
-      missing.add("%d of %d new Machines exist".formatted(fresh.size(), count));
+      missing.add("%s of %s new Machines exist".formatted(fresh.size(), count));
     }
     fresh.stream().filter(m -> !isComplete(m)).forEach(m -> missing.add(m.toString()));
     return missing.isEmpty() ? Poll.done(fresh) : Poll.notYet(String.join("; ", missing));

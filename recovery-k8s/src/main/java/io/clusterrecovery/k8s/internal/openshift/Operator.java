@@ -71,6 +71,6 @@ public record Operator(
 
   @Override
   public String toString() {
-    return "latest revision %d, revisions on the hosts %s: %s".formatted(latest, current, said);
+    return "latest revision %s, revisions on the hosts %s: %s".formatted(latest, current, said);
   }
 }

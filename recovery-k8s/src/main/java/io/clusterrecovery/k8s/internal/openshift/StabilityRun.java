@@ -78,7 +78,7 @@ public final class StabilityRun {
       return stallDetector.since(view.shown())
           ? Poll.never(
               Code.OPERATOR_STALLED,
-              "Nothing has changed for %d min: %s."
+              "Nothing has changed for %s min: %s."
                   .formatted(stallDetector.limit().toMinutes(), view.shown()),
               "Correct what the operators report, then run the step again.")
           : Poll.notYet(view.shown());

@@ -36,7 +36,7 @@ record StabilityView(List<JsonObject> operators) {
     List<String> unstable = unstable();
     return operators.isEmpty()
         ? "there are no operators yet"
-        : "%d of %d operators are not stable: %s"
+        : "%s of %s operators are not stable: %s"
             .formatted(unstable.size(), operators.size(), String.join("; ", unstable));
   }
 

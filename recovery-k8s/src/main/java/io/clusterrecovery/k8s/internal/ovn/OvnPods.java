@@ -76,6 +76,6 @@ record OvnPods(KubeApi api) {
             .count();
     return ready >= count
         ? Poll.done(true)
-        : Poll.notYet("%d of %d new pods are ready".formatted(ready, count));
+        : Poll.notYet("%s of %s new pods are ready".formatted(ready, count));
   }
 }

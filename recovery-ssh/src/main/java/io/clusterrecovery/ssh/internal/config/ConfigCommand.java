@@ -35,7 +35,7 @@ final class ConfigCommand {
       throw SshConfig.unreadable("the thread was interrupted in 'Match exec " + text + "'.", e);
     }
     throw SshConfig.unreadable(
-        "the command of 'Match exec %s' did not end within %d s."
+        "the command of 'Match exec %s' did not end within %s s."
             .formatted(text, LIMIT.toSeconds()),
         null);
   }

@@ -200,7 +200,7 @@ public final class SshConfig {
   }
 
   private static RefusedException broken(Path file, int number, IllegalArgumentException e) {
-    return unreadable("%s, line %d: %s.".formatted(file, number, FailureText.of(e)), e);
+    return unreadable("%s, line %s: %s.".formatted(file, number, FailureText.of(e)), e);
   }
 
   public static RefusedException unreadable(String found, @Nullable Exception e) {

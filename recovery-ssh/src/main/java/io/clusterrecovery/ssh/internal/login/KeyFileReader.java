@@ -47,7 +47,7 @@ final class KeyFileReader {
       bytes = InputLimit.CREDENTIAL.read(file.file());
     } catch (RefusedException e) {
       return unusable(
-          "the file %s is larger than %d MiB, the limit for a key."
+          "the file %s is larger than %s MiB, the limit for a key."
               .formatted(file, InputLimit.CREDENTIAL.bytes() >> 20),
           NAME_ONE,
           e);

@@ -23,7 +23,7 @@ final class Bootstrap {
    * of a signal in its own way.
    */
   static String line(int bytes) {
-    return "exec sh -c 't=$(head -c %d); case $t in \"%s\"*\"%s\") eval \"$t\";; *) exit %d;; esac'"
+    return "exec sh -c 't=$(head -c %s); case $t in \"%s\"*\"%s\") eval \"$t\";; *) exit %s;; esac'"
         .formatted(bytes, FIRST, LAST, GARBLED);
   }
 

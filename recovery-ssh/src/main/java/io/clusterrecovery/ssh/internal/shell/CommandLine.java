@@ -104,7 +104,7 @@ public record CommandLine(String login, boolean password) {
   private static void requireAtMost(long most, long length, String what) {
     if (length > most) {
       throw new IllegalArgumentException(
-          "%s of %d bytes is too long, the limit is %d; pass the data by standard input"
+          "%s of %s bytes is too long, the limit is %s; pass the data by standard input"
               .formatted(what, length, most));
     }
   }

@@ -131,7 +131,7 @@ public final class Starter {
   private RefusedException stuck(Exec exec) {
     return failures.refused(
         Code.HOST_ACCESS_DENIED,
-        "sudo did not finish within %d s. Its output was: %s."
+        "sudo did not finish within %s s. Its output was: %s."
             .formatted(SUDO_LIMIT.toSeconds(), exec.said()),
         "Find out what sudo waits for. The SDK can only give sudo a password.");
   }

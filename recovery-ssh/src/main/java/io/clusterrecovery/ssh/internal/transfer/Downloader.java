@@ -135,7 +135,7 @@ public final class Downloader {
     if (room < missing + SPARE) {
       throw failures.refused(
           Code.DISK_FULL,
-          "the local file %s needs %d bytes, but only %d are free."
+          "the local file %s needs %s bytes, but only %s are free."
               .formatted(target, missing + SPARE, room),
           "Free some space on this machine, then download the file again.");
     }

@@ -121,7 +121,7 @@ final class TransferWatch {
       throw failures.timedOut(
           what,
           limit,
-          "%d of %d bytes were transferred, then the transfer stopped".formatted(now, total),
+          "%s of %s bytes were transferred, then the transfer stopped".formatted(now, total),
           "Check the connection and the disk, then try again. An incomplete file never replaces a"
               + " complete file.");
     }

@@ -121,7 +121,7 @@ final class UploadTarget {
       RefusedException full =
           failures.refused(
               Code.DISK_FULL,
-              "%s needs %d bytes, but only %d are free."
+              "%s needs %s bytes, but only %s are free."
                   .formatted(upload.to(), needed, found.room()),
               "Free some space there, then upload the file again.");
       if (found.kept() > 0) {

@@ -29,7 +29,7 @@ public record TrustSettings(
 
     String bare = (alias == null ? host : alias).toLowerCase(Locale.ROOT);
     boolean otherPort = alias == null && port != Defaults.PORT;
-    String name = otherPort ? "[%s]:%d".formatted(bare, port) : bare;
+    String name = otherPort ? "[%s]:%s".formatted(bare, port) : bare;
     KnownHosts all = read(name, bare);
     return new HostTrust(
         all.keys(Marker.NONE, name),

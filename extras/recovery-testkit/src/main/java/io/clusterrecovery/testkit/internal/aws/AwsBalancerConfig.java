@@ -46,7 +46,7 @@ public final class AwsBalancerConfig {
         targets.stream().map(AwsBalancerConfig::server).sorted().collect(Collectors.joining());
     return """
         frontend %s
-          bind *:%d
+          bind *:%s
           default_backend %s-targets
         backend %s-targets
         """

@@ -44,7 +44,7 @@ record ScriptFailure(Code code, String found, String next) {
     }
     String all = told + end.err();
     String found =
-        "%s ended with exit status %d: %s".formatted(script, end.exitStatus(), lastOf(all));
+        "%s ended with exit status %s: %s".formatted(script, end.exitStatus(), lastOf(all));
     return Optional.of(
         KNOWN.stream()
             .filter(known -> all.contains(known.phrase()))

@@ -44,7 +44,7 @@ public final class EtcdDownload {
     return List.of(
         new Refusal(
             Code.DOWNLOAD_UNREACHABLE,
-            "%s cannot download %s, but the recovery script needs that file: curl ended with exit status %d (%s)."
+            "%s cannot download %s, but the recovery script needs that file: curl ended with exit status %s (%s)."
                 .formatted(host.name(), url, asked.exitStatus(), proxy),
             "Give the right proxy with proxy(…), or allow the host to connect to that address."));
   }

@@ -119,7 +119,7 @@ public final class MemberRecoverStart implements Start {
       if (misses == MISSES) {
         throw run.failure(
             Code.HOST_UNREACHABLE,
-            "%s cannot reach the certificate signer at %s:%d any more, and etcd-member-recover.sh would wait for it forever."
+            "%s cannot reach the certificate signer at %s:%s any more, and etcd-member-recover.sh would wait for it forever."
                 .formatted(host().name(), order.address(), SignerSettings.PORT),
             "Find out why the signer stopped, then run the step again: it starts a new signer.",
             null);
@@ -139,7 +139,7 @@ public final class MemberRecoverStart implements Start {
     if (!reaches(port)) {
       throw run.failure(
           Code.HOST_UNREACHABLE,
-          "%s cannot reach %s at %s:%d.".formatted(host().name(), what, order.address(), port),
+          "%s cannot reach %s at %s:%s.".formatted(host().name(), what, order.address(), port),
           "Run MemberExpander inside EtcdSigner.during(…), which starts the signer, and allow the new masters to connect to that port.",
           null);
     }

@@ -160,7 +160,7 @@ final class OpenShift41Rules {
             refusals.add(
                 new Refusal(
                     Code.DISK_FULL,
-                    "%s has %d MiB free in %s, but the restore needs %d MiB."
+                    "%s has %s MiB free in %s, but the restore needs %s MiB."
                         .formatted(host, free >> 20, folder(where), wanted >> 20),
                     "Free some space there, for example by deleting old snapshots and logs."));
           }

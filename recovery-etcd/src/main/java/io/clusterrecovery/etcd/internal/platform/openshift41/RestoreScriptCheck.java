@@ -67,7 +67,7 @@ record RestoreScriptCheck(RemoteHost host, String runFolder, Snapshot snapshot) 
     // One that was under way when the snapshot was taken is told by the inspection alone.
     if (output.compacted().isPresent() && output.compacted().getAsLong() > compacted) {
       return wrong(
-          "The restore tool found the snapshot compacted up to revision %d, but the SDK found revision %d."
+          "The restore tool found the snapshot compacted up to revision %s, but the SDK found revision %s."
               .formatted(output.compacted().getAsLong(), compacted));
     }
     return Optional.empty();

@@ -32,7 +32,7 @@ final class RestoreScriptFailure {
       return Optional.empty();
     }
     String status =
-        "etcd-snapshot-restore.sh ended with exit status %d%s"
+        "etcd-snapshot-restore.sh ended with exit status %s%s"
             .formatted(
                 end.result().exitStatus(),
                 end.result().signal() == null ? "" : " (signal " + end.result().signal() + ")");

@@ -87,7 +87,7 @@ final class SignerExecution {
         first.code(),
         "%s In addition, the signer on %s could not be deleted: %s"
             .formatted(first.found(), where(), FailureText.of(second) + "."),
-        "%s Run the step again: that also deletes the signer's pod. If you do not, the kubelet stops the pod %d min after its start."
+        "%s Run the step again: that also deletes the signer's pod. If you do not, the kubelet stops the pod %s min after its start."
             .formatted(first.next(), settings.life().toMinutes()),
         failure);
   }

@@ -58,7 +58,7 @@ record SignerRules(SignerSettings settings, SignerLook look) {
     return look.listens() && !explained
         ? Optional.of(
             notOurs(
-                "Something listens on port %d of %s, but it is not a signer that this SDK started."
+                "Something listens on port %s of %s, but it is not a signer that this SDK started."
                     .formatted(SignerSettings.PORT, settings.host().name())))
         : Optional.empty();
   }
@@ -86,7 +86,7 @@ record SignerRules(SignerSettings settings, SignerLook look) {
         "run the signer of etcd's certificates",
         settings.host().name(),
         "nothing on port " + SignerSettings.PORT,
-        "signs every request, for %d min at most".formatted(settings.life().toMinutes()));
+        "signs every request, for %s min at most".formatted(settings.life().toMinutes()));
   }
 
   static Change stop() {
