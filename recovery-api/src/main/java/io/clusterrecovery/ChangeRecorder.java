@@ -8,7 +8,9 @@ import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.UnknownEffect;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,19 @@ import org.jspecify.annotations.Nullable;
  * a step changes is known to both.
  */
 final class ChangeRecorder {
+  private static final Set<Code> LIKE_INTERRUPT =
+      EnumSet.of(
+          Code.ETCD_UNREACHABLE,
+          Code.MEMBERSHIP_UNHEALTHY,
+          Code.API_UNREACHABLE,
+          Code.CLOUD_UNREACHABLE,
+          Code.HOST_UNREACHABLE,
+          Code.CONNECTION_LOST,
+          Code.FILE_UNREADABLE,
+          Code.FILE_UNWRITABLE,
+          Code.VERIFICATION_FAILED,
+          Code.UNEXPECTED);
+
   private final RunSettings settings;
   private final String step;
   private final @Nullable ChangeRecorder outer;
@@ -100,6 +115,10 @@ final class ChangeRecorder {
 
   /** A port tells what is true of its call alone; here it becomes what is true of the step. */
   RecoveryException translated(RuntimeException e) {
+    if (Thread.currentThread().isInterrupted() && isLikeInterrupt(e)) {
+      return failure(
+          Code.INTERRUPTED, "The run was interrupted.", "Resume the run when you are ready.", e);
+    }
     if (!(e instanceof RecoveryException told)) {
       String found = "An unexpected error occurred: " + FailureText.of(e) + ".";
       return failure(
@@ -115,6 +134,11 @@ final class ChangeRecorder {
     boolean complete =
         told.changed().equals(completed()) && UnknownEffect.of(told).equals(unknown());
     return complete && !(told instanceof RefusedException) ? told : withChanges(told);
+  }
+
+  /** Libraries report an interrupted call as a system that is away, or as a failed file. */
+  private static boolean isLikeInterrupt(RuntimeException e) {
+    return !(e instanceof RecoveryException told) || LIKE_INTERRUPT.contains(told.code());
   }
 
   private RecoveryException withChanges(RecoveryException told) {

@@ -132,6 +132,8 @@ public enum Code {
    * comes from its kubelet.
    */
   CSR_AMBIGUOUS,
+  /** A node waits for a certificate request that breaks a rule, so the SDK does not approve it. */
+  CSR_HELD,
   /** Somebody else changed the same object or record in the meantime. */
   CONCURRENT_CHANGE,
   /** The hosted zone does not exist. */

@@ -1,6 +1,7 @@
 package io.clusterrecovery;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * The port through which a recovery corrects DNS names. Use {@code DnsUpdater} for Route 53, or
@@ -28,4 +29,27 @@ public interface DnsRecords {
    * @param records the wanted records, at least one; a name may occur once for each address family
    */
   RecoveryStep<?> pointing(List<AddressRecord> records);
+
+  /**
+   * {@return the step of {@link #pointing(List)}} It may also list, as remaining tasks, the other
+   * records that still lead to a lost host. By default it does not.
+   *
+   * @param lost the IP addresses of the lost hosts
+   */
+  default RecoveryStep<?> pointing(List<AddressRecord> records, List<String> lost) {
+    return pointing(records);
+  }
+
+  /**
+   * {@return a step that replaces addresses in all records that have them} It follows the rules of
+   * {@link #pointing(List)}, and leaves the other values of a record unchanged.
+   *
+   * @param replacements the new address for each lost one; empty while no new master is known
+   * @param lost the IP addresses of all lost hosts, also of those that nothing replaces
+   * @throws IllegalStateException by default: such a service needs the names of its records
+   */
+  default RecoveryStep<?> replacing(Map<String, String> replacements, List<String> lost) {
+    throw new IllegalStateException(
+        "this DNS service cannot find records by address: give their names to dns(…)");
+  }
 }

@@ -79,6 +79,7 @@ final class Execution {
       }
       failure = recordEnd(run, JournalEntry.Kind.RUN_END, name, outcome(failure), failure);
       if (failure == null || past.state() == RunHistory.State.FINISHED || !canBeResumed(journal)) {
+        run.locks().keepWhereRunning(failure, line -> tell(run, line));
         run.locks().release(line -> tell(run, line));
       }
       collector.took(name, run.clock().now(), run.times().between(start, run.clock().elapsed()));

@@ -130,7 +130,8 @@ public final class LostMastersRecoveryBuilder<R> {
    * Sets the DNS service and the names to correct.
    *
    * @param names one name for each survivor, then one for each new master; so a new master takes
-   *     over the name of a lost one
+   *     over the name of a lost one. Without names, each new master's address replaces that of a
+   *     lost master, in the same order, in all records that have it
    */
   public LostMastersRecoveryBuilder<R> dns(DnsRecords dns, String... names) {
     this.dns = SetOnce.value("dns", this.dns, dns);

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.util.List;
 import java.util.function.Function;
 
@@ -8,6 +9,21 @@ final class PlanOrRefusal {
   private PlanOrRefusal() {}
 
   static <R> Prepared<R> of(RecoveryStep<R> step, RunContext run) {
+    Prepared<R> prepared = ReadOnlyWork.run(() -> look(step, run));
+    List<Code> codes = prepared.plan().refusals().stream().map(Refusal::code).toList();
+    if (!Thread.currentThread().isInterrupted() || codes.equals(List.of(Code.INTERRUPTED))) {
+      return prepared;
+    }
+    // An interrupted call looks like one without an answer, so nothing in that plan is reliable.
+    Refusal interrupted =
+        new Refusal(
+            Code.INTERRUPTED,
+            "The thread was interrupted while it planned '%s'.".formatted(step.operation()),
+            "Start again when you are ready.");
+    return refused(step, List.of(interrupted), new RefusedException(interrupted, null));
+  }
+
+  private static <R> Prepared<R> look(RecoveryStep<R> step, RunContext run) {
     try {
       return step.prepare(run);
     } catch (RefusedException e) {

@@ -50,14 +50,14 @@ final class RecoveryRules {
   }
 
   private static void requireNames(RecoverySettings<?> recovery, boolean told) {
-    if (recovery.dns().isEmpty()) {
+    if (recovery.dns().isEmpty() || recovery.names().isEmpty()) {
       return;
     }
     int hosts = recovery.survivors().size() + recovery.masters().names().size();
     int names = recovery.names().size();
     if (told ? names <= recovery.survivors().size() : names != hosts) {
       throw new IllegalStateException(
-          "dns(…) has %d names, but there are %d survivors and %s new masters"
+          "dns(…) has %s names, but there are %s survivors and %s new masters"
               .formatted(
                   names,
                   recovery.survivors().size(),

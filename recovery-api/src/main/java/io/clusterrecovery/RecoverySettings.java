@@ -13,7 +13,8 @@ import java.util.function.Function;
  * @param releaseLooks looks of the caller's own while controllers wait
  * @param parts how to build those parts that any step can be
  * @param extras further steps, by the part they come after
- * @param names the names of DNS, survivors' first, then new masters'
+ * @param names the names of DNS, survivors' first, then new masters'; empty if records are found by
+ *     their addresses
  */
 record RecoverySettings<R>(
     RecoveryStep<R> restore,
@@ -77,6 +78,10 @@ record RecoverySettings<R>(
     if (dns.isEmpty()) {
       return Optional.empty();
     }
+    AddressChanges changes = new AddressChanges(survivors, lost, masters);
+    if (names.isEmpty()) {
+      return dns.map(port -> port.replacing(changes.replacements(), changes.gone()));
+    }
     List<AddressRecord> records = new ArrayList<>();
     List<Master> all = all(masters);
     if (all.size() > names.size()) {
@@ -86,7 +91,7 @@ record RecoverySettings<R>(
     for (int i = 0; i < all.size(); i++) {
       records.add(new AddressRecord(names.get(i), all.get(i).address()));
     }
-    return dns.map(port -> port.pointing(records));
+    return dns.map(port -> port.pointing(records, changes.gone()));
   }
 
   /**

@@ -87,8 +87,9 @@ public final class Running<R> {
   }
 
   /**
-   * Asks the run to stop at the next safe point: between two changes, or in a wait. The run ends
-   * with {@link Code#INTERRUPTED} in its report, and can be resumed. A second call changes nothing.
+   * Stops the run: a wait or a call ends within a second. A command that changes a host runs on
+   * there, and that host stays locked. The run ends with {@link Code#INTERRUPTED} in its report,
+   * and can be resumed. A second call changes nothing.
    */
   public void cancel() {
     thread.interrupt();

@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One wait as it goes on. */
 final class Waiting<T> {
@@ -45,6 +46,9 @@ final class Waiting<T> {
       if (look instanceof Poll.Done<T> done) {
         return done.value();
       }
+      if (Thread.currentThread().isInterrupted()) {
+        throw interrupted(null);
+      }
       if (look instanceof Poll.Never<T> never) {
         throw changes.failure(never.code(), never.found(), never.next(), null);
       }
@@ -75,9 +79,13 @@ final class Waiting<T> {
       settings.clock().pause(time);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      String found = "The run was interrupted while it waited for: " + wait.name() + ".";
-      throw changes.failure(Code.INTERRUPTED, found, "Resume the run when you are ready.", e);
+      throw interrupted(e);
     }
+  }
+
+  private RecoveryException interrupted(@Nullable InterruptedException cause) {
+    String found = "The run was interrupted while it waited for: " + wait.name() + ".";
+    return changes.failure(Code.INTERRUPTED, found, "Resume the run when you are ready.", cause);
   }
 
   private Duration elapsed() {

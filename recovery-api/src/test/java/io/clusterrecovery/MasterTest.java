@@ -2,7 +2,9 @@ package io.clusterrecovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,5 +50,17 @@ class MasterTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Master.of(name, "10.0.0.13"))
         .withMessageContaining("cannot be the name of a node");
+  }
+
+  @Test
+  void alsoAt_furtherAddresses_areKeptAndLeaveTheMasterTheSame() {
+    Master plain = new Master("master-3", "10.0.1.13");
+
+    Master more = plain.alsoAt("203.0.113.7", "10.0.1.13").alsoAt("ec2.example.com");
+
+    assertThat(more.addresses()).containsExactly("10.0.1.13", "203.0.113.7", "ec2.example.com");
+    assertThat(more.address()).isEqualTo("10.0.1.13");
+    assertThat(more).isEqualTo(plain).hasSameHashCodeAs(plain).hasToString(plain.toString());
+    assertThatThrownBy(() -> plain.alsoAt("10.0.1")).hasMessageContaining("'10.0.1'");
   }
 }

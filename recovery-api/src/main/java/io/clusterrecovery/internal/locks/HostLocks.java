@@ -11,6 +11,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.internal.shared.StillRunning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -109,7 +110,7 @@ public final class HostLocks {
   /** {@return the plan, with what the locks of those hosts have to say} */
   public synchronized Plan shownIn(Plan plan, List<RemoteHost> hosts) {
     lockAlso(hosts);
-    if (unseen.isEmpty() || cannotBeReached(plan)) {
+    if (unseen.isEmpty() || cannotBeReached(plan) || Thread.currentThread().isInterrupted()) {
       return plan;
     }
     FleetResult<String> looks =
@@ -213,7 +214,7 @@ public final class HostLocks {
       seen = instead.get();
     }
     String found =
-        "The lock on %s was changed by other runs %d times in the meantime."
+        "The lock on %s was changed by other runs %s times in the meantime."
             .formatted(host.name(), TRIES);
     String next = "Find out who else works on this host, then run the step again.";
     throw refused(Code.HOST_LOCKED, found, next);
@@ -232,8 +233,8 @@ public final class HostLocks {
   }
 
   /**
-   * Does something that nobody will resume: the locks are given back however it ends. Only an
-   * {@link Error}, like a crash, leaves them.
+   * Does something that nobody will resume: the locks are given back however it ends. They stay
+   * only after an {@link Error}, like a crash, and on hosts where a command still runs.
    */
   public <R> R during(Supplier<R> work, Consumer<String> tell) {
     try {
@@ -241,10 +242,22 @@ public final class HostLocks {
       release(tell);
       return result;
     } catch (RuntimeException e) {
+      keepWhereRunning(e, tell);
       release(tell);
       throw e;
     } finally {
       leave();
+    }
+  }
+
+  /** Leaves the lock on each host where this failure has left a command running. */
+  public synchronized void keepWhereRunning(@Nullable Throwable failure, Consumer<String> tell) {
+    for (String host : StillRunning.hostsIn(failure)) {
+      if (held.remove(host) != null) {
+        tell.accept(
+            "%s stays locked by %s, because a command may still run there."
+                .formatted(host, operator.owner()));
+      }
     }
   }
 

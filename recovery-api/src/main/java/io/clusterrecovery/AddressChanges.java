@@ -1,0 +1,60 @@
+package io.clusterrecovery;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The addresses that a recovery takes out of service, and those that take their places.
+ *
+ * @param staying the survivors
+ * @param fresh the new masters; one may have the address of a lost master
+ */
+record AddressChanges(List<Master> staying, List<Master> lost, List<Master> fresh) {
+  /** {@return the IP addresses of lost masters that no other master has now} */
+  List<String> gone() {
+    List<String> used = addresses(staying);
+    used.addAll(addresses(fresh));
+    return addresses(lost).stream().filter(address -> !used.contains(address)).distinct().toList();
+  }
+
+  /**
+   * {@return the new address for each lost one} New masters take the places of lost ones in the
+   * same order, except that a new master with a lost master's address has that master's place.
+   */
+  Map<String, String> replacements() {
+    List<Master> from = without(lost, fresh);
+    List<Master> to = without(fresh, lost);
+    Map<String, String> replacements = new LinkedHashMap<>();
+    for (int i = 0; i < Math.min(from.size(), to.size()); i++) {
+      for (boolean ipv6 : List.of(false, true)) {
+        Optional<String> old = first(from.get(i), ipv6).filter(gone()::contains);
+        Optional<String> now = first(to.get(i), ipv6);
+        if (old.isPresent() && now.isPresent()) {
+          replacements.put(old.get(), now.get());
+        }
+      }
+    }
+    return replacements;
+  }
+
+  private static List<Master> without(List<Master> masters, List<Master> others) {
+    return masters.stream()
+        .filter(master -> others.stream().noneMatch(o -> o.address().equals(master.address())))
+        .toList();
+  }
+
+  private static Optional<String> first(Master master, boolean ipv6) {
+    return addresses(List.of(master)).stream().filter(a -> a.contains(":") == ipv6).findFirst();
+  }
+
+  private static List<String> addresses(List<Master> masters) {
+    return masters.stream()
+        .flatMap(master -> master.addresses().stream())
+        .filter(Master::isIpAddress)
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+}
