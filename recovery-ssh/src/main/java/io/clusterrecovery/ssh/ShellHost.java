@@ -13,6 +13,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Reconnecting;
 import io.clusterrecovery.ssh.internal.jobs.Jobs;
@@ -82,7 +83,8 @@ abstract class ShellHost implements RemoteHost {
       throw new IllegalArgumentException("not an absolute path: " + path);
     }
     String most = Integer.toString(LARGEST_READ + 1);
-    Reply reply = scripts.ask("reading " + path, Script.READ, READ_LIMIT, path, most);
+    Reply reply =
+        ReadOnlyWork.run(() -> scripts.ask("reading " + path, Script.READ, READ_LIMIT, path, most));
     return switch (reply.get("kind")) {
       case "absent" -> Optional.empty();
       case "file" -> Optional.of(small(path, reply.payload().array()));

@@ -5,6 +5,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.StillRunning;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,20 @@ public record Failures(String host) {
         unknown,
         "Start again when you are ready.",
         cause);
+  }
+
+  /** For an interrupt during a command that may change the host, and so is not ended. */
+  public StepFailedException leftRunning(String what, InterruptedException cause) {
+    Thread.currentThread().interrupt();
+    return StillRunning.on(
+        host,
+        failed(
+            Code.INTERRUPTED,
+            "the thread was interrupted during: %s. The command may still run there."
+                .formatted(what),
+            "whether the command ended, and with which result",
+            "Wait until the command has ended on that host, then start again.",
+            cause));
   }
 
   public TimedOutException timedOut(

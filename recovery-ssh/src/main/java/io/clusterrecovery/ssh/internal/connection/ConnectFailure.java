@@ -45,6 +45,15 @@ final class ConnectFailure {
     if (cause instanceof JSchHostKeyException || said.startsWith(CERTIFICATE_REFUSED)) {
       return BadHostKey.certificate(said, settings, failures, cause);
     }
+    String message = proof.message().text();
+    // Not HOST_UNREACHABLE: a host that boots shows a sign of life.
+    if (proof.message().saysBooting()) {
+      return failures.refused(
+          Code.HOST_ACCESS_DENIED,
+          "it accepts no login of user %s yet, and says: %s".formatted(settings.user(), message),
+          "Wait until the host has booted, then try again.",
+          cause);
+    }
     if (said.toLowerCase(Locale.ROOT).contains(TOO_MANY)) {
       return failures.refused(
           Code.HOST_ACCESS_DENIED,
@@ -57,8 +66,13 @@ final class ConnectFailure {
     if (DENIED.stream().anyMatch(said.toLowerCase(Locale.ROOT)::contains)) {
       return failures.refused(
           Code.HOST_ACCESS_DENIED,
-          "it does not accept user %s with the key %s (%s).%s"
-              .formatted(settings.user(), proof.login().names(), said, proof.login().notTried()),
+          "it does not accept user %s with the key %s (%s).%s%s"
+              .formatted(
+                  settings.user(),
+                  proof.login().names(),
+                  said,
+                  proof.login().notTried(),
+                  message.isEmpty() ? "" : " The server says: " + message),
           "Add the public key to the authorized_keys file of that user, or use another user or"
               + " key.",
           cause);
@@ -90,9 +104,12 @@ final class ConnectFailure {
 
   static RefusedException noAnswer(SshSettings settings, Failures failures, Throwable cause) {
     String found =
-        "no SSH connection at port %d%s within %.1f s"
-            .formatted(
-                settings.port(), way(settings), settings.connectLimit().toMillis() / 1_000.0);
+        String.format(
+            Locale.ROOT,
+            "no SSH connection at port %s%s within %.1f s",
+            settings.port(),
+            way(settings),
+            settings.connectLimit().toMillis() / 1_000.0);
     return unreachable(found, failures, cause);
   }
 

@@ -3,5 +3,5 @@ package io.clusterrecovery.ssh.internal.connection;
 import io.clusterrecovery.ssh.internal.login.LoginKeys;
 import io.clusterrecovery.ssh.internal.trust.TrustedKeys;
 
-/** By what both sides prove who they are. */
-record ConnectionCredentials(TrustedKeys host, LoginKeys login) {}
+/** By what both sides prove who they are, and what the server said about it. */
+record ConnectionCredentials(TrustedKeys host, LoginKeys login, LoginMessage message) {}

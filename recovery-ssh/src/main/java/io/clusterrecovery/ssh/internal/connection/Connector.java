@@ -28,7 +28,8 @@ final class Connector {
 
   Session connect() {
     ConnectionCredentials proof =
-        new ConnectionCredentials(trustedKeys(), LoginKeys.load(settings.login(), failures));
+        new ConnectionCredentials(
+            trustedKeys(), LoginKeys.load(settings.login(), failures), new LoginMessage());
     HostKeyTypes types = new HostKeyTypes(proof.host().trust());
     while (true) {
       ServerOffer offer = new ServerOffer();
@@ -103,6 +104,7 @@ final class Connector {
     JSch jsch = new JSch();
     jsch.setIdentityRepository(proof.login());
     Session session = jsch.getSession(settings.user(), settings.host(), settings.port());
+    session.setUserInfo(proof.message());
     session.setHostKeyRepository(proof.host());
     session.setHostKeyAlias(settings.trust().alias());
     session.setConfig(Algorithms.settings(hostKeys));
@@ -120,7 +122,7 @@ final class Connector {
     String name = alias == null ? host : alias;
     try {
       HostTrust trust = settings.trust().of(host, settings.port());
-      return new TrustedKeys(trust, List.of(name, "[%s]:%d".formatted(host, settings.port())));
+      return new TrustedKeys(trust, List.of(name, "[%s]:%s".formatted(host, settings.port())));
     } catch (IOException e) {
       throw failures.refused(
           Code.HOST_KEY_UNKNOWN,

@@ -3,6 +3,7 @@ package io.clusterrecovery.ssh.internal.jobs;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.internal.shared.StillRunning;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.LineSplitter;
@@ -83,7 +84,9 @@ final class JobFollower {
     try {
       clock.pause(left.compareTo(pause) < 0 ? left : pause);
     } catch (InterruptedException e) {
-      throw failures.interrupted("following " + job, "nothing: the command keeps running", e);
+      throw StillRunning.on(
+          failures.host(),
+          failures.interrupted("following " + job, "nothing: the command keeps running", e));
     }
     Duration twice = pause.multipliedBy(2);
     pause = twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;

@@ -6,6 +6,8 @@ import io.clusterrecovery.PrintedLine;
 import io.clusterrecovery.PrintedLine.Stream;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TimedOutException;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.StillRunning;
 import io.clusterrecovery.ssh.internal.Failures;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -86,7 +88,8 @@ public final class Runner {
 
   private Finished run(Task task, Tail out, Tail err, Awaiting awaiting) {
     Duration start = clock.elapsed();
-    Exec exec = starter.start(task, out, err);
+    ReadOnlyCommand reading = ReadOnlyWork.isActive() ? new ReadOnlyCommand(task) : null;
+    Exec exec = starter.start(reading == null ? task : reading.marked(), out, err);
     try {
       Secret stdin = task.command().stdin();
       if (stdin != null) {
@@ -94,11 +97,14 @@ public final class Runner {
       }
       Duration limit = task.command().limit();
       if (!awaiting.ended(exec, limit)) {
-        throw timedOut(task.what(), limit);
+        throw timedOut(task.what(), limit, reading);
       }
     } catch (InterruptedException e) {
-      throw failures.interrupted(
-          task.what(), "whether the command ended, and with which result", e);
+      if (reading == null) {
+        throw failures.leftRunning(task.what(), e);
+      }
+      reading.end(starter);
+      throw failures.interrupted(task.what(), "nothing", e);
     } finally {
       exec.abandon();
     }
@@ -108,11 +114,14 @@ public final class Runner {
     return new Finished(exec.status(), exec.signal(), out.bytes(), err.bytes(), dropped, took);
   }
 
-  private TimedOutException timedOut(String what, Duration limit) {
-    return failures.timedOut(
-        what,
-        limit,
-        "still running",
-        "Find out why the command takes so long. The command may still be running on the host.");
+  private TimedOutException timedOut(
+      String what, Duration limit, @Nullable ReadOnlyCommand reading) {
+    String next = "Find out why the command takes so long.";
+    if (reading != null) {
+      reading.end(starter);
+      return failures.timedOut(what, limit, "still running", next);
+    }
+    next += " The command may still be running on the host.";
+    return StillRunning.on(failures.host(), failures.timedOut(what, limit, "still running", next));
   }
 }
