@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Approves the client certificate request and then the serving certificate request of each expected
- * node, and no other requests.
+ * node, and no other requests. The goal is that the request for which each expected node now waits
+ * is issued.
  *
  * <ol>
  *   <li>A list of small named rules checks every request of the cluster. One watch reports changes,
@@ -53,9 +54,10 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>A request that breaks a rule stays pending. It is never denied, because a denial cannot be
- * undone. If several requests of one node have different keys, none of them is approved, because
- * the API does not show which one comes from the kubelet. To solve this, give the node's host, or
- * use {@link Builder#approveRequest} or {@link Builder#allowNewest}.
+ * undone. If a node waits for such a serving request, the approval fails at once with the reason.
+ * If several requests of one node have different keys, none of them is approved, because the API
+ * does not show which one comes from the kubelet. To solve this, give the node's host, or use
+ * {@link Builder#approveRequest} or {@link Builder#allowNewest}.
  *
  * <p>Clusters older than Kubernetes 1.19 use {@code v1beta1}. Before 1.18, requests have no signer
  * name; then usages, subject and names show the kind of the request.
@@ -98,8 +100,8 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
    *
    * @return every request that was seen, with the verdict of every rule
    * @throws RecoveryException if the API cannot be used, if it is unclear which request comes from
-   *     a kubelet, or if a wait reaches its limit; approvals that were already given stay, and a
-   *     new run continues from there
+   *     a kubelet, if a node's serving request breaks a rule, or if a wait reaches its limit;
+   *     approvals that were already given stay, and a new run continues from there
    */
   public CsrReport approve() {
     return RunContext.standalone().carryOut(this);
@@ -255,7 +257,8 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
 
     /**
      * Declares that the old hosts with these names are lost. Then a new host may use the name, even
-     * if an older Node or Machine object with this name exists.
+     * if an older Node or Machine object with this name exists. A node that asks for its own
+     * serving certificate does not need this.
      */
     public Builder lost(String... names) {
       lost.addAll(List.of(names));

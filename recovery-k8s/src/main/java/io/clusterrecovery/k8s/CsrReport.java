@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The certificate requests of a cluster after the approval: each expected node has both
- * certificates.
+ * The certificate requests of a cluster after the approval: the request for which each expected
+ * node has waited is issued.
  *
  * @param nodes the expected nodes
  * @param requests every request that existed at the end, and earlier requests of expected nodes

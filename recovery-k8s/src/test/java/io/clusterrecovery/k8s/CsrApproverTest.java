@@ -23,6 +23,7 @@ import io.clusterrecovery.testkit.FakeClock;
 import io.kubernetes.client.openapi.ApiClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import okhttp3.OkHttpClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,7 +92,10 @@ class CsrApproverTest extends ApproverSetup {
             RequestFixture.client(NODE, Keys.p256())
                 .by("mallory", RequestFixture.TOKEN_GROUPS)
                 .named("wrong-requester"))
-        .add(RequestFixture.serving(NODE, Keys.p256(), Pkcs10s.ip("10.6.6.6")).named("foreign-ip"));
+        .add(
+            RequestFixture.serving(NODE, Keys.p256(), Pkcs10s.ip("10.6.6.6"))
+                .by("mallory", List.of("system:nodes"))
+                .named("foreign-ip"));
     CsrReport report = run().carryOut(approver().build());
     assertThat(report.leftPending())
         .extracting(JudgedRequest::name)

@@ -128,7 +128,7 @@ public final class KubeApi {
     String what = "GET " + path + " (watch)";
     try {
       Call call = streams.newCall(request("GET", path, query, null));
-      Response response = call.execute();
+      Response response = InterruptibleCall.run(call, call::execute);
       LineStream lines = new LineStream(call, response);
       if (!response.isSuccessful()) {
         try (lines) {
@@ -163,7 +163,8 @@ public final class KubeApi {
 
   private int status(OkHttpClient asking, String path) {
     Request request = new Request.Builder().url(client.getBasePath() + path).build();
-    try (Response response = asking.newCall(request).execute()) {
+    Call call = asking.newCall(request);
+    try (Response response = InterruptibleCall.run(call, call::execute)) {
       return response.code();
     } catch (IOException e) {
       return 0;
@@ -182,17 +183,24 @@ public final class KubeApi {
 
   private Answer call(String method, String path, String[] query, @Nullable JsonObject document) {
     String call = method + " " + path;
-    try (Response response = http.newCall(request(method, path, query, document)).execute()) {
-      String text = response.body().string();
-      if (!response.isSuccessful()) {
-        throw refused(call, response, text);
-      }
-      Date date = response.headers().getDate("Date");
-      return new Answer(response.code(), text, Optional.ofNullable(date).map(Date::toInstant));
+    try {
+      Call made = http.newCall(request(method, path, query, document));
+      return InterruptibleCall.run(made, () -> answer(call, made));
     } catch (IOException e) {
       throw ApiFailure.noAnswer(call, e);
     } catch (ApiException e) {
       throw new ApiFailure(e.getCode(), call + " could not be made: " + FailureText.of(e), e);
+    }
+  }
+
+  private Answer answer(String what, Call call) throws IOException {
+    try (Response response = call.execute()) {
+      String text = response.body().string();
+      if (!response.isSuccessful()) {
+        throw refused(what, response, text);
+      }
+      Date date = response.headers().getDate("Date");
+      return new Answer(response.code(), text, Optional.ofNullable(date).map(Date::toInstant));
     }
   }
 

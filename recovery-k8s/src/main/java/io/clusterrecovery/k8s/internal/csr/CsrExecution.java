@@ -5,6 +5,7 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.internal.shared.InnerSteps;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrReport;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
@@ -172,6 +173,8 @@ public final class CsrExecution {
       throw run.failure(
           Code.CSR_AMBIGUOUS, CsrPlanner.ambiguity(stuck), CsrPlanner.AMBIGUITY_NEXT, null);
     }
+    InnerSteps.requireNone(
+        missing.stream().flatMap(p -> CsrPlanner.held(p).stream()).toList(), run);
     if (!missing.isEmpty()) {
       String found =
           missing.stream()
@@ -186,9 +189,7 @@ public final class CsrExecution {
   }
 
   private boolean servingSettled(NodeProgress node, Duration waited) {
-    Duration limit = judge.settings().servingLimit().dividedBy(2);
-    Duration patience = limit.compareTo(ServingNeed.PATIENCE) < 0 ? limit : ServingNeed.PATIENCE;
-    return node.servingSettled(waited.compareTo(patience) >= 0)
+    return node.servingSettled(waited.compareTo(judge.settings().servingPatience()) >= 0)
         || node.stuck(CsrKind.CLIENT)
         || node.stuck(CsrKind.SERVING);
   }

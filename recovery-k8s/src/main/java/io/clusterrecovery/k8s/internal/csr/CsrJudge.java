@@ -33,8 +33,7 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
   }
 
   private NodeProgress progress(String node, List<JudgedCsr> judged, CsrObservation observation) {
-    ServingNeed need =
-        ServingNeed.of(ServingSigns.of(node, settings.servingWanted(), judged, observation));
+    ServingNeed need = ServingNeed.of(ServingSigns.of(node, settings, judged, observation));
     KubeletLook kubelet = observation.kubelets().getOrDefault(node, NO_HOST);
     return new NodeProgress(node, requester.asksForClient(), need, kubelet, judged);
   }

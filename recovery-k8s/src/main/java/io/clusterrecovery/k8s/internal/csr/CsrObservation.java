@@ -14,18 +14,21 @@ import java.util.Optional;
  * @param kubelets for each node whose host was given, the state of its kubelet
  * @param setting the setting of a kubelet of the cluster, if one could be asked
  * @param seenFor how long each request, by its uid, has been there for certain
+ * @param served some nodes that were seen to get their serving certificates by a request
  */
 record CsrObservation(
     List<CertificateRequest> requests,
     Map<String, List<OldObject>> objects,
     Map<String, KubeletLook> kubelets,
     Optional<KubeletSetting> setting,
-    Map<String, Duration> seenFor) {
+    Map<String, Duration> seenFor,
+    List<String> served) {
   CsrObservation {
     requests = List.copyOf(requests);
     objects = Map.copyOf(objects);
     kubelets = Map.copyOf(kubelets);
     seenFor = Map.copyOf(seenFor);
+    served = List.copyOf(served);
   }
 
   Duration seenFor(CertificateRequest request) {

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.csr;
 
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.internal.api.CsrApi;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -12,6 +13,7 @@ import io.clusterrecovery.k8s.internal.nodes.KubeletSetting;
 import io.clusterrecovery.k8s.internal.nodes.KubeletSettings;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,7 @@ public final class CsrObserver implements AutoCloseable {
   private final KubeletHosts hosts;
   private final KubeletSettings kubelets;
   private final Map<String, Duration> firstSeen = new HashMap<>();
+  private final Set<String> served = new LinkedHashSet<>();
   private Map<String, List<OldObject>> found = Map.of();
   private @Nullable Duration objectsRead;
   private Optional<KubeletSetting> setting = Optional.empty();
@@ -116,7 +119,19 @@ public final class CsrObserver implements AutoCloseable {
         objects(requests),
         hosts.looks(requests, serverTime(), silentToo),
         setting(),
-        seenFor);
+        seenFor,
+        served());
+  }
+
+  /** Kubernetes deletes an issued request after an hour. Of two nodes, one is another node. */
+  private List<String> served() {
+    known.all().stream()
+        .filter(r -> r.kind() == CsrKind.SERVING && r.state() == CsrState.ISSUED)
+        .map(CertificateRequest::node)
+        .filter(node -> !node.isEmpty())
+        .takeWhile(node -> served.size() < 2)
+        .forEach(served::add);
+    return List.copyOf(served);
   }
 
   private Duration age(CertificateRequest request) {

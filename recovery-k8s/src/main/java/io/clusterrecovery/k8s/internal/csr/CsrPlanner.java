@@ -3,10 +3,12 @@ package io.clusterrecovery.k8s.internal.csr;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import io.clusterrecovery.k8s.internal.csr.ServingNeed.Answer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +53,7 @@ public final class CsrPlanner {
       }
     }
     plan.note("Client certificates may be requested by " + judge.requester() + ".");
-    servingNeeds(seen.nodes(todo)).forEach(plan::note);
+    servingNeeds(seen.nodes(todo), settings.servingPatience()).forEach(plan::note);
     List<JudgedCsr> pending = seen.requests().stream().filter(CsrPlanner::worthNoting).toList();
     List<JudgedCsr> ours = pending.stream().filter(j -> isOurs(j, settings)).toList();
     ours.stream().limit(MOST_NOTES).forEach(j -> note(plan, j));
@@ -97,10 +99,24 @@ public final class CsrPlanner {
     if (!node.servingIssued() && !node.ambiguous().isEmpty()) {
       plan.refuse(Code.CSR_AMBIGUOUS, ambiguity(List.of(node)), AMBIGUITY_NEXT);
     }
+    held(node).forEach(plan::refuse);
+  }
+
+  /** {@return why the serving request that the node waits for will never be approved} */
+  static List<Refusal> held(NodeProgress node) {
+    return node.held().stream()
+        .map(
+            held ->
+                new Refusal(
+                    Code.CSR_HELD,
+                    "The kubelet of %s waits for its serving request %s, which is %s."
+                        .formatted(node.node(), held.request().name(), held.decision()),
+                    "If these are addresses and names of the node, add them with expectNode(…) or Master.alsoAt(…), or with 'recover resume RUN --new NAME=ADDRESS+MORE'. Otherwise correct the kubelet, so that it asks again."))
+        .toList();
   }
 
   /** {@return what is awaited and why, for all nodes of which the same is true at once} */
-  private static List<String> servingNeeds(List<NodeProgress> nodes) {
+  private static List<String> servingNeeds(List<NodeProgress> nodes, Duration patience) {
     Map<ServingNeed, List<String>> byNeed = new LinkedHashMap<>();
     nodes.stream()
         .filter(node -> !node.servingApproved())
@@ -108,12 +124,12 @@ public final class CsrPlanner {
             node ->
                 byNeed.computeIfAbsent(node.serving(), n -> new ArrayList<>()).add(node.node()));
     return byNeed.entrySet().stream()
-        .map(e -> e.getKey().sentence(String.join(", ", e.getValue())))
+        .map(e -> e.getKey().sentence(String.join(", ", e.getValue()), patience))
         .toList();
   }
 
   static final String AMBIGUITY_NEXT =
-      "Delete these requests: the kubelet then makes a new one, which is approved if it stays the"
+      "Delete these requests, in this order: the kubelet then makes a new one, which is approved if it stays the"
           + " only one. Or give the node's host, so that its kubelet can be checked; or select a"
           + " request with approveRequest(name).";
 

@@ -48,6 +48,14 @@ public record CsrSettings(
     return List.copyOf(nodes.keySet());
   }
 
+  /**
+   * {@return how long a serving request is awaited if nothing tells whether one will come} A
+   * kubelet usually asks within seconds after it was given its client certificate.
+   */
+  Duration servingPatience() {
+    return Collections.min(List.of(servingLimit.dividedBy(2), Duration.ofMinutes(1)));
+  }
+
   /** {@return each forcing that the caller wrote} */
   List<String> forced() {
     List<String> forced = new ArrayList<>();

@@ -7,6 +7,7 @@ import io.clusterrecovery.k8s.RuleVerdict;
 import io.clusterrecovery.k8s.RuleVerdict.Result;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A request with what every rule says about it. */
 public record JudgedCsr(CertificateRequest request, List<RuleVerdict> verdicts) {
@@ -47,7 +48,25 @@ public record JudgedCsr(CertificateRequest request, List<RuleVerdict> verdicts) 
 
   /** {@return whether it is the node's own, as far as the rules can tell} */
   boolean countsAsAsked() {
-    return allHold() || ambiguous() || decision() instanceof CsrDecision.Wait;
+    return isOwnServing() || allHold() || ambiguous() || decision() instanceof CsrDecision.Wait;
+  }
+
+  /**
+   * {@return whether it is a serving request of this recovery that the node's running kubelet has
+   * made} The API server vouches for the user, whatever the request asks for.
+   */
+  boolean isOwnServing() {
+    return isServingByNode() && !breaks("created-after");
+  }
+
+  /** {@return the same for a request of any age} */
+  boolean isServingByNode() {
+    return request.kind() == CsrKind.SERVING
+        && Stream.of("requester", "groups", "living-kubelet").noneMatch(this::breaks);
+  }
+
+  private boolean breaks(String rule) {
+    return of(Result.BROKEN).stream().anyMatch(verdict -> verdict.rule().equals(rule));
   }
 
   boolean concerns(String node, CsrKind kind) {

@@ -8,9 +8,9 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * How far one expected node has come.
@@ -69,26 +69,64 @@ record NodeProgress(
   }
 
   /**
-   * A kubelet that asks once more after the approval was restarted before it had its certificate.
+   * A kubelet that asks once more was restarted before it had its certificate. The SDK has weighed
+   * each request that was there at its own approval; another approver may not have.
    */
   private boolean asksAgain() {
-    Instant approved =
+    Instant settled =
         of(CsrKind.CLIENT).stream()
             .filter(JudgedCsr::allHold)
-            .flatMap(j -> j.request().condition(Condition.APPROVED).stream())
-            .map(Condition::time)
+            .map(JudgedCsr::request)
+            .flatMap(r -> r.condition(Condition.APPROVED).map(c -> weighedAt(r, c)).stream())
             .max(Comparator.naturalOrder())
             .orElse(Instant.MAX);
     return of(CsrKind.CLIENT).stream()
-        .anyMatch(j -> j.ambiguous() && j.request().created().isAfter(approved));
+        .anyMatch(j -> j.ambiguous() && j.request().created().isAfter(settled));
+  }
+
+  private static Instant weighedAt(CertificateRequest request, Condition approved) {
+    return approved.reason().equals(Approval.REASON) ? approved.time() : request.created();
   }
 
   boolean servingApproved() {
-    return valid(CsrKind.SERVING, CsrState.APPROVED) || servingIssued();
+    return isServing(Set.of(CsrState.APPROVED, CsrState.ISSUED));
   }
 
   boolean servingIssued() {
-    return valid(CsrKind.SERVING, CsrState.ISSUED);
+    return isServing(Set.of(CsrState.ISSUED));
+  }
+
+  private boolean isServing(Set<CsrState> states) {
+    List<JudgedCsr> current = currentServing();
+    return !current.isEmpty()
+        && current.stream().allMatch(j -> states.contains(j.request().state()));
+  }
+
+  /**
+   * {@return the serving request that the kubelet waits for} It drops a request and its key when it
+   * makes another (client-go, util/certificate/certificate_manager.go). Times come to the second,
+   * so there can be several.
+   */
+  private List<JudgedCsr> currentServing() {
+    List<JudgedCsr> own = of(CsrKind.SERVING).stream().filter(JudgedCsr::isOwnServing).toList();
+    Instant newest =
+        own.stream().map(j -> j.request().created()).max(Instant::compareTo).orElse(Instant.MIN);
+    return own.stream().filter(j -> j.request().created().equals(newest)).toList();
+  }
+
+  /** {@return the serving requests that the kubelet waits for, and that break a rule} */
+  List<JudgedCsr> held() {
+    return currentServing().stream()
+        .filter(j -> j.request().state() == CsrState.PENDING)
+        .filter(j -> j.decision() instanceof CsrDecision.Hold && !isOutdated(j))
+        .toList();
+  }
+
+  /** A kubelet that has asked for a client certificate since then will make another request. */
+  private boolean isOutdated(JudgedCsr serving) {
+    return of(CsrKind.CLIENT).stream()
+        .filter(JudgedCsr::countsAsAsked)
+        .anyMatch(client -> client.request().created().isAfter(serving.request().created()));
   }
 
   /**
@@ -98,7 +136,7 @@ record NodeProgress(
    */
   boolean servingSettled(boolean waited) {
     return switch (serving.answer()) {
-      case AWAITED -> servingIssued() && !underWay(CsrKind.SERVING);
+      case AWAITED -> servingIssued();
       case UNKNOWN -> waited;
       case NOT_AWAITED -> true;
     };
@@ -119,17 +157,24 @@ record NodeProgress(
     return kind == CsrKind.CLIENT ? clientIssued() : servingIssued();
   }
 
-  /** {@return whether only somebody who names or deletes a request can bring the node further} */
+  /** {@return whether only a person can bring the node further} */
   boolean stuck(CsrKind kind) {
-    return !issued(kind) && !underWay(kind) && of(kind).stream().anyMatch(JudgedCsr::ambiguous);
+    return kind == CsrKind.SERVING
+        ? !held().isEmpty()
+        : !issued(kind) && !underWay(kind) && of(kind).stream().anyMatch(JudgedCsr::ambiguous);
   }
 
-  /** {@return the requests that can't be told apart, by name} */
+  /**
+   * {@return the client requests that can't be told apart, by name} Approved ones are rivals of the
+   * kubelet's next request too. They come first: the kubelet asks again as soon as its own is gone.
+   */
   List<String> ambiguous() {
-    return Stream.of(CsrKind.CLIENT, CsrKind.SERVING)
-        .filter(this::stuck)
-        .flatMap(kind -> of(kind).stream())
-        .filter(JudgedCsr::ambiguous)
+    if (!stuck(CsrKind.CLIENT)) {
+      return List.of();
+    }
+    return of(CsrKind.CLIENT).stream()
+        .filter(j -> j.ambiguous() || j.allHold())
+        .sorted(Comparator.comparing(JudgedCsr::ambiguous))
         .map(j -> j.request().name())
         .toList();
   }
@@ -163,7 +208,8 @@ record NodeProgress(
 
   /** A serving request is posted by the node itself, so its client certificate works. */
   private boolean hasAskedForServing() {
-    return of(CsrKind.SERVING).stream().anyMatch(JudgedCsr::countsAsAsked);
+    return of(CsrKind.SERVING).stream()
+        .anyMatch(j -> j.countsAsAsked() && (j.allHold() || !isOutdated(j)));
   }
 
   private boolean underWay(CsrKind kind) {

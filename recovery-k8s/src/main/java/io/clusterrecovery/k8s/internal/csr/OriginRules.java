@@ -65,6 +65,9 @@ final class OriginRules {
     if (old.isEmpty()) {
       return Finding.holds("there is no older Node or Machine object with this name");
     }
+    if (request.kind() == CsrKind.SERVING && byNodeItself(request)) {
+      return Finding.holds(old + " exists, and the node itself asks");
+    }
     boolean lost = evidence.lost().contains(request.node());
     String word =
         lost ? ", and its host was declared lost" : ", but its host was not declared lost";

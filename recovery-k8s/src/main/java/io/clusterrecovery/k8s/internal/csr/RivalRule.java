@@ -35,7 +35,7 @@ record RivalRule(Duration patience, Set<String> named, boolean newestAllowed) {
    * client-go's {@code certificateWaitTimeout}: then a kubelet gives its request up, forgets the
    * key, and asks again.
    */
-  private static final Duration GIVEN_UP = Duration.ofMinutes(15);
+  static final Duration GIVEN_UP = Duration.ofMinutes(15);
 
   /**
    * Kubelets that do not rotate certificates keep their key, name the request after it ({@code
@@ -62,10 +62,10 @@ record RivalRule(Duration patience, Set<String> named, boolean newestAllowed) {
     if (named.contains(request.name())) {
       return Finding.holds("it was selected with approveRequest(…)");
     }
-    List<CertificateRequest> rivals = rivals(one, all);
     if (request.kind() == CsrKind.SERVING) {
-      return newestOfNode(request, rivals);
+      return newestOfNode(request, all);
     }
+    List<CertificateRequest> rivals = rivals(one, all);
     // The key alone proves whose request it is. One that is younger than the kubelet may still be
     // of somebody who was quicker.
     if (KubeletLook.hasKeyOf(request, observation.kubelets())) {
@@ -87,9 +87,14 @@ record RivalRule(Duration patience, Set<String> named, boolean newestAllowed) {
   }
 
   /** Of two within the same second both are approved: both are the node's own. */
-  private static Finding newestOfNode(CertificateRequest request, List<CertificateRequest> others) {
+  private static Finding newestOfNode(CertificateRequest request, List<JudgedCsr> all) {
     List<CertificateRequest> newer =
-        others.stream().filter(r -> r.created().isAfter(request.created())).toList();
+        all.stream()
+            .filter(
+                other -> other.concerns(request.node(), CsrKind.SERVING) && other.isOwnServing())
+            .map(JudgedCsr::request)
+            .filter(other -> other.created().isAfter(request.created()))
+            .toList();
     return newer.isEmpty()
         ? Finding.holds("only the node itself can create it, and this is its newest")
         : Finding.broken("the node has asked again since then: " + listed(newer));

@@ -11,9 +11,6 @@ import java.time.Duration;
  * @param why how that is known, as the end of a sentence
  */
 record ServingNeed(Answer answer, String why) {
-  /** A kubelet that asks does so within seconds after it was given its client certificate. */
-  static final Duration PATIENCE = Duration.ofMinutes(1);
-
   /** What is known. */
   enum Answer {
     AWAITED,
@@ -45,14 +42,14 @@ record ServingNeed(Answer answer, String why) {
   }
 
   /** {@return what that means for those nodes, for the reader of a plan} */
-  String sentence(String nodes) {
+  String sentence(String nodes, Duration patience) {
     return switch (answer) {
       case AWAITED -> "Serving certificate requests of %s are awaited: %s.".formatted(nodes, why);
       case NOT_AWAITED ->
           "No serving certificate requests of %s are awaited: %s.".formatted(nodes, why);
       case UNKNOWN ->
           "Serving certificate requests of %s are awaited for %s only: %s. If they take longer, set awaitServing()."
-              .formatted(nodes, PrintableText.seconds(PATIENCE), why);
+              .formatted(nodes, PrintableText.seconds(patience), why);
     };
   }
 

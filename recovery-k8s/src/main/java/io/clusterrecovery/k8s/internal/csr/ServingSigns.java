@@ -24,23 +24,27 @@ record ServingSigns(
 
   /** {@return what is known of that node after a look} */
   static ServingSigns of(
-      String node, boolean wanted, List<JudgedCsr> judged, CsrObservation observation) {
+      String node, CsrSettings settings, List<JudgedCsr> judged, CsrObservation observation) {
     boolean requested =
-        judged.stream().anyMatch(j -> j.concerns(node, CsrKind.SERVING) && j.countsAsAsked());
+        judged.stream()
+            .filter(j -> j.concerns(node, CsrKind.SERVING))
+            .anyMatch(
+                j ->
+                    j.countsAsAsked()
+                        || (!settings.lost().contains(node) && waitsSinceEarlier(j, observation)));
     Optional<Boolean> onHost =
         observation.kubelets().get(node) instanceof KubeletLook.Running running
             ? running.asksForServing()
             : Optional.empty();
+    Optional<String> other = observation.served().stream().filter(n -> !n.equals(node)).findFirst();
     return new ServingSigns(
-        wanted, requested, onHost, observation.setting(), issuedToOther(node, judged));
+        settings.servingWanted(), requested, onHost, observation.setting(), other);
   }
 
-  private static Optional<String> issuedToOther(String node, List<JudgedCsr> judged) {
-    return judged.stream()
-        .map(JudgedCsr::request)
-        .filter(r -> r.kind() == CsrKind.SERVING && r.state() == CsrState.ISSUED)
-        .map(CertificateRequest::node)
-        .filter(other -> !other.isEmpty() && !other.equals(node))
-        .findFirst();
+  /** A request from before this recovery is never approved, but its kubelet will ask again. */
+  private static boolean waitsSinceEarlier(JudgedCsr judged, CsrObservation observation) {
+    return judged.isServingByNode()
+        && judged.request().state() == CsrState.PENDING
+        && observation.seenFor(judged.request()).compareTo(RivalRule.GIVEN_UP) < 0;
   }
 }
