@@ -84,10 +84,11 @@ public final class EtcdBackup implements RecoveryStep<Snapshot> {
   private Snapshot saved(Path file, long revision, Change change, RunContext run) {
     run.change(change, () -> save(file, run));
     Snapshot saved = Snapshot.inspect(file);
-    if (saved.contents().revision() < revision) {
+    // An etcd that was never written to is at revision 1, and its database has no revision.
+    if (Math.max(1, saved.contents().revision()) < revision) {
       throw run.failure(
           Code.VERIFICATION_FAILED,
-          "The snapshot ends at revision %d, but etcd was already at revision %d when the SDK asked for it."
+          "The snapshot ends at revision %s, but etcd was already at revision %s when the SDK asked for it."
               .formatted(saved.contents().revision(), revision),
           "The member that sent the snapshot is behind the others. Check its health, then take a snapshot by hand.",
           null);

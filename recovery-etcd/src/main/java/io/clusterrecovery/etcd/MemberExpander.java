@@ -27,19 +27,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds new members to etcd, one at a time, without risking quorum.
+ * Adds new members to etcd, one at a time, without risking quorum. The goal is a cluster that takes
+ * writes, has no alarm, survives the loss of any minority, and no longer lists a replaced member.
  *
  * <ol>
  *   <li>Asks every voter: all must be healthy and show the same member list, and no other change
  *       may be in progress. Checks from a new host that each member's certificate matches its peer
- *       URL.
+ *       URL. Checks the version and the quota of each new host's etcd, if its starter tells them.
  *   <li>Removes the failed members that you want to replace, if they do not answer any more.
  *   <li>For each new member in turn: adds it as a learner, which does not count for quorum; starts
- *       etcd on its host; promotes it once it is in sync; reads the list back from every voter.
+ *       etcd on its host; promotes it once it is in sync, if its version and quota fit and its peer
+ *       port answers; reads the list back from every voter.
  *   <li>If a learner makes no progress, removes it by its id, stops its etcd, moves its data aside,
  *       and tries once more. If the second try fails too, or the learner fails in another way,
  *       removes it in the same way. If the member has become a voter in the meantime, continues
  *       with it. If the SDK cannot find that out, it undoes nothing, and the failure says so.
+ *   <li>Verifies the goal by a write, by etcd's alarms, and by the peer ports of all voters.
  * </ol>
  *
  * <p>Immutable and thread-safe. Idempotent: a member that is a voter already is not changed, and a
@@ -103,6 +106,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     private final EtcdCluster cluster;
     private final List<MemberToAdd> adds = new ArrayList<>();
     private final Map<String, RemoteHost> hosts = new LinkedHashMap<>();
+    private final List<RemoteHost> probeHosts = new ArrayList<>();
     private @Nullable MemberStarter starter;
     private @Nullable Duration syncLimit;
     private @Nullable Duration stallLimit;
@@ -161,7 +165,8 @@ public final class MemberExpander implements RecoveryStep<Membership> {
 
     /**
      * Gives the host of an existing member. The SDK reads its machine id, and refuses to add the
-     * same host as a new member under another address.
+     * same host as a new member under another address. It also uses the host as {@link #probeFrom}
+     * does.
      *
      * @throws IllegalStateException if a host of that member was named already
      */
@@ -172,6 +177,16 @@ public final class MemberExpander implements RecoveryStep<Membership> {
         throw new IllegalStateException(
             "the host of '%s' was already set to '%s'".formatted(member, held.name()));
       }
+      return this;
+    }
+
+    /**
+     * Gives the host of an existing member, from which the SDK tries the peer port of each new
+     * member before its vote. Without such a host, the first new member's port is tried only from
+     * its own host, which does not show a firewall.
+     */
+    public Builder probeFrom(RemoteHost member) {
+      probeHosts.add(requireNonNull(member, "member"));
       return this;
     }
 
@@ -240,6 +255,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
               cluster,
               adds.stream().map(add -> add.addedBy(how)).toList(),
               Map.copyOf(hosts),
+              List.copyOf(probeHosts),
               how,
               syncLimit == null ? DEFAULT_SYNC_LIMIT : syncLimit,
               stallLimit == null ? DEFAULT_STALL_LIMIT : stallLimit,

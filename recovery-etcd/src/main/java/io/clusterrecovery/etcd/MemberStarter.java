@@ -82,6 +82,22 @@ public interface MemberStarter {
     default void awaitReady() {}
 
     /**
+     * {@return the version of the etcd that the host starts, such as {@code 3.6.4}; empty if
+     * unknown} Called for the plan, and again before the member is added.
+     */
+    default Optional<String> version() {
+      return Optional.empty();
+    }
+
+    /**
+     * {@return the {@code --quota-backend-bytes} of that etcd, or etcd's default of 2 GiB; empty if
+     * unknown} Called for the plan, and again before the add and before the vote.
+     */
+    default OptionalLong quota() {
+      return OptionalLong.empty();
+    }
+
+    /**
      * {@return the change that moves old data aside before the member is added; empty if there is
      * no old data}
      */

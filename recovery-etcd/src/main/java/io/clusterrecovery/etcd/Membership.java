@@ -1,6 +1,8 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.RemainingTasks;
+import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -16,18 +18,25 @@ public record Membership(String clusterId, List<EtcdMember> members, List<Change
   /** Copies the lists. */
   public Membership {
     members = List.copyOf(members);
-    changed = List.copyOf(changed);
+    changed = ChangesWithTasks.copyOf(changed);
   }
 
   @Override
   public String toString() {
-    return "etcd cluster %s, %d of %d members vote%s%s"
-        .formatted(
-            clusterId,
-            voters(),
-            members.size(),
-            members.stream().map(member -> "\n  " + member).collect(Collectors.joining()),
-            Change.lines(changed));
+    String text =
+        "etcd cluster %s, %s of %s members vote%s%s"
+            .formatted(
+                clusterId,
+                voters(),
+                members.size(),
+                members.stream().map(member -> "\n  " + member).collect(Collectors.joining()),
+                Change.lines(changed));
+    return RemainingTasks.after(text, remaining());
+  }
+
+  /** {@return the tasks that people must still do, such as opening a peer port} */
+  public List<String> remaining() {
+    return ChangesWithTasks.tasksOf(changed);
   }
 
   /** {@return how many voters there are} */

@@ -54,6 +54,24 @@ public final class EtcdProcess implements AutoCloseable {
     return started;
   }
 
+  /** Starts etcd's gRPC proxy in front of this member. */
+  public EtcdProcess startProxy(Path folder) throws Exception {
+    String address = "127.0.0.1:" + freePort();
+    ProcessBuilder proxy =
+        new ProcessBuilder(
+            binary(version, "etcd"),
+            "grpc-proxy",
+            "start",
+            "--endpoints=" + endpoint,
+            "--listen-addr=" + address,
+            "--advertise-client-url=" + address,
+            "--data-dir=" + folder.resolve("proxy"));
+    proxy.redirectErrorStream(true).redirectOutput(folder.resolve("proxy.log").toFile());
+    EtcdProcess started = new EtcdProcess(proxy.start(), version, URI.create("http://" + address));
+    started.awaitHealthy();
+    return started;
+  }
+
   public static String binary(String name) {
     return binary(VERSION, name);
   }

@@ -77,7 +77,10 @@ class NewHostsTest {
     etcd.put(FakeEtcd.member("9", "nine", EtcdMember.Role.VOTER));
     etcd.put(FakeEtcd.member("8", "eight", EtcdMember.Role.VOTER));
     etcd.serve(URI.create("http://nine.test:2379"), "9");
-    RecordingHost silent = new RecordingHost("host-two").prints("/dev/tcp", "asked\n");
+    RecordingHost silent =
+        new RecordingHost("host-two")
+            .prints("two.test 2380", "0 open\nasked\n")
+            .prints("/dev/tcp", "asked\n");
 
     Membership grown = run().carryOut(replacing("eight", silent));
 

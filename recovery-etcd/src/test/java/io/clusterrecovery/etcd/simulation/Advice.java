@@ -28,11 +28,22 @@ final class Advice {
       if (last.failure().map(RecoveryException::code).filter(this::isDoneBy).isPresent()) {
         return;
       }
+      last.failure().ifPresent(this::mendHosts);
       world.scheduler().pass(TO_START);
       last = operator.resume(new Program("again" + i));
     }
     if (!last.isDone()) {
       world.violated("the advice does not work: " + last);
+    }
+  }
+
+  /** A flaw that no failure names is never mended. */
+  private void mendHosts(RecoveryException failure) {
+    world.machines().stream()
+        .filter(machine -> machine.flaw.isNamedIn(failure.found()))
+        .forEach(machine -> machine.flaw = Flaw.NONE);
+    if (failure.code() == Code.ALARM_ACTIVE && failure.next().contains("alarm disarm")) {
+      world.alarmed.clear();
     }
   }
 

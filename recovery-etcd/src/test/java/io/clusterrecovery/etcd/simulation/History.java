@@ -56,8 +56,9 @@ final class History {
     Trouble trouble = new Trouble(world, disaster, random);
     ModelPlatform platform =
         new ModelPlatform(world, new Comeback(world, disaster, trouble, random));
-    Operator operator =
-        new Operator(world, disaster, platform, snapshot, newMembers(disaster), folder);
+    List<String> newMembers = newMembers(disaster);
+    giveFlaw(newMembers);
+    Operator operator = new Operator(world, disaster, platform, snapshot, newMembers, folder);
     boolean killed = random.nextInt(2) == 0;
     Program first =
         killed ? new Program("first", 1 + random.nextInt(MOST_STEPS)) : new Program("first");
@@ -67,6 +68,16 @@ final class History {
     world.faults().calm();
     new Advice(world, disaster, operator).follow(ended, ROUNDS);
     world.afterAll();
+  }
+
+  /** One history of four has a host that is set up wrongly, and never was a member. */
+  private void giveFlaw(List<String> newMembers) {
+    List<Machine> fresh =
+        newMembers.stream().map(world::machine).filter(m -> m.data == null).toList();
+    if (!fresh.isEmpty() && random.nextInt(4) == 0) {
+      List<Flaw> flaws = List.of(Flaw.PEER_PORT, Flaw.QUOTA, Flaw.VERSION);
+      fresh.get(random.nextInt(fresh.size())).flaw = flaws.get(random.nextInt(flaws.size()));
+    }
   }
 
   /** Clients write, and some members have slow disks meanwhile. */

@@ -208,6 +208,7 @@ final class HostScripts {
         lines.add(i + " unresolved");
       } else if (there.get().runs
           && world.connected(machine, there.get())
+          && (there.get().flaw != Flaw.PEER_PORT || world.lacks(Rule.PEER_PORT))
           && !world.lacks(Rule.SIGNS_OF_LIFE)) {
         lines.add(i + " open");
       }

@@ -39,6 +39,9 @@ final class Machine {
   /** The members that a new etcd was told of, as {@code name=url}. */
   List<String> joining = List.of();
 
+  /** What is wrong with its set-up as a new member. */
+  Flaw flaw = Flaw.NONE;
+
   boolean runs;
 
   /** When its etcd was started last. */

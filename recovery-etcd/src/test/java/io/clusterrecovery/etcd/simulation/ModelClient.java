@@ -52,10 +52,17 @@ final class ModelClient implements EtcdClient {
               at.leader == null || blind ? "0" : at.leader.data.member(),
               blind ? 1 : data.index(),
               data.agreed().revision(),
-              world.lacks(Rule.LEARNERS) ? "3.3.10" : "3.5.16",
+              version(at),
               votes ? EtcdMember.Role.VOTER : EtcdMember.Role.LEARNER,
               1L << 20);
         });
+  }
+
+  private String version(Machine at) {
+    if (world.lacks(Rule.LEARNERS)) {
+      return "3.3.10";
+    }
+    return at.flaw == Flaw.VERSION ? "3.8.0" : "3.5.16";
   }
 
   @Override
@@ -81,7 +88,18 @@ final class ModelClient implements EtcdClient {
   }
 
   void put(String key) {
-    change("put", at -> Optional.empty(), now -> now.put(key));
+    change("put", at -> againstWriting(), now -> now.put(key));
+  }
+
+  /** The member that is over its quota applies the write, and raises the alarm for all. */
+  private Optional<String> againstWriting() {
+    if (!world.alarmed.isEmpty()) {
+      return Optional.of("etcdserver: mvcc: database space exceeded");
+    }
+    world.machines().stream()
+        .filter(m -> m.flaw == Flaw.QUOTA && world.etcd().reads(m))
+        .forEach(m -> world.alarmed.add(m.data.member()));
+    return Optional.empty();
   }
 
   @Override
@@ -110,12 +128,14 @@ final class ModelClient implements EtcdClient {
   @Override
   public List<String> alarms() {
     agreed("alarm list");
-    return List.of();
+    return call(
+        "alarms", at -> world.alarmed.stream().map(id -> "NOSPACE of member " + id).toList());
   }
 
   @Override
   public void disarmNoSpace() {
     agreed("alarm disarm");
+    call("alarms", at -> world.alarmed.removeIf(any -> true));
   }
 
   @Override

@@ -86,7 +86,11 @@ final class Operator {
             program,
             () -> {
               try {
-                RecoveryException failure = run.get().failure();
+                Report report = run.get();
+                RecoveryException failure = report.failure();
+                if (failure == null && !leavesGrowthTasks(report)) {
+                  new GrowthOracle(world, newMembers).judge();
+                }
                 ended.set(new Ended(failure == null, Optional.ofNullable(failure)));
               } catch (RecoveryException e) {
                 ended.set(new Ended(false, Optional.of(e)));
@@ -100,6 +104,10 @@ final class Operator {
     }
     world.tell(program + " ended: " + ended);
     return ended.get();
+  }
+
+  private static boolean leavesGrowthTasks(Report report) {
+    return report.remaining().stream().anyMatch(task -> task.matches(".*(peer port|alarm).*"));
   }
 
   private byte[] bytes() {

@@ -18,5 +18,7 @@ enum Rule {
   /** A fenced host does not start etcd after a reboot. */
   FENCE,
   /** A new member learns before it votes. */
-  LEARNERS
+  LEARNERS,
+  /** The peer port of a learner is tried before its vote. */
+  PEER_PORT
 }

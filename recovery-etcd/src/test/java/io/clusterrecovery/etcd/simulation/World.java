@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -47,6 +48,9 @@ final class World {
 
   /** Whether lost members have returned after the SDK's last look at all members. */
   boolean backSinceTheLook;
+
+  /** The ids of the members that have raised NOSPACE. */
+  final Set<String> alarmed = new TreeSet<>();
 
   private final Faults faults;
   private final Set<Rule> without;
@@ -120,7 +124,7 @@ final class World {
   }
 
   boolean connected(Machine one, Machine other) {
-    return one.on && other.on && !cuts.contains(Set.of(one.name(), other.name()));
+    return one.on && other.on && (one == other || !cuts.contains(Set.of(one.name(), other.name())));
   }
 
   boolean isReached(Machine machine) {

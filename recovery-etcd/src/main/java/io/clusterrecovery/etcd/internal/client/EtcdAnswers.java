@@ -23,6 +23,11 @@ final class EtcdAnswers {
           ? EtcdCallException.Kind.NO_ANSWER
           : EtcdCallException.Kind.ACCESS_DENIED;
     }
+    // With authentication on, etcd calls a client without a user an invalid argument
+    // (ErrGRPCUserEmpty, api/v3rpc/rpctypes/error.go).
+    if (FailureText.of(cause).contains("etcdserver: user name is empty")) {
+      return EtcdCallException.Kind.ACCESS_DENIED;
+    }
     return switch (code(cause)) {
       case UNAUTHENTICATED, PERMISSION_DENIED -> EtcdCallException.Kind.ACCESS_DENIED;
       case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> unavailable(cause);

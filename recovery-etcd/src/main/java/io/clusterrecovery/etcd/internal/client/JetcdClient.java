@@ -2,8 +2,11 @@ package io.clusterrecovery.etcd.internal.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.internal.shared.Refusals;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
@@ -105,9 +108,17 @@ public final class JetcdClient implements EtcdClient {
 
   @Override
   public List<EtcdMember> members() {
-    return call("member list", () -> client.getClusterClient().listMember()).getMembers().stream()
-        .map(JetcdClient::member)
-        .toList();
+    List<Member> listed =
+        call("member list", () -> client.getClusterClient().listMember()).getMembers();
+    // The proxy lists proxies, without ids (server/proxy/grpcproxy/cluster.go).
+    if (listed.stream().anyMatch(member -> member.getId() == 0)) {
+      throw Refusals.refused(
+          Code.ETCD_CONFIG_UNSUPPORTED,
+          "The endpoint %s is etcd's gRPC proxy, which hides the members of the cluster."
+              .formatted(endpoint),
+          "Give the client URL of a member.");
+    }
+    return listed.stream().map(JetcdClient::member).toList();
   }
 
   @Override
@@ -144,7 +155,7 @@ public final class JetcdClient implements EtcdClient {
     } catch (TimeoutException e) {
       saving.cancel(true);
       String why =
-          "no data came for %d ms, after %d bytes".formatted(stalled.toMillis(), watched.bytes());
+          "no data came for %s ms, after %s bytes".formatted(stalled.toMillis(), watched.bytes());
       throw new EtcdCallException(EtcdCallException.Kind.NO_ANSWER, endpoint, "snapshot", why, e);
     } catch (ExecutionException e) {
       throw EtcdAnswers.failure(endpoint, "snapshot", e);

@@ -15,6 +15,20 @@ record EtcdVersion(int major, int minor) {
         : new EtcdVersion(0, 0);
   }
 
+  boolean isKnown() {
+    return major > 0;
+  }
+
+  /** {@return how many minor versions this one is ahead; a major version counts as many} */
+  long ahead(EtcdVersion other) {
+    return 1000L * (major - other.major) + minor - other.minor;
+  }
+
+  @Override
+  public String toString() {
+    return major + "." + minor;
+  }
+
   /** Learners came with 3.4; an older etcd takes an add of one for that of a voter. */
   boolean hasLearners() {
     return major > 3 || (major == 3 && minor >= 4);

@@ -15,9 +15,11 @@ import io.clusterrecovery.etcd.internal.growth.GrowthUndo.Ended;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,11 +62,14 @@ public final class GrowthExecution {
         ReplacedMember.forget(growth.add().host());
       }
     }
-    return readBack();
+    Membership grown = readBack();
+    new GrowthVerification(settings, calls, run)
+        .verify(grown.members(), removals.stream().map(MembershipAction.Remove::member).toList());
+    return new Membership(grown.clusterId(), grown.members(), ChangesWithTasks.of(run));
   }
 
   private void remove(MembershipAction.Remove action) {
-    requireNext(action);
+    requireNext(action, observer().reports());
     InnerSteps.requireNone(
         new ReplacedMembers(settings.adds()).signsOfLife(List.of(action.member())), run);
     run.change(
@@ -86,8 +91,8 @@ public final class GrowthExecution {
   }
 
   /** What was decided a while ago is decided again, of what is there now. */
-  private void requireNext(MembershipAction planned) {
-    MembershipAction now = MembershipDecision.next(observer().reports(), settings.adds());
+  private void requireNext(MembershipAction planned, List<VoterReport> reports) {
+    MembershipAction now = MembershipDecision.next(reports, settings.adds());
     InnerSteps.requireNone(
         now instanceof MembershipAction.Refuse refuse ? refuse.why() : List.of(), run);
     if (!now.change().equals(planned.change())) {
@@ -129,7 +134,9 @@ public final class GrowthExecution {
     growth.start().clearing().ifPresent(c -> run.change(c, growth.start()::clear));
     List<MembershipAction> left = new ArrayList<>(growth.actions());
     if (left.get(0) instanceof MembershipAction.Add add) {
-      requireNext(add);
+      List<VoterReport> reports = observer().reports();
+      requireNext(add, reports);
+      InnerSteps.requireNone(NewEtcdRules.of(growth.add(), reports).refusals(growth.start()), run);
       if (!growth.add().addedByStarter()) {
         run.change(add.change().orElseThrow(), () -> steps.add(add.role()));
         left.remove(add);
@@ -207,8 +214,11 @@ public final class GrowthExecution {
     } catch (RefusedException e) {
       return Poll.notYet(e.found());
     }
+    // A silent voter is named first, because it is the reason why others cannot read.
     Optional<VoterReport> sick =
-        reports.stream().filter(r -> !r.isHealthy() && isAwaited(r.voter())).findFirst();
+        reports.stream()
+            .filter(r -> !r.isHealthy() && isAwaited(r.voter()))
+            .max(Comparator.comparing(VoterReport::health));
     if (sick.isPresent()) {
       return Poll.notYet(words(sick.get(), reports));
     }
@@ -220,9 +230,8 @@ public final class GrowthExecution {
   private static String words(VoterReport sick, List<VoterReport> reports) {
     String seen = MemberName.label(sick.voter()) + ": " + sick.detail();
     Quorum quorum = new Quorum(reports.size());
-    boolean lost = reports.stream().filter(VoterReport::isHealthy).count() < quorum.needed();
-    return lost
-        ? "%s; quorum is lost (it needs %d of %d voters), so the SDK changes nothing more"
+    return VoterReport.showLostQuorum(reports)
+        ? "%s; quorum is lost (it needs %s of %s voters), so the SDK changes nothing more"
             .formatted(seen, quorum.needed(), reports.size())
         : seen;
   }

@@ -4,6 +4,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -18,6 +19,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateLook;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateRules;
+import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import java.time.Duration;
@@ -59,6 +61,7 @@ public final class GrowthPlanner {
       }
       look(() -> growth(add, stage, reports.orElse(List.of()), actions)).ifPresent(growths::add);
     }
+    reports.flatMap(known -> look(() -> alarms(known))).ifPresent(all -> all.forEach(plan::refuse));
     plan.takes("about 20 s for each new member");
     growths.sort(Comparator.comparingInt(g -> g.firstOf(actions)));
     actions.forEach(action -> action.change().ifPresent(plan::change));
@@ -78,6 +81,7 @@ public final class GrowthPlanner {
     rules.againstReplacing(w -> wasReplaced(w, reports)).forEach(plan::refuse);
     look(() -> new ReplacedMembers(settings.adds()).signsOfLife(rules.dead()))
         .ifPresent(signs -> signs.forEach(plan::refuse));
+    rules.takenForSuccessors().forEach(this::warnOfSuccessor);
     List<MembershipAction> actions = MembershipForecast.of(reports, settings.adds());
     for (MembershipAction action : actions) {
       if (action instanceof MembershipAction.Refuse refuse) {
@@ -90,6 +94,26 @@ public final class GrowthPlanner {
       }
     }
     return actions;
+  }
+
+  private void warnOfSuccessor(EtcdMember member) {
+    plan.warn(
+        "Member %s (%s) runs with the name and the URL of its successor, so it counts as replaced already. If it is still the old member, stop its etcd first."
+            .formatted(member.name(), member.id()));
+  }
+
+  /** Replacing a member is a cure for its alarm, and a learner with an alarm is removed later. */
+  private List<Refusal> alarms(List<VoterReport> reports) {
+    if (reports.stream().noneMatch(VoterReport::isHealthy)) {
+      return List.of();
+    }
+    try (ClusterCalls calls = new ClusterCalls(EtcdEndpoints.of(settings.cluster()))) {
+      calls.learn(reports);
+      List<String> voters =
+          staying(reports).stream().filter(EtcdMember::votes).map(EtcdMember::id).toList();
+      Alarms alarms = Alarms.read(calls, run).of(voters);
+      return alarms.isEmpty() ? List.of() : List.of(alarms.refusal());
+    }
   }
 
   private boolean wasReplaced(MemberToAdd add, List<VoterReport> reports) {
@@ -114,7 +138,7 @@ public final class GrowthPlanner {
               .formatted(name));
     } else if (add.voters() == after.needed()) {
       plan.warn(
-          "Until %s has started, all %d other voters must keep running (%s)."
+          "Until %s has started, all %s other voters must keep running (%s)."
               .formatted(name, add.voters(), after));
     }
   }
@@ -213,6 +237,9 @@ public final class GrowthPlanner {
       MemberToAdd add, Stage stage, List<VoterReport> reports, List<MembershipAction> actions) {
     JoiningMember joining = add.joining(stage, reports);
     MemberStarter.Start start = settings.starter().prepareStart(joining, run, plan);
+    if (stage == Stage.NEW || stage == Stage.UNSTARTED) {
+      NewEtcdRules.of(add, reports).refusals(start).forEach(plan::refuse);
+    }
     start.clearing().ifPresent(plan::change);
     return MemberGrowth.of(add, stage, start, actions);
   }

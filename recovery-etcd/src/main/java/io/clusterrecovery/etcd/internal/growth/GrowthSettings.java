@@ -11,6 +11,7 @@ import java.util.Map;
  * What an expander was told.
  *
  * @param hosts hosts of members that are there, by the members' names
+ * @param probeHosts further hosts of such members, which only try peer ports
  * @param syncLimit how long one member may take from its start to its vote
  * @param stallLimit how long it may make no progress
  * @param returnLimit how long a voter that went away is waited for
@@ -19,6 +20,7 @@ public record GrowthSettings(
     EtcdCluster cluster,
     List<MemberToAdd> adds,
     Map<String, RemoteHost> hosts,
+    List<RemoteHost> probeHosts,
     MemberStarter starter,
     Duration syncLimit,
     Duration stallLimit,

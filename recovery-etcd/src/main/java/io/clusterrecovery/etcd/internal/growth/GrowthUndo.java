@@ -59,6 +59,7 @@ final class GrowthUndo {
         growth.undo(),
         () -> {
           remove(failure);
+          disarm(failure);
           stop(failure);
         });
     return Ended.UNDONE;
@@ -88,6 +89,19 @@ final class GrowthUndo {
           "Check the member list of %s and etcd on %s, then run the step again to continue from there."
               .formatted(cluster, host()),
           e);
+    }
+  }
+
+  /** A learner over its quota stops the writes of the whole cluster, also after its removal. */
+  private void disarm(RecoveryException failure) {
+    try {
+      if (learner.leftNoSpaceAlarm()) {
+        learner.disarmNoSpace();
+        run.line("The alarm NOSPACE of the removed member " + name() + " is disarmed.");
+      }
+    } catch (RecoveryException e) {
+      failure.addSuppressed(e);
+      run.line("The SDK could not check etcd's alarms: " + sentence(e));
     }
   }
 

@@ -2,11 +2,14 @@ package io.clusterrecovery.etcd.internal.growth;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.growth.LearnerProgress.Sight;
+import io.clusterrecovery.etcd.internal.members.VoterReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Follows a new member from its start to its vote.
  *
- * <p>It is promoted only while every voter is healthy, and by whichever voter answers. What counts
- * as progress is that its host has received more, that its own log has grown, or that it has
- * started. While the cluster does not answer, nothing is held against it, unless it is the second
- * voter that the cluster waits for.
+ * <p>It is promoted only while every voter is healthy, after {@link LearnerCheck}, and by whichever
+ * voter answers. What counts as progress is that its host has received more, that its own log has
+ * grown, or that it has started. While the cluster does not answer, nothing is held against it,
+ * unless it is the second voter that the cluster waits for.
  */
 final class GrowthWatch {
   private static final Duration PACE = Duration.ofMillis(100);
@@ -31,6 +34,7 @@ final class GrowthWatch {
   private final RunContext run;
   private final LearnerProgress catchUp;
   private final LearnerMonitor monitor;
+  private final LearnerCheck check;
   private @Nullable Duration writtenAt;
   private Poll<Long> written = Poll.notYet("nothing written");
 
@@ -42,6 +46,7 @@ final class GrowthWatch {
     this.run = run;
     this.catchUp = new LearnerProgress(stallLimit, now());
     this.monitor = new LearnerMonitor(EtcdEndpoints.of(settings.cluster()), growth.start());
+    this.check = new LearnerCheck(settings, growth, run.clock());
   }
 
   /** Returns when the member votes. */
@@ -88,7 +93,7 @@ final class GrowthWatch {
     if (seen.failure().isPresent()) {
       return doesNotStart(seen.failure().get());
     }
-    return catchUp.isStalled(now()) ? stalled() : Poll.notYet(words(why));
+    return catchUp.isStalled(now()) ? stalled(why) : Poll.notYet(words(why));
   }
 
   private String words(String why) {
@@ -97,17 +102,58 @@ final class GrowthWatch {
 
   /** A voter that is away is not the new member's fault: it has all its time once that is back. */
   private Poll<String> promoted(EtcdMember member) {
-    Optional<String> against = steps.againstPromotion(wanted, growth.add());
+    if (!growth.start().promotes() && !member.name().equals(name())) {
+      return Poll.never(
+          Code.ETCD_CONFIG_UNSUPPORTED,
+          "etcd on %s has started as '%s', not as '%s'.".formatted(host(), member.name(), name()),
+          "Give the same name in etcd's --name and to the SDK. Then run the step again.");
+    }
+    List<VoterReport> reports;
+    try {
+      reports = steps.reports();
+    } catch (RefusedException e) {
+      return awaitOthers(e.found());
+    }
+    Optional<String> against = steps.againstPromotion(reports, wanted);
     if (against.isPresent()) {
-      catchUp.seesNothing(now());
-      return Poll.notYet(against.get());
+      return awaitOthers(against.get());
     }
     if (growth.start().promotes()) {
       return Poll.notYet("the tool that started the member will promote it");
     }
+    // The SDK could not verify a voter that it does not reach.
+    Optional<EtcdClient.EndpointStatus> own = monitor.status(member);
+    if (own.isEmpty()) {
+      return unanswered(member, reports);
+    }
+    Poll<String> checked = check.check(member, own.get(), reports);
+    if (!(checked instanceof Poll.Done<String>)) {
+      return checked;
+    }
     return follows(member)
         ? steps.promoted(member)
         : Poll.notYet("the member has not taken the newest write");
+  }
+
+  /** At the URL of a healthy voter, that voter will always answer. */
+  private Poll<String> unanswered(EtcdMember member, List<VoterReport> reports) {
+    for (VoterReport other : reports) {
+      if (!member.clientUrls().isEmpty()
+          && other.voter().clientUrls().equals(member.clientUrls())) {
+        return Poll.never(
+            Code.ETCD_CONFIG_UNSUPPORTED,
+            "Member %s advertises the client URLs of %s: %s."
+                .formatted(name(), other.voter().name(), member.clientUrls()),
+            "Correct --advertise-client-urls of etcd on %s. Then run the step again."
+                .formatted(host()));
+      }
+    }
+    return Poll.notYet("it does not answer from here at " + member.clientUrls());
+  }
+
+  private Poll<String> awaitOthers(String why) {
+    catchUp.seesNothing(now());
+    return Poll.notYet(why.replaceFirst("\\.$", ""));
   }
 
   /**
@@ -120,24 +166,25 @@ final class GrowthWatch {
       writtenAt = now();
       written = steps.written();
     }
-    return written instanceof Poll.Done<Long> index && monitor.follows(member, index.value());
+    return written instanceof Poll.Done<Long> index
+        && monitor.status(member).filter(own -> own.raftIndex() >= index.value()).isPresent();
   }
 
   /** etcd that only crashes will not get in sync, however long one waits. */
   private Poll<String> doesNotStart(String why) {
     return Poll.never(
         Code.ETCD_UNREACHABLE,
-        "etcd on %s does not start: %s.".formatted(growth.add().host().name(), why),
+        "etcd on %s does not start: %s.".formatted(host(), why),
         "Correct the cause, then run the step again. etcd's log on that host may say more.");
   }
 
-  private Poll<String> stalled() {
+  private Poll<String> stalled(String why) {
     return Poll.never(
         Code.LEARNER_STALLED,
-        "Member %s has made no progress for %d s: %s."
-            .formatted(name(), stallLimit.toSeconds(), catchUp.words()),
+        "Member %s has made no progress for %s s: %s."
+            .formatted(name(), stallLimit.toSeconds(), words(why)),
         "Look at etcd's log on %s, and at the network between it and the other members."
-            .formatted(growth.add().host().name()));
+            .formatted(host()));
   }
 
   private Duration now() {
@@ -146,5 +193,9 @@ final class GrowthWatch {
 
   private String name() {
     return growth.add().name();
+  }
+
+  private String host() {
+    return growth.add().host().name();
   }
 }

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.growth;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
@@ -75,17 +76,21 @@ final class LearnerCalls {
         });
   }
 
-  /** Why the member must not be promoted now; every voter is asked. */
-  Optional<String> againstPromotion(List<MemberToAdd> wanted, MemberToAdd add) {
-    List<VoterReport> reports;
-    try {
-      reports = new MembershipObserver(calls.cluster()).reports();
-    } catch (RefusedException e) {
-      return Optional.of(e.found());
-    }
+  /**
+   * {@return what every voter reports}
+   *
+   * @throws RefusedException if no endpoint answers
+   */
+  List<VoterReport> reports() {
+    List<VoterReport> reports = new MembershipObserver(calls.cluster()).reports();
     calls.learn(reports);
+    return reports;
+  }
+
+  /** Why the member must not be promoted now. */
+  Optional<String> againstPromotion(List<VoterReport> reports, List<MemberToAdd> wanted) {
     MembershipAction next = MembershipDecision.next(reports, wanted);
-    if (next instanceof MembershipAction.Promote promote && promote.wanted().equals(add)) {
+    if (next instanceof MembershipAction.Promote promote && promote.wanted().equals(growth.add())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -129,10 +134,15 @@ final class LearnerCalls {
         });
   }
 
-  /** Promotes it, unless etcd finds that it is not in sync. */
+  /** Promotes it, unless it has raised an alarm, or etcd finds that it is not in sync. */
   Poll<String> promoted(EtcdMember member) {
     return calls.ask(
         client -> {
+          Alarms own = new Alarms(client.alarms()).of(List.of(member.id()));
+          if (!own.isEmpty()) {
+            Refusal why = own.againstPromoting(growth.add());
+            return Poll.never(why.code(), why.found(), why.next());
+          }
           client.promote(member.id());
           return Poll.done(member.id());
         });
@@ -174,6 +184,23 @@ final class LearnerCalls {
                   return standing(client) == Standing.ABSENT
                       ? Poll.done(name())
                       : Poll.notYet("etcd still lists the member");
+                }));
+  }
+
+  /** {@return whether NOSPACE is active for the removed learner, and no other alarm is} */
+  boolean leftNoSpaceAlarm() {
+    Alarms all = Alarms.read(calls, run);
+    return !all.isEmpty() && all.areAllNoSpace() && all.of(List.of(id)).equals(all);
+  }
+
+  void disarmNoSpace() {
+    run.await(
+        Wait.named("the alarm NOSPACE disarmed", ADD_LIMIT).every(PACE),
+        () ->
+            calls.ask(
+                client -> {
+                  client.disarmNoSpace();
+                  return Poll.done(true);
                 }));
   }
 

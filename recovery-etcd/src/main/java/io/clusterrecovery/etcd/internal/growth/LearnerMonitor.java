@@ -30,7 +30,6 @@ final class LearnerMonitor {
   private final MemberStarter.Start start;
   private @Nullable CompletableFuture<Seen> pending;
   private @Nullable Duration asked;
-  private volatile boolean answers;
   private Seen last = new Seen(Optional.empty(), OptionalLong.empty(), OptionalLong.empty());
 
   LearnerMonitor(EtcdEndpoints cluster, MemberStarter.Start start) {
@@ -58,25 +57,6 @@ final class LearnerMonitor {
     return last;
   }
 
-  /**
-   * Whether the member has taken what the cluster wrote up to that raft index. One that was never
-   * reached from here gets the benefit of the doubt.
-   */
-  boolean follows(EtcdMember member, long written) {
-    try {
-      OptionalLong index =
-          Concurrently.start(() -> index(member))
-              .completeOnTimeout(OptionalLong.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-              .get();
-      return index.isPresent() ? index.getAsLong() >= written : !answers;
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a look at " + start + " failed", e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
-  }
-
   private void take(Duration patience) {
     CompletableFuture<Seen> look = pending;
     if (look == null) {
@@ -96,7 +76,8 @@ final class LearnerMonitor {
   }
 
   private Seen look(EtcdMember member) {
-    OptionalLong index = member.started() ? index(member) : OptionalLong.empty();
+    OptionalLong index =
+        status(member).stream().mapToLong(EtcdClient.EndpointStatus::raftIndex).findFirst();
     try {
       Optional<String> failure = member.started() ? Optional.empty() : start.failure();
       return new Seen(failure, start.received(), index);
@@ -105,18 +86,18 @@ final class LearnerMonitor {
     }
   }
 
-  private OptionalLong index(EtcdMember member) {
+  /** {@return what the member says of itself now; empty if it does not answer} */
+  Optional<EtcdClient.EndpointStatus> status(EtcdMember member) {
     for (var url : member.clientUrls()) {
       try (EtcdClient client = cluster.connect(url)) {
         EtcdClient.EndpointStatus status = client.status();
         if (status.memberId().equals(member.id())) {
-          answers = true;
-          return OptionalLong.of(status.raftIndex());
+          return Optional.of(status);
         }
       } catch (EtcdCallException e) {
         // Its own port may answer late, or not from here; what the host shows counts as well.
       }
     }
-    return OptionalLong.empty();
+    return Optional.empty();
   }
 }

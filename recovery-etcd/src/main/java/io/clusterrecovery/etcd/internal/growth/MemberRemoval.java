@@ -49,7 +49,7 @@ public record MemberRemoval(EtcdEndpoints cluster, String failed, String operati
     MembershipRefusals reasons = new MembershipRefusals(MembershipRules.members(reports));
     long healthy = reports.stream().filter(VoterReport::isHealthy).count();
     if (healthy < new Quorum(reports.size()).needed()) {
-      refusals.add(reasons.withoutQuorum());
+      refusals.add(MembershipRefusals.tooFewHealthy(reports));
     }
     for (VoterReport report : reports) {
       boolean itself = report.voter().id().equals(member.id());

@@ -37,6 +37,10 @@ public record MemberToAdd(
     return replaces.filter(name -> MemberName.means(name, member)).isPresent();
   }
 
+  boolean replacesById(EtcdMember member) {
+    return replaces.filter(member.id()::equals).isPresent();
+  }
+
   /** {@return what its starter is told} */
   JoiningMember joining(Stage stage, List<VoterReport> reports) {
     String cluster = VoterReport.clusterId(reports).orElse("");

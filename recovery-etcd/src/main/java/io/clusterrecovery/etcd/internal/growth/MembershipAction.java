@@ -33,12 +33,13 @@ sealed interface MembershipAction {
       int left = member.votes() ? voters - 1 : voters;
       return Optional.of(
           Change.of(
-              "grow/remove/" + MemberName.given(member),
-              (member.started() ? "remove the failed member " : "remove the unstarted member ")
-                  + member.id(),
-              MemberName.given(member),
-              new Quorum(voters).toString(),
-              new Quorum(left).toString()));
+                  "grow/remove/" + MemberName.given(member),
+                  (member.started() ? "remove the failed member " : "remove the unstarted member ")
+                      + member.id(),
+                  MemberName.given(member),
+                  new Quorum(voters).toString(),
+                  new Quorum(left).toString())
+              .withoutUndo());
     }
   }
 

@@ -73,10 +73,21 @@ record MembershipAgreement(List<VoterReport> reports) {
 
   private Refusal disagree() {
     List<String> lists =
-        healthy().stream()
-            .map(r -> MemberName.label(r.voter()) + " lists " + MemberName.labels(r.members()))
-            .toList();
+        healthy().stream().map(r -> MemberName.label(r.voter()) + " lists " + listOf(r)).toList();
     return unhealthy("The voters show different member lists: " + String.join("; ", lists));
+  }
+
+  /** A member that another voter lists in another way is shown with all its fields. */
+  private String listOf(VoterReport report) {
+    return report.members().stream()
+        .map(
+            member ->
+                healthy().stream()
+                        .flatMap(other -> other.members().stream())
+                        .anyMatch(other -> other.id().equals(member.id()) && !other.equals(member))
+                    ? "%s with the client URLs %s".formatted(member.phrase(), member.clientUrls())
+                    : MemberName.label(member))
+        .collect(Collectors.joining(", "));
   }
 
   private static Refusal unhealthy(String found) {

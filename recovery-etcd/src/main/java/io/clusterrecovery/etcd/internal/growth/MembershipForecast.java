@@ -73,7 +73,11 @@ final class MembershipForecast {
             .orElse(voter.started() ? Health.HEALTHY : Health.SILENT);
     List<EtcdMember> listed = health == Health.SILENT ? List.of() : members;
     return new VoterReport(
-        voter, health, listed, known.flatMap(VoterReport::status), "as it will be");
+        voter,
+        health,
+        listed,
+        known.flatMap(VoterReport::status),
+        known.map(VoterReport::detail).orElse("its etcd has not started yet"));
   }
 
   /** Without quorum only that is started which quorum lacks. */

@@ -51,12 +51,12 @@ final class MembershipObserver {
       return new Refusal(
           Code.ETCD_ACCESS_DENIED,
           "etcd does not accept this client: " + seen + ".",
-          "Check the certificates given with tls(ca, cert, key).");
+          "Check the certificates given with tls(ca, cert, key). If etcd's authentication is on, give a certificate whose common name is a user with the role root: the SDK does not log in by password.");
     }
     return new Refusal(
         Code.ETCD_UNREACHABLE,
         "No endpoint of etcd answers: " + seen + ".",
-        "Check the addresses and certificates. If quorum is lost, restore it first.");
+        "Check the addresses and certificates, and look at etcd's log on these hosts.");
   }
 
   private VoterReport report(EtcdMember voter) {
@@ -94,13 +94,28 @@ final class MembershipObserver {
     return new VoterReport(voter, Health.SILENT, List.of(), Optional.empty(), detail);
   }
 
+  /** An election ends the reads under way (ErrLeaderChanged, server/etcdserver/v3_server.go). */
+  private static void readAcrossElection(EtcdClient client) {
+    try {
+      client.linearizableRead();
+    } catch (EtcdCallException e) {
+      if (!e.says("leader changed")) {
+        throw e;
+      }
+      client.linearizableRead();
+    }
+  }
+
   private static VoterReport read(
       EtcdMember voter, EtcdClient client, EndpointStatus status, List<EtcdMember> members) {
     Optional<EndpointStatus> answered = Optional.of(status);
     try {
-      client.linearizableRead();
+      readAcrossElection(client);
       return new VoterReport(voter, Health.HEALTHY, members, answered, "reads");
     } catch (EtcdCallException e) {
+      if (e.kind() == Kind.ACCESS_DENIED) {
+        throw new RefusedException(unanswered(List.of(e)), e);
+      }
       String why = FailureText.of(e);
       return new VoterReport(voter, Health.WITHOUT_QUORUM, members, answered, why);
     }

@@ -29,7 +29,14 @@ record MembershipRefusals(List<EtcdMember> members) {
         "Repair this voter before you add a member. If it is lost, replace it with replace(…).");
   }
 
-  Refusal withoutQuorum() {
+  static Refusal tooFewHealthy(List<VoterReport> reports) {
+    if (!VoterReport.showLostQuorum(reports)) {
+      return new Refusal(
+          Code.MEMBERSHIP_UNHEALTHY,
+          "Only %s of %s voters are healthy as seen from here, which is too few for a change."
+              .formatted(reports.stream().filter(VoterReport::isHealthy).count(), reports.size()),
+          "The others may be running. Check that this machine reaches their client URLs, then plan again.");
+    }
     return new Refusal(
         Code.MEMBERSHIP_UNHEALTHY,
         "Too few voters are healthy, so etcd has no quorum.",
@@ -39,7 +46,7 @@ record MembershipRefusals(List<EtcdMember> members) {
   Refusal lagging(VoterReport report, long entries) {
     return new Refusal(
         Code.MEMBERSHIP_UNHEALTHY,
-        "Voter %s is %d log entries behind the others."
+        "Voter %s is %s log entries behind the others."
             .formatted(MemberName.label(report.voter()), entries),
         "Wait until it has caught up, then plan again. If it stays behind, check its disk and network.");
   }

@@ -70,10 +70,23 @@ final class MembershipRules {
         .toList();
   }
 
-  /** A new member of the same name and URL: as a member in flight, or as a voter that lives. */
+  /**
+   * A new member of the same name and URL: as a member in flight, or as a voter that lives. A new
+   * member never has the id of the old one.
+   */
   private boolean isTheNewOne(MemberToAdd each, EtcdMember member) {
     boolean inFlight = !member.started() || !member.votes();
-    return each.isListedAs(member) && (inFlight || health(member) != Health.SILENT);
+    return each.isListedAs(member)
+        && !each.replacesById(member)
+        && (inFlight || health(member) != Health.SILENT);
+  }
+
+  /** Running voters that count as their own successors, because only a name was given. */
+  List<EtcdMember> takenForSuccessors() {
+    return members.stream()
+        .filter(m -> health(m) != Health.SILENT)
+        .filter(m -> wanted.stream().anyMatch(w -> w.replaces(m) && isTheNewOne(w, m)))
+        .toList();
   }
 
   private Health health(EtcdMember member) {
@@ -94,7 +107,7 @@ final class MembershipRules {
     }
     List<Refusal> besides = againstGrowth();
     if (refusals.isEmpty() && besides.isEmpty()) {
-      return List.of(reasons.withoutQuorum());
+      return List.of(MembershipRefusals.tooFewHealthy(reports));
     }
     return Stream.concat(refusals.stream(), besides.stream()).toList();
   }

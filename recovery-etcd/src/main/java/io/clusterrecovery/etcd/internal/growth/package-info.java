@@ -12,6 +12,8 @@
  *   <li>{@link MemberListingRules} decides whether the list is right about each member.
  *   <li>{@link MembershipRefusals} puts reasons against a change into words.
  *   <li>{@link HostIdentityRules} decides whether new hosts are machines of their own.
+ *   <li>{@link NewEtcdRules} decides whether version and quota of a new host's etcd fit.
+ *   <li>{@link Alarms} are etcd's active alarms.
  *   <li>{@link ReplacedMembers} finds out whether members that are to be replaced are dead.
  *   <li>{@link ReplacedMember} is noted on the new host until the new member is listed.
  *   <li>{@link MembershipForecast} plans all moves.
@@ -27,9 +29,12 @@
  *   <li>{@link GrowthWatch} follows the new member from its start to its vote.
  *   <li>{@link LearnerMonitor} looks at the new member and its host.
  *   <li>{@link LearnerProgress} tells since when the member has made no progress.
+ *   <li>{@link LearnerCheck} checks the learner before its vote.
+ *   <li>{@link PeerProbe} tries peer ports from the hosts of members.
  *   <li>{@link SecondVoterRestart} starts a second voter again that did not come up.
  *   <li>{@link GrowthUndo} takes a learner off the list that will not come.
  *   <li>{@link GrowthAgain} looks once more, for a second try.
+ *   <li>{@link GrowthVerification} verifies the goal.
  * </ol>
  */
 @NullMarked

@@ -43,6 +43,15 @@ public record VoterReport(
     return status.map(s -> words + ", etcd " + s.version()).orElse(words);
   }
 
+  /**
+   * Whether the reports show that quorum is lost: a voter says that it has no leader, and none can
+   * read. Silence shows nothing, because it may be a matter of the way from here.
+   */
+  public static boolean showLostQuorum(List<VoterReport> reports) {
+    return reports.stream().noneMatch(VoterReport::isHealthy)
+        && reports.stream().flatMap(r -> r.status().stream()).anyMatch(s -> !s.seesLeader());
+  }
+
   /** The id of the cluster that they are of, as the first that answers tells it. */
   public static Optional<String> clusterId(List<VoterReport> reports) {
     return reports.stream()

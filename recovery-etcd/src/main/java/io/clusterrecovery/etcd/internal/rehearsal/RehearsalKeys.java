@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A certificate that is authority, server and client at once, good for one rehearsal: without it,
@@ -27,6 +29,7 @@ import java.util.UUID;
  * @param folder where it is on this machine; only its owner can read it
  */
 record RehearsalKeys(Path folder) implements AutoCloseable {
+  private static final Duration KEYTOOL_LIMIT = Duration.ofMinutes(2);
   private static final String NAME = "rehearsal";
 
   /** Where etcd has users of its own, root is one of them, and may do everything. */
@@ -115,11 +118,24 @@ record RehearsalKeys(Path folder) implements AutoCloseable {
     ProcessBuilder keytool = new ProcessBuilder(command).redirectErrorStream(true);
     keytool.environment().put("REHEARSAL_PASSWORD", password);
     Process running = keytool.start();
+    int status = await(running);
     String said = new String(running.getInputStream().readAllBytes(), UTF_8);
-    int status = running.onExit().join().exitValue();
     if (status != 0) {
-      throw new IOException("keytool ended with %d: %s".formatted(status, said.strip()));
+      throw new IOException("keytool ended with %s: %s".formatted(status, said.strip()));
     }
+  }
+
+  private static int await(Process keytool) throws IOException {
+    try {
+      if (keytool.waitFor(KEYTOOL_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+        return keytool.exitValue();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    keytool.destroyForcibly();
+    throw new IOException(
+        "keytool was interrupted, or took over " + KEYTOOL_LIMIT.toSeconds() + " s");
   }
 
   private static void write(Path file, String what, byte[] der) throws IOException {

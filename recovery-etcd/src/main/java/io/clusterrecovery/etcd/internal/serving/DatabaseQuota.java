@@ -18,6 +18,12 @@ public record DatabaseQuota(long bytes, boolean set) {
   /** etcd's {@code DefaultQuotaBytes} ({@code server/storage/quota.go}). */
   private static final long DEFAULT = 2L << 30;
 
+  /** etcd takes requests of up to 1.5 MiB, and counts the request before it looks at the quota. */
+  private static final long LARGEST_REQUEST = 2L << 20;
+
+  /** The most that etcd's documentation suggests. */
+  private static final long LARGE = 8L << 30;
+
   /**
    * Prints each quota that a running etcd has, or that a manifest, a unit or a file of settings
    * gives; then {@code etcd} if there is any of these. A restored etcd starts by the files, which
@@ -48,6 +54,22 @@ public record DatabaseQuota(long bytes, boolean set) {
   /** {@return the quota on a host; empty if no etcd is set up there, as far as its files tell} */
   public static Optional<DatabaseQuota> of(RemoteHost host) {
     return among(runScript(host, "reading etcd's quota", SCRIPT).out());
+  }
+
+  /** {@return the quota that a value of the flag gives; empty if the value is no number} */
+  public static Optional<DatabaseQuota> ofFlag(Optional<String> value) {
+    String number = value.orElse("0").strip();
+    return number.matches("-?\\d{1,18}") ? among(number) : Optional.empty();
+  }
+
+  /** {@return whether a database of that size leaves no room for etcd's largest request} */
+  public boolean isFilledBy(long databaseBytes) {
+    return databaseBytes + LARGEST_REQUEST >= bytes;
+  }
+
+  /** {@return a quota that is enough for a database of that size} */
+  public static long enoughFor(long databaseBytes) {
+    return Math.max(LARGE, databaseBytes / 4 * 5);
   }
 
   /** Of several the largest counts: a restore must not be refused for another etcd's quota. */

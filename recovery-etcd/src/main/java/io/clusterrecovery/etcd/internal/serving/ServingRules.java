@@ -14,12 +14,6 @@ import java.util.Optional;
  * @param state what etcd takes over from it
  */
 public record ServingRules(String data, ServingState state) {
-  /** etcd takes requests of up to 1.5 MiB, and counts the request before it looks at the quota. */
-  private static final long LARGEST_REQUEST = 2L << 20;
-
-  /** The most that etcd's documentation suggests. */
-  private static final long LARGE = 8L << 30;
-
   /**
    * {@return the alarms that keep it from serving}
    *
@@ -50,16 +44,16 @@ public record ServingRules(String data, ServingState state) {
 
   /** {@return the refusal of a database that fills the quota of the host's etcd} */
   public Optional<Refusal> full(DatabaseQuota quota, String host) {
-    if (state.databaseSize() + LARGEST_REQUEST < quota.bytes()) {
+    if (!quota.isFilledBy(state.databaseSize())) {
       return Optional.empty();
     }
-    long enough = Math.max(LARGE, state.databaseSize() / 4 * 5);
+    long enough = DatabaseQuota.enoughFor(state.databaseSize());
     return Optional.of(
         new Refusal(
             Code.DATABASE_FULL,
-            "%s has a database of %d MiB, and the quota of etcd on %s is %s. The restored etcd would raise the alarm NOSPACE and accept no writes."
+            "%s has a database of %s MiB, and the quota of etcd on %s is %s. The restored etcd would raise the alarm NOSPACE and accept no writes."
                 .formatted(data, state.databaseSize() >> 20, host, quota),
-            "Set --quota-backend-bytes=%d for etcd on that host, then plan again. After the restore, 'etcdctl defrag' frees the unused space in the database."
+            "Set --quota-backend-bytes=%s for etcd on that host, then plan again. After the restore, 'etcdctl defrag' frees the unused space in the database."
                 .formatted(enough)));
   }
 

@@ -27,6 +27,7 @@ class EtcdAnswersTest {
     "CANCELLED, channel is shut down, NO_ANSWER",
     "UNAUTHENTICATED, etcdserver: invalid auth token, ACCESS_DENIED",
     "PERMISSION_DENIED, etcdserver: permission denied, ACCESS_DENIED",
+    "INVALID_ARGUMENT, etcdserver: user name is empty, ACCESS_DENIED",
     "FAILED_PRECONDITION, etcdserver: can only promote a learner member which is in sync, REFUSED",
     "UNIMPLEMENTED, unknown service, REFUSED"
   })

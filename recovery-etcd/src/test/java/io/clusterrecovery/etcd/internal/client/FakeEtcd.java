@@ -6,6 +6,7 @@ import io.clusterrecovery.Clock;
 import io.clusterrecovery.etcd.Clusters;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,6 +15,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +47,17 @@ public final class FakeEtcd {
   public final AtomicInteger looks = new AtomicInteger();
 
   public String version = "3.5.0";
+
+  /** Versions that differ from that one, by member id. */
+  public final Map<String, String> versions = new HashMap<>();
+
+  public final List<String> alarms = Collections.synchronizedList(new ArrayList<>());
+  public long bytes = 1;
+  public volatile boolean leaderless;
+
+  /** Whether an election ends the next read. */
+  public volatile boolean electing;
+
   public Runnable atEachCall = () -> {};
   private int added = 1;
   private boolean promoted;
@@ -134,7 +147,9 @@ public final class FakeEtcd {
       answer("status");
       String id = String.valueOf(servedBy.get(endpoint));
       long index = hanging.isEmpty() || hanging.contains(id) ? 1 : 1 + writes;
-      return new EndpointStatus("c", id, "1", index, 1, version, EtcdMember.Role.VOTER, 1);
+      String own = versions.getOrDefault(id, version);
+      String leader = leaderless ? "0" : "1";
+      return new EndpointStatus("c", id, leader, index, 1, own, EtcdMember.Role.VOTER, bytes);
     }
 
     @Override
@@ -147,12 +162,16 @@ public final class FakeEtcd {
     @Override
     public void linearizableRead() {
       answer("read");
+      if (electing) {
+        electing = false;
+        throw EtcdFailures.refused(endpoint, "read", "etcdserver: leader changed");
+      }
       List<EtcdMember> voters = members.values().stream().filter(EtcdMember::votes).toList();
       long up = voters.stream().filter(EtcdMember::started).count();
       if (quorumCounts && up < new Quorum(voters.size()).needed()) {
         throw lost("read");
       }
-      if (promoted && !readsAfterPromotion) {
+      if (leaderless || (promoted && !readsAfterPromotion)) {
         throw lost("read");
       }
     }
@@ -160,6 +179,9 @@ public final class FakeEtcd {
     @Override
     public void writeTest(String key) {
       answer("write");
+      if (!alarms.isEmpty()) {
+        throw EtcdFailures.refused(endpoint, "put", "etcdserver: mvcc: database space exceeded");
+      }
       writes++;
     }
 
@@ -185,12 +207,14 @@ public final class FakeEtcd {
 
     @Override
     public List<String> alarms() {
-      throw new AssertionError("not expected");
+      answer("alarm list");
+      return List.copyOf(alarms);
     }
 
     @Override
     public void disarmNoSpace() {
-      throw new AssertionError("not expected");
+      events.add("disarmed");
+      alarms.removeIf(alarm -> alarm.startsWith("NOSPACE"));
     }
 
     @Override

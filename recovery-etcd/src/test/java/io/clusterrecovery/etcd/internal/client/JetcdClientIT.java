@@ -86,6 +86,17 @@ class JetcdClientIT {
   }
 
   @Test
+  void members_throughTheGrpcProxy_isRefusedAsThat(@TempDir Path folder) throws Exception {
+    try (EtcdProcess proxy = etcd.startProxy(folder);
+        EtcdClient client = connect(proxy.endpoint())) {
+      RefusedException refused = catchThrowableOfType(RefusedException.class, client::members);
+
+      assertThat(refused.code()).isEqualTo(Code.ETCD_CONFIG_UNSUPPORTED);
+      assertThat(refused).hasMessageContaining("gRPC proxy");
+    }
+  }
+
+  @Test
   void learner_addedTwice_isRefusedAndRemovedById() {
     URI peer = URI.create("http://127.0.0.1:1");
     try (EtcdClient client = connect(etcd.endpoint())) {

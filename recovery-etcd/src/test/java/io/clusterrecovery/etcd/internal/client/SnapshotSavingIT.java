@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.etcd.EtcdBackup;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdProcess;
 import io.clusterrecovery.etcd.ObjectChange;
@@ -44,6 +45,16 @@ class SnapshotSavingIT {
     Snapshot second = Snapshot.inspect(folder.resolve("second.db"));
     assertThat(own.checksum()).isEqualTo(Snapshot.Checksum.ABSENT);
     assertThat(Snapshot.diff(second, own).isEmpty()).isTrue();
+  }
+
+  @Test
+  void keep_etcdThatWasNeverWrittenTo_isKept() throws Exception {
+    try (EtcdProcess etcd = EtcdProcess.start(folder)) {
+      Snapshot kept =
+          EtcdBackup.of(EtcdCluster.at(etcd.endpoint()).build(), folder.resolve("kept")).keep();
+
+      assertThat(kept.checksum()).isEqualTo(Snapshot.Checksum.MATCHES);
+    }
   }
 
   @Test

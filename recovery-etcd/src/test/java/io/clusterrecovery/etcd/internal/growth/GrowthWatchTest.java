@@ -152,6 +152,7 @@ class GrowthWatchTest {
           if (event instanceof Event.ChangeFinished done
               && done.change().id().equals("grow/promote/two")) {
             etcd.silence("two");
+            etcd.leaderless = true;
           }
         };
     RunContext run = RunContext.builder().clock(stepped).listener(dying).build();

@@ -6,8 +6,12 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A master that works, on which {@code kubeadm} makes and revokes what a new master joins with.
@@ -17,6 +21,9 @@ import java.util.List;
  * no record has to hold a secret.
  */
 public record KubeadmMaster(RemoteHost host) {
+  private static final Pattern QUOTA =
+      Pattern.compile("(?i)quota[-_]backend[-_]bytes(?:\\\\n *value)?: *[\\\\\"']*([^\\\\\"']*)");
+
   /**
    * Defines {@code revoke MEMBER}, for a script that has a kubeconfig in {@code $work/admin.conf}.
    *
@@ -130,6 +137,21 @@ public record KubeadmMaster(RemoteHost host) {
   /** {@return host and port of its API server, then the cluster's endpoint; as far as known} */
   List<String> addresses() {
     return host.run(script(ADDRESSES, "")).text().lines().toList();
+  }
+
+  /** {@return the quota that kubeadm gives the etcd of a new master; empty if unknown} */
+  Optional<DatabaseQuota> quota() {
+    String read = HostScripts.load(KubeadmMaster.class, "kubeadm-config.sh");
+    return quotaIn(host.run(script(read, "")).out());
+  }
+
+  /** The setting is a key or a named entry of {@code extraArgs}, or of {@code extraEnvs}. */
+  static Optional<DatabaseQuota> quotaIn(String configMap) {
+    if (!configMap.contains("ClusterConfiguration")) {
+      return Optional.empty();
+    }
+    Matcher setting = QUOTA.matcher(configMap);
+    return DatabaseQuota.ofFlag(setting.find() ? Optional.of(setting.group(1)) : Optional.empty());
   }
 
   /** {@return the task for a person, if the SDK could not revoke a token} */

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.FailureText;
@@ -24,6 +25,7 @@ import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import java.util.List;
 import java.util.Optional;
@@ -86,6 +88,16 @@ public final class KubeadmStart implements Start {
   @Override
   public void awaitReady() {
     new JoinEndpoint(member, source.master()).await(run);
+  }
+
+  /** kubeadm writes etcd's manifest from the cluster's configuration, unless it has patches. */
+  @Override
+  public OptionalLong quota() {
+    return source.master().stream()
+        .filter(master -> !new String(source.settings(member).reveal(), UTF_8).contains("patches"))
+        .flatMap(master -> master.quota().stream())
+        .mapToLong(DatabaseQuota::bytes)
+        .findFirst();
   }
 
   @Override

@@ -23,7 +23,9 @@ import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.HostDataRules;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
+import io.clusterrecovery.etcd.internal.setup.StartCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -133,6 +135,23 @@ public final class SystemdJoin implements Start {
   /** Whether an interrupted run has begun to start it: then its first data may just be coming. */
   private static boolean hasBegun(RemoteHost host, EtcdUnit unit) {
     return unit.unit().running() || new JoinDropIn(host, unit.name()).exists();
+  }
+
+  @Override
+  public Optional<String> version() {
+    return EtcdProgram.of(host, seen).version().map(Object::toString);
+  }
+
+  /** Reads the unit anew, because somebody may have changed it since the plan. */
+  @Override
+  public OptionalLong quota() {
+    EtcdUnit now = EtcdUnit.of(host, unit);
+    if (!now.isReadable() || now.command().kind() != StartCommand.Kind.UNIT) {
+      return OptionalLong.empty();
+    }
+    return DatabaseQuota.ofFlag(now.settings().value("quota-backend-bytes")).stream()
+        .mapToLong(DatabaseQuota::bytes)
+        .findFirst();
   }
 
   @Override

@@ -1,0 +1,78 @@
+package io.clusterrecovery.etcd.internal.growth;
+
+import io.clusterrecovery.Clock;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.etcd.internal.members.VoterReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a running learner before its vote: version, quota and peer port. A learner can be removed
+ * without risk, and the second of two voters cannot. Used from one thread.
+ */
+final class LearnerCheck {
+  /** A resolver or a network may fail for a moment. */
+  private static final Duration CLOSED_LIMIT = Duration.ofSeconds(15);
+
+  private final GrowthSettings settings;
+  private final MemberGrowth growth;
+  private final Clock clock;
+  private @Nullable Duration closedSince;
+  private boolean passed;
+
+  LearnerCheck(GrowthSettings settings, MemberGrowth growth, Clock clock) {
+    this.settings = settings;
+    this.growth = growth;
+    this.clock = clock;
+  }
+
+  /**
+   * {@return done if the learner may vote}
+   *
+   * @param own what the learner says of itself
+   */
+  Poll<String> check(EtcdMember learner, EndpointStatus own, List<VoterReport> reports) {
+    if (passed) {
+      return Poll.done(learner.id());
+    }
+    List<Refusal> unfit =
+        NewEtcdRules.of(growth.add(), reports).refusals(Optional.of(own.version()), quota());
+    if (!unfit.isEmpty()) {
+      return Poll.never(unfit.get(0).code(), unfit.get(0).found(), unfit.get(0).next());
+    }
+    List<PeerProbe.Closed> closed =
+        new PeerProbe(settings).probe(List.of(learner), MembershipRules.members(reports)).closed();
+    passed = closed.isEmpty();
+    return passed ? Poll.done(learner.id()) : closed(closed.get(0));
+  }
+
+  /** A host that does not answer now cannot tell; a quota that is too small raises an alarm. */
+  private OptionalLong quota() {
+    try {
+      return growth.start().quota();
+    } catch (RecoveryException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  private Poll<String> closed(PeerProbe.Closed port) {
+    Duration since = closedSince == null ? clock.elapsed() : closedSince;
+    closedSince = since;
+    if (clock.elapsed().minus(since).compareTo(CLOSED_LIMIT) < 0) {
+      return Poll.notYet(port.toString());
+    }
+    return Poll.never(
+        Code.ETCD_UNREACHABLE,
+        "The new member runs, but %s.".formatted(port),
+        "Check the peer URL, --listen-peer-urls of etcd on %s, and the firewall between the hosts. Then run the step again."
+            .formatted(growth.add().host().name()));
+  }
+}
