@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit;
 
 import io.clusterrecovery.testkit.internal.aws.AwsFaultState;
+import java.util.Set;
 
 /**
  * Faults a test can inject into an {@link AwsSimulator}. Each counted fault hits the next requests
@@ -50,6 +51,15 @@ public final class AwsFaults {
   /** While held, no DNS change becomes in sync. */
   public void holdPending(boolean held) {
     state.holdPending(held);
+  }
+
+  /**
+   * From now on refuses the requests that need one of these permissions, and no others.
+   *
+   * @param permissions as IAM names them, such as {@code route53:ListHealthChecks}
+   */
+  public void deny(String... permissions) {
+    state.deny(Set.of(permissions));
   }
 
   /** While silent, connections are accepted and never answered. */

@@ -24,7 +24,10 @@ public final class AwsBootstrap {
   public Made run() {
     String vpc = ec2("CreateVpc", Map.of("CidrBlock", "10.0.0.0/16"), "vpcId");
     String subnet =
-        ec2("CreateSubnet", Map.of("VpcId", vpc, "CidrBlock", "10.0.0.0/16"), "subnetId");
+        ec2(
+            "CreateSubnet",
+            Map.of("VpcId", vpc, "CidrBlock", "10.0.0.0/16", "AvailabilityZone", AwsPlacement.ZONE),
+            "subnetId");
     String zone = zone(vpc);
     addRecords(zone);
     return new Made(zone, group("internal", vpc, subnet), group("external", vpc, subnet));
@@ -70,7 +73,7 @@ public final class AwsBootstrap {
                 .append(v)
                 .append("</Value></ResourceRecord>"));
     String body =
-        "<ChangeResourceRecordSetsRequest xmlns=\"%s\"><ChangeBatch><Changes><Change><Action>CREATE</Action><ResourceRecordSet><Name>%s</Name><Type>%s</Type><TTL>%d</TTL><ResourceRecords>%s</ResourceRecords></ResourceRecordSet></Change></Changes></ChangeBatch></ChangeResourceRecordSetsRequest>"
+        "<ChangeResourceRecordSetsRequest xmlns=\"%s\"><ChangeBatch><Changes><Change><Action>CREATE</Action><ResourceRecordSet><Name>%s</Name><Type>%s</Type><TTL>%s</TTL><ResourceRecords>%s</ResourceRecords></ResourceRecordSet></Change></Changes></ChangeBatch></ChangeResourceRecordSetsRequest>"
             .formatted(AwsRoute53.NAMESPACE, name, type, settings.ttl().toSeconds(), records);
     MotoClient.succeeded(moto.route53("POST", "hostedzone/" + zone + "/rrset/", body));
   }

@@ -30,6 +30,10 @@ final class AwsEc2 {
   static AwsReply reply(AwsError error) {
     return switch (error.code()) {
       case "ExpiredToken" -> new AwsError(400, "RequestExpired", "Request has expired.").ec2Reply();
+      case "AccessDenied" ->
+          new AwsError(
+                  403, "UnauthorizedOperation", "You are not authorized to perform this operation.")
+              .ec2Reply();
       case "Throttling" ->
           new AwsError(503, "RequestLimitExceeded", "Request limit exceeded.").ec2Reply();
       default -> error.ec2Reply();

@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit.internal.aws;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import java.util.stream.IntStream;
 /** ELBv2 with the strictness of AWS: moto keeps the target groups, this keeps their targets. */
 public final class AwsElb {
   static final String NAMESPACE = "http://elasticloadbalancing.amazonaws.com/doc/2015-12-01/";
+  private static final String DELAY = "deregistration_delay.timeout_seconds";
 
   private final MotoClient moto;
   private final AwsTargets targets;
@@ -35,6 +37,8 @@ public final class AwsElb {
       case "RegisterTargets" -> register(form);
       case "DeregisterTargets" -> deregister(form);
       case "DescribeTargetHealth" -> health(form);
+      case "ModifyTargetGroupAttributes" -> modifyAttributes(request);
+      case "DescribeTargetGroupAttributes" -> attributes(request);
       default -> moto.forward(request);
     };
   }
@@ -59,14 +63,16 @@ public final class AwsElb {
       AwsTarget target = AwsTarget.of(form, i, group);
       requireKnown(group, target);
       String zone = form.getOrDefault("Targets.member." + i + ".AvailabilityZone", "");
-      wanted.put(target, group.zoneFor(target, zone));
+      wanted.put(target, new AwsPlacement(moto, group).zoneOf(target, zone));
     }
     wanted.forEach((target, zone) -> targets.register(group.arn(), target, zone));
     return reply("RegisterTargets", "");
   }
 
   private void requireKnown(AwsTargetGroup group, AwsTarget target) {
-    if (group.type().equals("instance") && !instances.contains(target.id())) {
+    if (group.type().equals("instance")
+        && !instances.contains(target.id())
+        && !runs(target.id(), group)) {
       throw new AwsError(
           400,
           "InvalidTarget",
@@ -76,11 +82,40 @@ public final class AwsElb {
     }
   }
 
+  /** Whether an instance that was made through EC2's API runs in the group's VPC. */
+  private boolean runs(String id, AwsTargetGroup group) {
+    AwsReply reply =
+        moto.query("ec2", "DescribeInstances", "2016-11-15", Map.of("InstanceId.1", id));
+    return reply.ok()
+        && reply.body().contains(group.vpc())
+        && reply.body().contains("<name>running<");
+  }
+
   private AwsReply deregister(Map<String, String> form) {
     AwsTargetGroup group = group(form);
     List<AwsTarget> named = named(form, group);
     named.forEach(target -> targets.deregister(group.arn(), target));
     return reply("DeregisterTargets", "");
+  }
+
+  private AwsReply modifyAttributes(AwsRequest request) {
+    AwsReply reply = moto.forward(request);
+    Map<String, String> form = request.form();
+    form.forEach(
+        (field, value) -> {
+          if (reply.ok() && value.equals(DELAY)) {
+            String seconds = form.getOrDefault(field.replace(".Key", ".Value"), "0");
+            targets.setDelay(group(form).arn(), Duration.ofSeconds(Long.parseLong(seconds)));
+          }
+        });
+    return reply;
+  }
+
+  private AwsReply attributes(AwsRequest request) {
+    AwsReply reply = moto.forward(request);
+    long delay = targets.delay(request.form().getOrDefault("TargetGroupArn", "")).toSeconds();
+    String body = reply.body().replaceFirst("(" + DELAY + "</Key>\\s*<Value>)\\d+", "$1" + delay);
+    return new AwsReply(reply.status(), reply.contentType(), body);
   }
 
   private AwsReply health(Map<String, String> form) {
@@ -97,12 +132,19 @@ public final class AwsElb {
         "<TargetHealthDescriptions>" + members + "</TargetHealthDescriptions>");
   }
 
-  private static String member(
+  private String member(
       AwsTarget target,
       AwsTargets.@org.jspecify.annotations.Nullable Entry entry,
       AwsTargetGroup group) {
     AwsHealth health = entry == null ? AwsHealth.NOT_REGISTERED : group.seen(entry.health());
     String zone = entry == null ? "" : entry.zone();
+    // Only the simulator's own zone is known to be enabled without a question to moto.
+    if (health.state() != AwsHealth.State.DRAINING
+        && !zone.isEmpty()
+        && !zone.equals(AwsPlacement.ZONE)
+        && !new AwsPlacement(moto, group).isEnabled(zone)) {
+      health = AwsHealth.ZONE_NOT_ENABLED;
+    }
     String port = AwsXml.tag("Port", Integer.toString(target.port()));
     return "<member><Target>"
         + AwsXml.tag("Id", target.id())

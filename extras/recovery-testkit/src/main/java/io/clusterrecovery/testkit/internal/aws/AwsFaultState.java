@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.internal.aws;
 
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The faults that a simulated AWS still has to show; safe for use by several threads. */
@@ -13,6 +14,7 @@ public final class AwsFaultState {
   private volatile boolean credentialsExpired;
   private volatile boolean pendingHeld;
   private volatile boolean silent;
+  private volatile Set<String> denied = Set.of();
 
   public void throttleNext(int requests) {
     throttled.set(requests);
@@ -44,6 +46,14 @@ public final class AwsFaultState {
 
   public void silent(boolean on) {
     silent = on;
+  }
+
+  public void deny(Set<String> permissions) {
+    denied = Set.copyOf(permissions);
+  }
+
+  boolean denies(String permission) {
+    return denied.contains(permission);
   }
 
   boolean throttle() {

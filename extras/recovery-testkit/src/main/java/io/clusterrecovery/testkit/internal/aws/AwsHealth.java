@@ -22,7 +22,10 @@ record AwsHealth(State state, Reason reason, int streak) {
     NOT_REGISTERED("Target.NotRegistered", "Target is not registered to the target group"),
     NOT_IN_USE(
         "Target.NotInUse",
-        "Target group is not configured to receive traffic from the load balancer");
+        "Target group is not configured to receive traffic from the load balancer"),
+    ZONE_NOT_ENABLED(
+        "Target.NotInUse",
+        "Target is in an Availability Zone that is not enabled for the load balancer");
 
     final String code;
     final String text;
@@ -44,6 +47,7 @@ record AwsHealth(State state, Reason reason, int streak) {
   static final AwsHealth DRAINING = new AwsHealth(State.DRAINING, Reason.DEREGISTERING, 0);
   static final AwsHealth NOT_REGISTERED = new AwsHealth(State.UNUSED, Reason.NOT_REGISTERED, 0);
   static final AwsHealth NOT_IN_USE = new AwsHealth(State.UNUSED, Reason.NOT_IN_USE, 0);
+  static final AwsHealth ZONE_NOT_ENABLED = new AwsHealth(State.UNUSED, Reason.ZONE_NOT_ENABLED, 0);
 
   /** The streak counts successes up from zero and failures down from zero. */
   AwsHealth after(Check check, int threshold) {

@@ -14,6 +14,7 @@ public final class AwsPermissions {
           at("GET", "hostedzone/[^/]+", "GetHostedZone"),
           at("GET", "hostedzone/[^/]+/rrset", "ListResourceRecordSets"),
           at("POST", "hostedzone/[^/]+/rrset", "ChangeResourceRecordSets"),
+          at("GET", "healthcheck", "ListHealthChecks"),
           at("GET", "change/[^/]+", "GetChange"));
 
   private AwsPermissions() {}

@@ -60,6 +60,10 @@ public final class AwsProxy implements HttpHandler {
         throw new AwsError(
             403, "ExpiredToken", "The security token included in the request is expired");
       }
+      String permission = call(request, 0, "").permission();
+      if (faults.denies(permission)) {
+        throw new AwsError(403, "AccessDenied", "User is not authorized to perform: " + permission);
+      }
       if (faults.throttle()) {
         throw AwsError.throttled();
       }
@@ -98,10 +102,12 @@ public final class AwsProxy implements HttpHandler {
   }
 
   private void log(AwsRequest request, int answer, String error) throws IOException {
+    calls.add(call(request, answer, error), request.form().getOrDefault("TargetGroupArn", ""));
+  }
+
+  private static AwsCall call(AwsRequest request, int answer, String error) {
     String action = request.form().getOrDefault("Action", "");
     String call = action.isEmpty() ? request.method() + " " + request.uri().getPath() : action;
-    calls.add(
-        new AwsCall(request.service(), call, changes(request), answer, error),
-        request.form().getOrDefault("TargetGroupArn", ""));
+    return new AwsCall(request.service(), call, changes(request), answer, error);
   }
 }

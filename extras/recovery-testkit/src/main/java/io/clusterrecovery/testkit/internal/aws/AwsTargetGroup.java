@@ -4,9 +4,7 @@ import java.util.Map;
 import org.w3c.dom.Element;
 
 /** What moto knows of a target group. */
-record AwsTargetGroup(String arn, String type, int port, boolean inUse) {
-  private static final String ZONE = "us-east-1a";
-
+record AwsTargetGroup(String arn, String type, int port, String vpc, String balancer) {
   /** Throws the error of ELBv2 when there is no such group. */
   static AwsTargetGroup find(MotoClient moto, String arn) {
     AwsReply reply =
@@ -20,20 +18,22 @@ record AwsTargetGroup(String arn, String type, int port, boolean inUse) {
     }
     Element root = AwsXml.parse(reply.body());
     int port = Integer.parseInt(AwsXml.first(root, "Port"));
-    boolean inUse = !AwsXml.first(root, "LoadBalancerArns").isEmpty();
-    return new AwsTargetGroup(arn, AwsXml.first(root, "TargetType"), port, inUse);
+    String balancer =
+        AwsXml.all(root, "LoadBalancerArns").stream()
+            .flatMap(list -> AwsXml.children(list).stream())
+            .map(AwsXml::text)
+            .findFirst()
+            .orElse("");
+    return new AwsTargetGroup(
+        arn, AwsXml.first(root, "TargetType"), port, AwsXml.first(root, "VpcId"), balancer);
   }
 
-  /** Where a target stands: as asked for, otherwise found by its subnet. */
-  String zoneFor(AwsTarget target, String asked) {
-    if (target.port() < 1 || target.port() > 65535) {
-      throw new AwsError(400, "ValidationError", "Port '" + target.port() + "' is out of range");
-    }
-    return asked.isEmpty() ? ZONE : asked;
+  boolean inUse() {
+    return !balancer.isEmpty();
   }
 
   /** A group that no load balancer uses has no checks made. */
   AwsHealth seen(AwsHealth health) {
-    return inUse || health.state() == AwsHealth.State.DRAINING ? health : AwsHealth.NOT_IN_USE;
+    return inUse() || health.state() == AwsHealth.State.DRAINING ? health : AwsHealth.NOT_IN_USE;
   }
 }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.internal.aws;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ public final class AwsTargets {
 
   private final Duration drain;
   private final LongSupplier nanoTime;
+  private final Map<String, Duration> delays = new HashMap<>();
   private final Map<String, Map<AwsTarget, Entry>> groups = new LinkedHashMap<>();
 
   public AwsTargets(Duration drain, LongSupplier nanoTime) {
@@ -33,7 +35,7 @@ public final class AwsTargets {
 
   /** Does nothing, as ELBv2 does, when the group has no such target. */
   synchronized void deregister(String group, AwsTarget target) {
-    long gone = nanoTime.getAsLong() + drain.toNanos();
+    long gone = nanoTime.getAsLong() + delay(group).toNanos();
     entries(group)
         .computeIfPresent(
             target,
@@ -41,6 +43,15 @@ public final class AwsTargets {
                 entry.health().state() == AwsHealth.State.DRAINING
                     ? entry
                     : new Entry(AwsHealth.DRAINING, entry.zone(), gone));
+  }
+
+  synchronized void setDelay(String group, Duration delay) {
+    delays.put(group, delay);
+  }
+
+  /** A target drains for this whole time, also if it has no connections. */
+  synchronized Duration delay(String group) {
+    return delays.getOrDefault(group, drain);
   }
 
   synchronized Map<AwsTarget, Entry> of(String group) {
