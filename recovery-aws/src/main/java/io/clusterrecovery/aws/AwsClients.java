@@ -5,7 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
@@ -45,19 +48,24 @@ public final class AwsClients implements AutoCloseable {
   private final Route53Client route53;
   private final ElasticLoadBalancingV2Client loadBalancing;
   private final Region region;
+  private final AwsCredentialsProvider provider;
+  private final Optional<String> profile;
+  private final Optional<URI> endpoint;
+  private final Map<Class<?>, SdkAutoCloseable> others = new HashMap<>();
 
   private AwsClients(Builder settings) {
-    Optional<String> profile = Optional.ofNullable(settings.profile);
+    this.profile = Optional.ofNullable(settings.profile);
+    this.endpoint = Optional.ofNullable(settings.endpoint);
     this.region = region(settings);
-    AwsCredentialsProvider provider = credentials(profile);
+    this.provider = credentials(profile);
     this.credentials = (SdkAutoCloseable) provider;
     this.http =
         UrlConnectionHttpClient.builder()
             .connectionTimeout(CONNECTION_LIMIT)
             .socketTimeout(SOCKET_LIMIT)
             .build();
-    this.route53 = set(Route53Client.builder(), settings, provider).build();
-    this.loadBalancing = set(ElasticLoadBalancingV2Client.builder(), settings, provider).build();
+    this.route53 = set(Route53Client.builder()).build();
+    this.loadBalancing = set(ElasticLoadBalancingV2Client.builder()).build();
   }
 
   /** {@return a builder of clients that use the environment and the builder's settings} */
@@ -80,6 +88,7 @@ public final class AwsClients implements AutoCloseable {
   public void close() {
     route53.close();
     loadBalancing.close();
+    closeOthers();
     http.close();
     credentials.close();
   }
@@ -89,13 +98,22 @@ public final class AwsClients implements AutoCloseable {
     return "AwsClients[" + region + "]";
   }
 
-  private <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> B set(
-      B builder, Builder settings, AwsCredentialsProvider provider) {
+  /** {@return the client of a service whose library is optional} Made at the first call. */
+  synchronized <
+          B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C extends SdkAutoCloseable>
+      C client(Class<C> type, Supplier<B> builder) {
+    return type.cast(others.computeIfAbsent(type, any -> set(builder.get()).build()));
+  }
+
+  private synchronized void closeOthers() {
+    others.values().forEach(SdkAutoCloseable::close);
+  }
+
+  private <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> B set(B builder) {
     builder.region(region).credentialsProvider(provider).httpClient(http);
     // The endpoint may be a matter of the profile, so the client has to know which one it is.
-    Optional.ofNullable(settings.profile)
-        .ifPresent(name -> builder.overrideConfiguration(c -> c.defaultProfileName(name)));
-    Optional.ofNullable(settings.endpoint).ifPresent(builder::endpointOverride);
+    profile.ifPresent(name -> builder.overrideConfiguration(c -> c.defaultProfileName(name)));
+    endpoint.ifPresent(builder::endpointOverride);
     return builder;
   }
 

@@ -22,7 +22,9 @@ public final class DnsResult {
     return outcome.zoneId();
   }
 
-  /** {@return each requested record, read back; without deleted records} */
+  /**
+   * {@return each record that was given or has a new address, read back; without deleted records}
+   */
   public List<DnsRecord> records() {
     return outcome.records();
   }

@@ -17,25 +17,28 @@ import java.util.List;
 import software.amazon.awssdk.services.route53.Route53Client;
 
 /**
- * Points records of a Route 53 zone to other addresses.
+ * Points records of a Route 53 zone to other addresses. The goal is that the names lead to the
+ * wanted masters in the zone that answers for them.
  *
  * <ol>
- *   <li>Finds the zone, and reads every record with the given names.
+ *   <li>Finds the zone, and reads all its records.
  *   <li>Puts all changes into one request, which Route 53 applies completely or not at all. For
  *       each record, the request deletes exactly the old record, and creates a record with the new
  *       values and the same TTL, routing policy and set identifier. So it never overwrites a change
  *       that somebody else has made in the meantime. (More than about 500 records need several such
  *       requests; the plan says so.)
  *   <li>Waits until all name servers have the change, and reads the records back.
+ *   <li>Searches the zone for addresses, service records and health checks that still lead to a
+ *       lost host, and lists them in {@link DnsResult#remaining()}.
  *   <li>Waits until the old TTL has passed, and asks the given resolvers.
  * </ol>
  *
- * <p>Some records are refused unless you accept them: alias records, weighted and other routed
- * records, records with several values, and records that another program manages. Names with a
- * CNAME are always refused. Immutable and thread-safe. Idempotent: a record that is already correct
- * is not changed. A resumed run also waits for its earlier changes to reach all name servers, using
- * the ids in its journal. If an id is missing there, or there is no journal, correct records count
- * as finished.
+ * <p>Some records that you give by name are refused unless you accept them: alias records, weighted
+ * and other routed records, records with several values, and records that another program manages.
+ * Names with a CNAME are always refused. Immutable and thread-safe. Idempotent: a record that is
+ * already correct is not changed. A resumed run also waits for its earlier changes to reach all
+ * name servers, using the ids in its journal. If an id is missing there, or there is no journal,
+ * correct records count as finished.
  *
  * <p>The calls stay below the limit of Route 53, five requests a second for an account. The
  * client's own retries are switched off, because the updater does them: up to four attempts after
@@ -113,6 +116,7 @@ public final class DnsUpdater implements RecoveryStep<DnsResult> {
         rateLimiter,
         zone -> zone.look(result.zoneId(), names),
         zone -> DnsRollback.decide(done, zone),
+        false,
         DnsResult::new);
   }
 
@@ -130,16 +134,20 @@ public final class DnsUpdater implements RecoveryStep<DnsResult> {
             rateLimiter,
             zone -> zone.look(settings),
             zone -> DnsRules.decide(settings, zone),
+            true,
             DnsResult::new)
         .prepare(run);
   }
 
   @Override
   public String toString() {
-    return "DnsUpdater[%s%s in %s]"
+    return "DnsUpdater[%s%s%s in %s]"
         .formatted(
             settings.records(),
             settings.etcd().map(etcd -> " and " + etcd).orElse(""),
+            settings.leaving().replacements().isEmpty()
+                ? ""
+                : " and " + settings.leaving().replacements(),
             settings.zone());
   }
 }

@@ -10,12 +10,14 @@ import io.clusterrecovery.aws.internal.calls.Require;
 import io.clusterrecovery.aws.internal.dns.DnsAccepted;
 import io.clusterrecovery.aws.internal.dns.DnsNames;
 import io.clusterrecovery.aws.internal.dns.DnsSettings;
+import io.clusterrecovery.aws.internal.dns.LostAddresses;
 import io.clusterrecovery.aws.internal.dns.ZoneChoice;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,7 @@ public final class DnsUpdaterBuilder {
 
   private final Route53Client route53;
   private final List<AddressRecord> records = new ArrayList<>();
+  private final Map<String, String> replacements = new TreeMap<>();
   private final Set<String> lost = new LinkedHashSet<>();
   private final Set<String> alias = new TreeSet<>();
   private final Map<String, String> routed = new TreeMap<>();
@@ -112,11 +115,41 @@ public final class DnsUpdaterBuilder {
   }
 
   /**
+   * Replaces an address in every record of the zone that has it, and leaves the other values and
+   * settings of these records unchanged. The plan shows the records. One that another program
+   * manages stays, unless you allow its change with {@link #acceptForeign}; the result lists it.
+   *
+   * @param lostAddress the IPv4 or IPv6 address of a lost host
+   * @param newAddress the address that takes its place, of the same family
+   * @throws IllegalArgumentException if an address is not valid, if the families differ, if the
+   *     lost address was given already, or if an address is both lost and new
+   */
+  public DnsUpdaterBuilder replace(String lostAddress, String newAddress) {
+    String from = Ip.require(lostAddress);
+    String to = Ip.require(newAddress);
+    if (!Ip.recordType(from).equals(Ip.recordType(to))) {
+      throw new IllegalArgumentException(
+          "%s and %s must both be IPv4 addresses, or both IPv6".formatted(from, to));
+    }
+    if (replacements.containsKey(from)) {
+      throw new IllegalArgumentException(
+          "%s is already replaced by %s".formatted(from, replacements.get(from)));
+    }
+    // A second run would replace the new address again.
+    if (from.equals(to) || replacements.containsKey(to) || replacements.containsValue(from)) {
+      throw new IllegalArgumentException(
+          "%s cannot be replaced by %s: no address may be both lost and new".formatted(from, to));
+    }
+    replacements.put(from, to);
+    return this;
+  }
+
+  /**
    * Sets the records for etcd's discovery below that domain: {@code etcd-0}, {@code etcd-1}, … and
    * {@code _etcd-server-ssl._tcp}. A member that already has a record keeps it. A member without a
-   * record gets the lowest index of a lost host. The service record lists all members, and keeps
-   * its other settings. {@code api} and {@code api-int} are not changed; use {@link #record} for
-   * them.
+   * record gets the lowest index of a lost host. The service record lists each member once and no
+   * lost host, and keeps its other settings. {@code api} and {@code api-int} are not changed; use
+   * {@link #record} for them.
    *
    * @param domain the full domain: the zone's own name, or a name below it
    * @param members the addresses of all etcd members after the recovery: all IPv4, or all IPv6
@@ -137,8 +170,9 @@ public final class DnsUpdaterBuilder {
   }
 
   /**
-   * Adds addresses of lost hosts. If at least one is given, only records with such addresses are
-   * changed.
+   * Adds addresses of lost hosts. If at least one is given, {@link #record} and {@link
+   * #etcdRecords} take only such addresses out of records. The result lists all that still leads to
+   * one.
    */
   public DnsUpdaterBuilder lost(String... addresses) {
     Arrays.stream(addresses).map(Ip::require).forEach(lost::add);
@@ -242,10 +276,10 @@ public final class DnsUpdaterBuilder {
    * @throws IllegalStateException if no zone or no record was given
    */
   public DnsUpdater build() {
-    DnsSettings settings = settings(records);
-    if (records.isEmpty() && etcd == null) {
+    DnsSettings settings = settings(records, replacements, List.of());
+    if (records.isEmpty() && etcd == null && replacements.isEmpty()) {
       throw new IllegalStateException(
-          "no record was given: name one with record(…) or etcdRecords(…)");
+          "no record was given: name one with record(…) or etcdRecords(…), or use replace(…)");
     }
     return new DnsUpdater(route53, settings);
   }
@@ -257,24 +291,50 @@ public final class DnsUpdaterBuilder {
    * @throws IllegalStateException if no zone was given, or if a record was given
    */
   public DnsRecords asPort() {
-    if (!records.isEmpty() || etcd != null) {
+    if (!records.isEmpty() || etcd != null || !replacements.isEmpty()) {
       throw new IllegalStateException(
-          "the recovery sets the records of this port: do not set record(…) or etcdRecords(…)");
+          "the recovery sets the records of this port: do not set record(…) or etcdRecords(…), nor replace(…)");
     }
-    settings(List.of());
-    return wanted -> {
-      DnsUpdaterBuilder checked = new DnsUpdaterBuilder(route53);
-      wanted.forEach(record -> checked.record(record.name(), record.address()));
-      return new DnsUpdater(route53, settings(checked.records));
-    };
+    settings(List.of(), Map.of(), List.of());
+    return new Port();
   }
 
-  private DnsSettings settings(List<AddressRecord> wanted) {
+  /** Checks the recovery's values as this builder checks a caller's. */
+  private final class Port implements DnsRecords {
+    @Override
+    public DnsUpdater pointing(List<AddressRecord> wanted) {
+      return pointing(wanted, List.of());
+    }
+
+    @Override
+    public DnsUpdater pointing(List<AddressRecord> wanted, List<String> gone) {
+      DnsUpdaterBuilder checked = new DnsUpdaterBuilder(route53);
+      wanted.forEach(record -> checked.record(record.name(), record.address()));
+      return new DnsUpdater(route53, settings(checked.records, Map.of(), gone));
+    }
+
+    @Override
+    public DnsUpdater replacing(Map<String, String> pairs, List<String> gone) {
+      DnsUpdaterBuilder checked = new DnsUpdaterBuilder(route53);
+      pairs.forEach(checked::replace);
+      return new DnsUpdater(route53, settings(List.of(), checked.replacements, gone));
+    }
+  }
+
+  private DnsSettings settings(
+      List<AddressRecord> wanted, Map<String, String> pairs, List<String> gone) {
+    Set<String> searched = new HashSet<>(lost);
+    gone.forEach(address -> searched.add(Ip.normal(address)));
+    // A new host can have the address of a lost one.
+    wanted.forEach(record -> searched.remove(record.address()));
+    searched.removeAll(pairs.values());
+    Optional.ofNullable(etcd).ifPresent(given -> given.members().forEach(searched::remove));
     return new DnsSettings(
         Require.given(zone, "no zone was given: name one with zone(…) or privateZone(…)"),
         wanted,
         Optional.ofNullable(etcd),
         lost,
+        new LostAddresses(pairs, searched),
         new DnsAccepted(publicAccepted, alias, routed, severalValues, foreign),
         requireNonNullElse(ttl, DEFAULT_TTL),
         new DnsSettings.Limits(

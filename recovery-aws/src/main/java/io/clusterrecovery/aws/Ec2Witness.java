@@ -60,7 +60,19 @@ public final class Ec2Witness implements Witness {
    * @param ec2 a client for the region and account of the masters; the caller closes it
    */
   public static Ec2Witness of(Ec2Client ec2) {
-    return new Ec2Witness(new Instances(requireNonNull(ec2, "ec2"), Map.of()));
+    requireNonNull(ec2, "ec2");
+    return new Ec2Witness(new Instances(() -> ec2, Map.of()));
+  }
+
+  /**
+   * {@return a witness that asks EC2 with the settings of these clients}
+   *
+   * @param aws the caller closes them
+   */
+  public static Ec2Witness from(AwsClients aws) {
+    requireNonNull(aws, "aws");
+    return new Ec2Witness(
+        new Instances(() -> aws.client(Ec2Client.class, Ec2Client::builder), Map.of()));
   }
 
   /**
@@ -96,6 +108,10 @@ public final class Ec2Witness implements Witness {
 
   List<String> instancesOf(RunContext run, Master host) {
     return instances.idsOf(run, host);
+  }
+
+  List<String> instancesAt(RunContext run, String address, String vpc) {
+    return instances.idsAt(run, address, vpc);
   }
 
   @Override

@@ -2,10 +2,12 @@ package io.clusterrecovery.aws;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemainingTasks;
+import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result for each target group.
@@ -19,7 +21,7 @@ public record LoadBalancerResult(List<Group> groups, List<Change> changed) {
   /** Copies the lists. */
   public LoadBalancerResult {
     groups = List.copyOf(groups);
-    changed = List.copyOf(changed);
+    changed = ChangesWithTasks.copyOf(changed);
   }
 
   /** {@return the healthy targets of each updated group, by the group's ARN} */
@@ -34,15 +36,20 @@ public record LoadBalancerResult(List<Group> groups, List<Change> changed) {
     return groups.stream().filter(Updated.class::isInstance).map(Updated.class::cast).toList();
   }
 
-  /** {@return the tasks that people must still do: one for each group that was left unchanged} */
+  /** {@return the tasks that people must still do, such as for groups that were left unchanged} */
   public List<String> remaining() {
+    return Stream.concat(managedTasks(), ChangesWithTasks.tasksOf(changed).stream())
+        .distinct()
+        .toList();
+  }
+
+  private Stream<String> managedTasks() {
     return groups.stream()
         .filter(ManagedByCluster.class::isInstance)
         .map(
             group ->
                 "Check that target group %s gets the new masters and drops the lost ones. The cluster manages this group, so the SDK leaves it unchanged."
-                    .formatted(group.name()))
-        .toList();
+                    .formatted(group.name()));
   }
 
   @Override

@@ -21,9 +21,9 @@ import java.util.List;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 
 /**
- * Replaces the targets in target groups of a load balancer. Never deregisters a target if that
- * would leave a group with fewer healthy targets than its {@linkplain
- * LoadBalancerUpdaterBuilder#floor floor}.
+ * Replaces the targets in target groups of a load balancer. The goal is that each wanted target
+ * gets traffic, or can get it once it serves. Never deregisters a target if that would leave a
+ * group with fewer healthy targets than its {@linkplain LoadBalancerUpdaterBuilder#floor floor}.
  *
  * <ol>
  *   <li>Registers the new targets in every group. Groups of internal load balancers come first,
@@ -31,16 +31,18 @@ import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalanci
  *   <li>Waits until each wanted target is healthy, in every group.
  *   <li>Only then deregisters the other targets, each with the port it was registered with:
  *       unhealthy targets together, healthy targets one by one. Before each healthy target, it
- *       checks the group's health again. Waits until the old targets are drained, and reads the
- *       groups back.
+ *       checks the group's health again. Waits until the old targets that were alive are drained,
+ *       and reads the groups back.
+ *   <li>Names the other groups of the same load balancers that still have a lost target, in {@link
+ *       LoadBalancerResult#remaining()}.
  * </ol>
  *
- * <p>New targets get the port of the current targets, and the zone {@code all} if the current
- * targets have it. The plan refuses groups whose targets are neither addresses nor instances, and
- * groups that no load balancer uses. It also refuses to deregister a target that is or may be
- * healthy, unless you have named it with {@link LoadBalancerUpdaterBuilder#leaving}. Targets that
- * fail their health checks need not be named. If you have just powered off a host, name it there:
- * its target counts as healthy until enough checks have failed.
+ * <p>New targets get the port of the current targets, and the zone {@code all} if a current target
+ * has it and they are outside the VPC. The plan refuses groups whose targets are neither addresses
+ * nor instances, and groups that no load balancer uses. It also refuses to deregister a target that
+ * is or may be healthy, unless you have named it with {@link LoadBalancerUpdaterBuilder#leaving}.
+ * Targets that fail their health checks need not be named. If you have just powered off a host,
+ * name it there: its target counts as healthy until enough checks have failed.
  *
  * <p>A group that a controller of the cluster manages, according to its tags, is not changed. Its
  * result is {@link LoadBalancerResult.ManagedByCluster}.
@@ -76,8 +78,10 @@ public final class LoadBalancerUpdater implements RecoveryStep<LoadBalancerResul
    * @throws StepFailedException if it failed after its first change. {@code TARGET_UNHEALTHY}: a
    *     wanted target fails its health checks; the message names it and the reason. The old targets
    *     are still registered, unless the target became unhealthy while they drained. {@code
-   *     LAST_HEALTHY_TARGET}: the targets that are still healthy stay registered. {@code
-   *     TARGET_NOT_NAMED}: a target that you have not named is healthy again, and stays registered
+   *     TARGET_INVALID}: a wanted target can get no traffic, for example in a zone that the load
+   *     balancer lacks. {@code LAST_HEALTHY_TARGET}: the targets that are still healthy stay
+   *     registered. {@code TARGET_NOT_NAMED}: a target that you have not named is healthy again,
+   *     and stays registered
    * @throws TimedOutException if wanted targets were still being checked at the limit, and all old
    *     targets are still registered; or if old targets did not drain in time
    */
@@ -126,11 +130,11 @@ public final class LoadBalancerUpdater implements RecoveryStep<LoadBalancerResul
   @Override
   public Prepared<LoadBalancerResult> prepare(RunContext run) {
     AwsCalls calls = AwsCalls.ofBalancing(run, settings.limits().call(), elb);
-    BalancersSeen seen = new BalancerObserver(elb, calls).look(settings.groups());
+    BalancersSeen seen = new BalancerObserver(elb, calls).look(settings, run);
     BalancerRules.Decision decision = BalancerRules.decide(settings, seen);
     return new Prepared<>(
         BalancerPlan.of(operation(), settings, seen, decision),
-        acting -> BalancerPlan.carryOut(elb, settings, decision, acting));
+        acting -> BalancerPlan.carryOut(elb, settings, seen, decision, acting));
   }
 
   @Override

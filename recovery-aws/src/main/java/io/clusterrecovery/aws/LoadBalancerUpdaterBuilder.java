@@ -7,6 +7,7 @@ import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.aws.internal.balancer.BalancerLimits;
 import io.clusterrecovery.aws.internal.balancer.BalancerSettings;
 import io.clusterrecovery.aws.internal.balancer.GroupRef;
+import io.clusterrecovery.aws.internal.balancer.InstanceFinder;
 import io.clusterrecovery.aws.internal.balancer.RequireTarget;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
@@ -31,6 +32,7 @@ public final class LoadBalancerUpdaterBuilder {
   private @Nullable List<String> ips;
   private @Nullable List<String> instances;
   private @Nullable List<String> leaving;
+  private @Nullable Ec2Witness ec2;
   private @Nullable Integer port;
   private @Nullable String zone;
   private @Nullable Integer floor;
@@ -102,6 +104,16 @@ public final class LoadBalancerUpdaterBuilder {
   }
 
   /**
+   * Lets the addresses of {@link #targets}, {@link #leaving} and {@link #asPort} serve groups of
+   * type {@code instance} too. The SDK finds the instance with each address in the group's VPC,
+   * which needs {@code ec2:DescribeInstances}. Not used if you set {@link #instances}.
+   */
+  public LoadBalancerUpdaterBuilder instancesFrom(Ec2Witness ec2) {
+    this.ec2 = SetOnce.value("instancesFrom", this.ec2, ec2);
+    return this;
+  }
+
+  /**
    * Sets the targets that may be deregistered even if they are healthy; none by default. You may
    * name targets that are not registered.
    *
@@ -124,8 +136,9 @@ public final class LoadBalancerUpdaterBuilder {
   }
 
   /**
-   * Sets the availability zone of new addresses; use {@code all} for addresses outside the VPC. By
-   * default {@code all} if every current target has it; otherwise AWS finds the zone.
+   * Sets the availability zone of new addresses; use {@code all} for addresses outside the VPC. An
+   * address inside never gets {@code all}. By default {@code all} if a current target has it;
+   * otherwise AWS finds the zone.
    */
   public LoadBalancerUpdaterBuilder availabilityZone(String zone) {
     this.zone = SetOnce.value("availabilityZone", this.zone, zone);
@@ -154,7 +167,10 @@ public final class LoadBalancerUpdaterBuilder {
     return this;
   }
 
-  /** Sets how long the old targets of a group may take to drain; 8 minutes by default. */
+  /**
+   * Sets how long the old targets of a group may take to drain; 8 minutes by default. The SDK does
+   * not wait for dead targets, nor for a group whose deregistration delay reaches this limit.
+   */
   public LoadBalancerUpdaterBuilder drainedLimit(Duration limit) {
     this.drainedLimit =
         SetOnce.value("drainedLimit", this.drainedLimit, Limits.positive("limit", limit));
@@ -195,7 +211,7 @@ public final class LoadBalancerUpdaterBuilder {
 
   /**
    * {@return a port for a recovery, with all other settings} The recovery sets the targets, which
-   * are addresses.
+   * are addresses; groups of instances need {@link #instancesFrom}.
    *
    * @throws IllegalStateException if no target group was given, or if targets were given
    */
@@ -228,7 +244,8 @@ public final class LoadBalancerUpdaterBuilder {
         new BalancerLimits(
             requireNonNullElse(healthyLimit, DEFAULT_HEALTHY_LIMIT),
             requireNonNullElse(drainedLimit, DEFAULT_DRAINED_LIMIT),
-            requireNonNullElse(callLimit, DEFAULT_CALL_LIMIT)));
+            requireNonNullElse(callLimit, DEFAULT_CALL_LIMIT)),
+        Optional.ofNullable(ec2).<InstanceFinder>map(finder -> finder::instancesAt));
   }
 
   private LoadBalancerUpdaterBuilder add(GroupRef ref) {

@@ -95,8 +95,10 @@ final class FakeElb implements ElasticLoadBalancingV2Client {
   @Override
   public DescribeTargetGroupsResponse describeTargetGroups(DescribeTargetGroupsRequest asked) {
     begin();
+    List<String> arns =
+        asked.loadBalancerArn() == null ? asked.targetGroupArns() : List.copyOf(groups.keySet());
     List<TargetGroup> found =
-        asked.targetGroupArns().stream()
+        arns.stream()
             .map(
                 arn ->
                     TargetGroup.builder()
@@ -104,7 +106,7 @@ final class FakeElb implements ElasticLoadBalancingV2Client {
                         .targetGroupName(arn)
                         .targetType(TargetTypeEnum.IP)
                         .port(Seen.PORT)
-                        .loadBalancerArns("balancer of " + arn)
+                        .loadBalancerArns("the balancer")
                         .build())
             .toList();
     return DescribeTargetGroupsResponse.builder().targetGroups(found).build();

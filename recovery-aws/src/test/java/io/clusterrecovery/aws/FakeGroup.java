@@ -1,8 +1,10 @@
 package io.clusterrecovery.aws;
 
 import io.clusterrecovery.aws.internal.balancer.Seen;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.DescribeTargetHealthResponse;
@@ -13,6 +15,9 @@ import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetHealth
 final class FakeGroup {
   private final String arn;
   private final Map<String, TargetHealthStateEnum> states = new TreeMap<>();
+
+  /** Addresses in a zone that the load balancer lacks. */
+  final Set<String> outOfZone = new HashSet<>();
 
   FakeGroup(String arn) {
     this.arn = arn;
@@ -64,11 +69,15 @@ final class FakeGroup {
         .build();
   }
 
-  private static TargetHealthDescription described(String text, TargetHealthStateEnum state) {
+  private TargetHealthDescription described(String text, TargetHealthStateEnum state) {
     Target target = Seen.target(text);
+    boolean unused = outOfZone.contains(target.id()) && state != TargetHealthStateEnum.DRAINING;
     return TargetHealthDescription.builder()
         .target(t -> t.id(target.id()).port(target.port()))
-        .targetHealth(h -> h.state(state))
+        .targetHealth(
+            h ->
+                h.state(unused ? TargetHealthStateEnum.UNUSED : state)
+                    .reason(unused ? "Target.NotInUse" : null))
         .build();
   }
 

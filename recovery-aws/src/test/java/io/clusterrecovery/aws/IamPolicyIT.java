@@ -70,10 +70,10 @@ class IamPolicyIT {
               .build();
 
       run().plan(updater);
-      assertThat(called()).isEqualTo(policy.actions("Plan"));
+      assertThat(called()).isEqualTo(reading(policy));
 
       run().carryOut(updater.undoing(run().carryOut(updater)));
-      assertThat(called()).isEqualTo(policy.actions(""));
+      assertThat(called()).isEqualTo(withoutImplied(policy.actions("")));
     }
   }
 
@@ -81,14 +81,16 @@ class IamPolicyIT {
   void dnsUpdater_updateAndRollback_callsWhatItsPolicyAllows() throws IOException {
     IamPolicy policy = IamPolicy.documentedFor(DnsUpdater.class);
     try (Route53Client route53 = AwsTestClients.route53(aws.uri())) {
+      new ZoneSetup(route53, aws.zoneId()).putChecked("api.lab.test", "a", "10.0.0.10");
+      int before = aws.calls().size();
       DnsUpdater updater =
           DnsUpdater.on(route53).zone(aws.zoneId()).record("etcd-1", "10.0.1.13").build();
 
       run().plan(updater);
-      assertThat(called()).isEqualTo(policy.actions("Plan"));
+      assertThat(called(before)).isEqualTo(reading(policy));
 
       run().carryOut(updater.undoing(run().carryOut(updater)));
-      assertThat(called()).isEqualTo(policy.actions(""));
+      assertThat(called(before)).isEqualTo(withoutImplied(policy.actions("")));
     }
   }
 
@@ -111,6 +113,45 @@ class IamPolicyIT {
       Ec2Witness.of(ec2).of(new Master("master-1", "10.1.0.11"));
       assertThat(called(before)).isEqualTo(policy.actions("Ec2Witness"));
     }
+  }
+
+  @Test
+  void updaters_withoutTheOptionalChecks_workAndNameThePermissions() throws IOException {
+    Set<String> optional = IamPolicy.documentedFor(DnsUpdater.class).actions("OptionalChecks");
+    optional.addAll(IamPolicy.documentedFor(LoadBalancerUpdater.class).actions("OptionalChecks"));
+    try (Route53Client route53 = AwsTestClients.route53(aws.uri());
+        ElasticLoadBalancingV2Client elb = AwsTestClients.elb(aws.uri())) {
+      new ZoneSetup(route53, aws.zoneId()).putChecked("api.lab.test", "a", "10.0.0.11");
+      aws.faults().deny(optional.toArray(String[]::new));
+      DnsUpdater dns =
+          DnsUpdater.on(route53).zone(aws.zoneId()).replace("10.0.0.11", "10.0.1.13").build();
+      LoadBalancerUpdater balancer =
+          LoadBalancerUpdater.on(elb)
+              .targetGroupNamed("internal")
+              .targets(SURVIVOR, NEW)
+              .leaving(LOST)
+              .build();
+
+      assertThat(run().plan(dns).warnings() + " " + run().plan(balancer).warnings())
+          .contains(optional);
+      assertThat(run().carryOut(dns).remaining())
+          .singleElement()
+          .asString()
+          .contains("could not read it");
+      assertThat(run().carryOut(balancer).changed()).hasSize(2);
+    }
+  }
+
+  private static Set<String> reading(IamPolicy policy) {
+    Set<String> actions = policy.actions("Plan");
+    actions.addAll(policy.actions("OptionalChecks"));
+    return withoutImplied(actions);
+  }
+
+  /** Route 53 checks this permission for ListHostedZonesByVPC; no request is made to EC2. */
+  private static Set<String> withoutImplied(Set<String> actions) {
+    actions.remove("ec2:DescribeVpcs");
+    return actions;
   }
 
   private Set<String> called() {

@@ -1,12 +1,17 @@
 package io.clusterrecovery.aws.internal.balancer;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsFailures;
 import io.clusterrecovery.aws.internal.calls.BatchedChanges;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.InvalidTargetException;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetDescription;
@@ -24,20 +29,43 @@ final class BalancerCalls {
   }
 
   void register(GroupActions group) {
-    List<TargetDescription> targets =
-        group.in().stream().map(r -> description(r.target(), r.availabilityZone())).toList();
-    BatchedChanges.change(
-        run,
-        group.registrations(),
-        () -> {
-          try {
-            register(group, targets);
-          } catch (RuntimeException e) {
-            throw e.getCause() instanceof InvalidTargetException invalid
-                ? refused(group, invalid)
-                : e;
-          }
-        });
+    BatchedChanges.change(run, group.registrations(), () -> registerAll(group));
+  }
+
+  /**
+   * AWS demands the zone "all" for an address outside the VPC, and rejects it for one inside (API
+   * reference, TargetDescription). Only AWS knows which is which, so each such target is tried.
+   */
+  private void registerAll(GroupActions group) {
+    List<TargetDescription> certain = new ArrayList<>();
+    for (Registration each : group.in()) {
+      boolean perhapsOutside = each.availabilityZone().equals("all");
+      if (!perhapsOutside
+          || rejection(group, List.of(description(each.target(), "all"))).isPresent()) {
+        certain.add(description(each.target(), perhapsOutside ? "" : each.availabilityZone()));
+      }
+    }
+    Optional<AwsServiceException> rejected =
+        certain.isEmpty() ? Optional.empty() : rejection(group, certain);
+    if (rejected.isPresent()) {
+      throw refused(group, rejected.get());
+    }
+  }
+
+  /** Registers the targets, and gives AWS's answer if it does not accept one of them. */
+  private Optional<AwsServiceException> rejection(
+      GroupActions group, List<TargetDescription> targets) {
+    try {
+      register(group, targets);
+      return Optional.empty();
+    } catch (RecoveryException e) {
+      if (e.getCause() instanceof AwsServiceException answer
+          && (answer instanceof InvalidTargetException
+              || AwsFailures.errorCode(answer).equals("ValidationError"))) {
+        return Optional.of(answer);
+      }
+      throw e;
+    }
   }
 
   private void register(GroupActions group, List<TargetDescription> targets) {
@@ -48,7 +76,7 @@ final class BalancerCalls {
                 r -> r.targetGroupArn(group.arn()).targets(targets).overrideConfiguration(limit)));
   }
 
-  private RuntimeException refused(GroupActions group, InvalidTargetException invalid) {
+  private RuntimeException refused(GroupActions group, AwsServiceException invalid) {
     String found =
         "AWS does not accept these targets in target group %s: %s (%s)."
             .formatted(group.name(), group.in(), AwsFailures.said(invalid));

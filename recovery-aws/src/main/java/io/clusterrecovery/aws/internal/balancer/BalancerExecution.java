@@ -7,11 +7,13 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.aws.LoadBalancerResult;
+import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 
@@ -29,6 +31,7 @@ final class BalancerExecution {
   private final AwsCalls calls;
   private final BalancerCalls changes;
   private final BalancerObserver observer;
+  private final List<String> tasks = new ArrayList<>();
 
   BalancerExecution(
       ElasticLoadBalancingV2Client elb,
@@ -52,22 +55,32 @@ final class BalancerExecution {
     allActions.forEach(this::deregister);
     List<LoadBalancerResult.Updated> updated = new ArrayList<>();
     for (int i = 0; i < allActions.size(); i++) {
-      updated.add(before.get(i).updated(allActions.get(i), settled(allActions.get(i))));
+      GroupActions group = allActions.get(i);
+      TargetList now = settled(group, before.get(i));
+      updated.add(before.get(i).updated(group, now));
+      tasks.addAll(BalancerGoal.outsideZones(group, now));
     }
     return updated;
+  }
+
+  /** {@return the tasks that the updated groups leave} */
+  List<String> tasks() {
+    return List.copyOf(tasks);
   }
 
   private void awaitIn(GroupActions group) {
     String what = group.awaited().isEmpty() ? "registered" : "healthy";
     Wait wait = Wait.named("targets of " + group.name() + " " + what, limits.healthy());
-    await(
-        group,
-        wait,
-        "the old targets are all still registered",
-        now -> {
-          String lacking = now.lacking(group.wanted(), group.awaited());
-          return lacking.isEmpty() ? Poll.done(now) : Poll.notYet(lacking);
-        });
+    await(group, wait, "the old targets are all still registered", now -> serving(group, now));
+  }
+
+  private static Poll<TargetList> serving(GroupActions group, TargetList now) {
+    Optional<Refusal> unusable = BalancerRules.unusable(group, now);
+    if (unusable.isPresent()) {
+      return Poll.never(unusable.get().code(), unusable.get().found(), unusable.get().next());
+    }
+    String lacking = now.lacking(group.wanted(), group.awaited());
+    return lacking.isEmpty() ? Poll.done(now) : Poll.notYet(lacking);
   }
 
   private void deregister(GroupActions group) {
@@ -106,7 +119,7 @@ final class BalancerExecution {
 
   private RecoveryException floorNotKept(GroupActions group, RecoveryException e) {
     String found =
-        "Target group %s would have fewer than %d healthy targets. %s"
+        "Target group %s would have fewer than %s healthy targets. %s"
             .formatted(group.name(), departures.floor(), e.found());
     String next =
         "Make the new targets healthy, then run this step again. The targets that are healthy now"
@@ -114,17 +127,24 @@ final class BalancerExecution {
     return run.failure(Code.LAST_HEALTHY_TARGET, found, next, e);
   }
 
-  private TargetList settled(GroupActions group) {
+  private TargetList settled(GroupActions group, TargetsBefore before) {
     if (!group.alone()) {
       return calls.repeatable(
           "reading targets of " + group.name(), limit -> observer.targets(group.arn(), limit));
     }
     Wait wait = Wait.named("old targets of " + group.name() + " drained", limits.drained());
     String old = "the old targets were deregistered when all new targets were healthy";
-    return await(group, wait, old, now -> settled(group, now));
+    // AWS shows "draining" for the whole delay, also for a dead host, which has no connections.
+    List<Target> alive = new ArrayList<>(group.leavingAlive());
+    before.registered().stream().filter(Registration::healthy).forEach(r -> alive.add(r.target()));
+    List<Target> draining = group.delayOver(limits.drained()).isPresent() ? List.of() : alive;
+    return await(group, wait, old, now -> settled(group, now, draining));
   }
 
-  static Poll<TargetList> settled(GroupActions group, TargetList now) {
+  /**
+   * @param draining the old targets whose draining is awaited
+   */
+  static Poll<TargetList> settled(GroupActions group, TargetList now, List<Target> draining) {
     TargetList others = now.besides(group.wanted());
     List<TargetSeen> strange = others.besides(group.leaving()).registered();
     if (!strange.isEmpty()) {
@@ -134,12 +154,11 @@ final class BalancerExecution {
               .formatted(group.name(), new TargetList(strange)),
           "Find out who else changes this target group, then run this step again.");
     }
-    TargetList left = others.used();
-    if (!left.targets().isEmpty()) {
-      return Poll.notYet(left.toString());
-    }
-    String lacking = now.lacking(group.wanted(), group.awaited());
-    return lacking.isEmpty() ? Poll.done(now) : Poll.notYet(lacking);
+    List<TargetSeen> left =
+        others.used().targets().stream()
+            .filter(t -> t.registered() || draining.contains(t.target()))
+            .toList();
+    return left.isEmpty() ? serving(group, now) : Poll.notYet(new TargetList(left).toString());
   }
 
   private TargetList await(

@@ -3,6 +3,10 @@ package io.clusterrecovery.aws.internal.balancer;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.LoadBalancerResult;
+import io.clusterrecovery.aws.Registration;
+import io.clusterrecovery.aws.Target;
+import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.OpenTasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -26,9 +30,13 @@ public final class BalancerPlan {
       plan.fact(
           group.name() + " is managed by the cluster itself, according to its tag", group.tag());
     }
-    new LoadBalancerResult(List.copyOf(decision.managed()), List.of())
-        .remaining()
-        .forEach(plan::remains);
+    managedTasks(decision).forEach(plan::remains);
+    BalancerGoal goal = new BalancerGoal(settings, decision.allActions());
+    goal.warnings().forEach(plan::warn);
+    seen.warnings().forEach(plan::warn);
+    List<Target> leaving =
+        decision.allActions().stream().flatMap(m -> m.leaving().stream()).toList();
+    goal.tasks(seen.others(), leaving).forEach(plan::remains);
     decision.allActions().forEach(m -> m.registrations().forEach(plan::change));
     decision.allActions().forEach(m -> m.deregistrations().forEach(plan::change));
     decision.refusals().forEach(plan::refuse);
@@ -42,13 +50,26 @@ public final class BalancerPlan {
   public static LoadBalancerResult carryOut(
       ElasticLoadBalancingV2Client elb,
       BalancerSettings settings,
+      BalancersSeen seen,
       BalancerRules.Decision decision,
       RunContext run) {
-    List<LoadBalancerResult.Group> groups =
-        new ArrayList<>(
-            new BalancerExecution(elb, settings, decision.allActions(), run.at("AWS")).result());
+    RunContext atAws = run.at("AWS");
+    BalancerExecution execution =
+        new BalancerExecution(elb, settings, decision.allActions(), atAws);
+    List<LoadBalancerResult.Updated> updated = execution.result();
+    List<Target> gone =
+        updated.stream().flatMap(u -> u.deregistered().stream()).map(Registration::target).toList();
+    List<String> tasks = new ArrayList<>(managedTasks(decision));
+    tasks.addAll(execution.tasks());
+    tasks.addAll(new BalancerGoal(settings, decision.allActions()).tasks(seen.others(), gone));
+    OpenTasks.replace(run, tasks);
+    List<LoadBalancerResult.Group> groups = new ArrayList<>(updated);
     groups.addAll(decision.managed());
-    return new LoadBalancerResult(groups, run.changed());
+    return new LoadBalancerResult(groups, ChangesWithTasks.of(run));
+  }
+
+  private static List<String> managedTasks(BalancerRules.Decision decision) {
+    return new LoadBalancerResult(List.copyOf(decision.managed()), List.of()).remaining();
   }
 
   private static String names(List<GroupSeen> groups) {

@@ -79,14 +79,30 @@ public final class BalancerRules {
     }
     int port = ports.isEmpty() ? group.port() : ports.get(0);
     GroupActions actions =
-        allActions(
-            group, settings.wanted(group.type()).stream().map(id -> new Target(id, port)).toList());
+        allActions(group, settings.wanted(group).stream().map(id -> new Target(id, port)).toList());
+    unusable(actions, group.targets()).ifPresent(refusals::add);
     List<TargetSeen> unnamed = unnamed(actions.out(), actions.named());
     if (unnamed.isEmpty()) {
       allActions.add(actions);
     } else {
       refusals.add(unnamed(group.name(), unnamed));
     }
+  }
+
+  /** Why wanted targets will never get traffic, if that is so. */
+  static Optional<Refusal> unusable(GroupActions group, TargetList now) {
+    List<Target> needed = group.alone() ? group.awaited() : group.wanted();
+    List<TargetSeen> unusable =
+        now.registeredAmong(needed).stream().filter(TargetSeen::unusable).toList();
+    if (unusable.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Refusal(
+            Code.TARGET_INVALID,
+            "Target group %s sends no traffic to a wanted target: %s."
+                .formatted(group.name(), new TargetList(unusable)),
+            "Enable the target's availability zone for the load balancer ('aws elbv2 set-subnets'), or start its instance. Then run this step again."));
   }
 
   /** Those that serve, or may serve, and that the caller never spoke of. */
@@ -120,21 +136,24 @@ public final class BalancerRules {
             .filter(t -> group.targets().registeredAmong(List.of(t)).isEmpty())
             .map(t -> new Registration(t, zone(group), false))
             .toList();
+    Set<String> named = settings.leavingFrom(group);
+    named.addAll(settings.named());
+    named.addAll(settings.wanted(group));
     if (settings.registersOnly()) {
-      return new GroupActions(group, wanted, List.of(), in, List.of(), settings.named(), false);
+      return new GroupActions(group, wanted, List.of(), in, List.of(), named, false);
     }
     List<TargetSeen> out =
         group.targets().registered().stream().filter(t -> !wanted.contains(t.target())).toList();
-    return new GroupActions(group, wanted, wanted, in, out, settings.named(), true);
+    return new GroupActions(group, wanted, wanted, in, out, named, true);
   }
 
-  // Targets outside of the VPC are all registered with the zone "all"; new ones are their like.
+  // Where a target is outside of the VPC, a new one may be too. The registration finds that out.
   private String zone(GroupSeen group) {
     if (!group.type().equals("ip")) {
       return "";
     }
     List<TargetSeen> present = group.targets().registered();
-    boolean outside = !present.isEmpty() && present.stream().allMatch(t -> t.zone().equals("all"));
+    boolean outside = present.stream().anyMatch(t -> t.zone().equals("all"));
     return settings.zone().orElse(outside ? "all" : "");
   }
 }

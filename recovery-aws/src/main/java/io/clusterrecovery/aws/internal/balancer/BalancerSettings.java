@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a {@link LoadBalancerUpdater} was told.
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param floor how many healthy targets each group keeps at every moment
  * @param registersOnly whether nothing is awaited or taken out
  * @param managedAccepted whether groups that the cluster manages itself are changed all the same
+ * @param finder finds the instances of the addresses, for groups of instances
  */
 public record BalancerSettings(
     List<GroupRef> groups,
@@ -29,7 +31,8 @@ public record BalancerSettings(
     int floor,
     boolean registersOnly,
     boolean managedAccepted,
-    BalancerLimits limits) {
+    BalancerLimits limits,
+    Optional<InstanceFinder> finder) {
 
   /** The same, for those addresses. */
   public BalancerSettings serving(List<String> targets, List<String> gone) {
@@ -45,7 +48,8 @@ public record BalancerSettings(
         floor,
         registersOnly,
         managedAccepted,
-        limits);
+        limits,
+        finder);
   }
 
   /** Every id that was named, be it to stay or to leave. */
@@ -56,8 +60,30 @@ public record BalancerSettings(
     return named;
   }
 
-  /** What a group of that type shall hold; empty if none was named. */
-  List<String> wanted(String type) {
-    return type.equals("instance") ? instances : ips;
+  /** Whether the addresses stand for instances in a group of that type. */
+  boolean findsInstances(String type) {
+    return type.equals("instance") && instances.isEmpty() && finder.isPresent();
+  }
+
+  /** What the group shall hold; empty if none was named. */
+  List<String> wanted(GroupSeen group) {
+    if (findsInstances(group.type())) {
+      return instancesOf(ips, group);
+    }
+    return group.type().equals("instance") ? instances : ips;
+  }
+
+  /** The ids that shall leave, also as the instances that the group knows them by. */
+  Set<String> leavingFrom(GroupSeen group) {
+    Set<String> ids = new HashSet<>(leaving);
+    ids.addAll(instancesOf(leaving, group));
+    return ids;
+  }
+
+  private static List<String> instancesOf(List<String> addresses, GroupSeen group) {
+    return addresses.stream()
+        .flatMap(address -> Stream.ofNullable(group.context().instances().get(address)))
+        .distinct()
+        .toList();
   }
 }

@@ -8,5 +8,11 @@ import java.util.List;
  *
  * @param groups the target groups, each once, in the order they were named
  * @param unknown for each name that leads nowhere, what was looked for
+ * @param others the groups of the same load balancers that were not named
+ * @param warnings one for each part that could not be read
  */
-public record BalancersSeen(List<GroupSeen> groups, List<Refusal> unknown) {}
+public record BalancersSeen(
+    List<GroupSeen> groups,
+    List<Refusal> unknown,
+    List<OtherGroup> others,
+    List<String> warnings) {}

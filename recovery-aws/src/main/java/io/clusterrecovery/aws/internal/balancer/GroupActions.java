@@ -3,7 +3,9 @@ package io.clusterrecovery.aws.internal.balancer;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -37,6 +39,16 @@ record GroupActions(
 
   List<Target> leaving() {
     return out.stream().map(TargetSeen::target).toList();
+  }
+
+  /** {@return the deregistration delay, if old targets cannot drain within that limit} */
+  Optional<Duration> delayOver(Duration limit) {
+    return seen.context().drainDelay().filter(delay -> delay.compareTo(limit) >= 0);
+  }
+
+  /** {@return the targets that leave, and may have connections} */
+  List<Target> leavingAlive() {
+    return out.stream().filter(TargetSeen::mayServe).map(TargetSeen::target).toList();
   }
 
   List<Change> registrations() {

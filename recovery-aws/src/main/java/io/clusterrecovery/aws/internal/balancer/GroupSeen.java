@@ -22,7 +22,8 @@ public record GroupSeen(
     List<String> balancers,
     boolean internal,
     Set<String> tagKeys,
-    TargetList targets) {
+    TargetList targets,
+    GroupContext context) {
 
   boolean inUse() {
     return !balancers.isEmpty();

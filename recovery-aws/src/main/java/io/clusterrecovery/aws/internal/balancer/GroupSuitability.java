@@ -24,7 +24,14 @@ final class GroupSuitability {
               group,
               "has targets of type " + group.type() + ", but only ip and instance are supported",
               "Use a group of a supported type, or change this group by hand."));
-    } else if (settings.wanted(group.type()).isEmpty()) {
+    } else if (!withoutInstance(group).isEmpty()) {
+      refusals.add(
+          new Refusal(
+              Code.TARGET_INVALID,
+              "Target group %s takes instances, and no instance in its VPC has the address %s."
+                  .formatted(group.name(), String.join(", ", withoutInstance(group))),
+              "Give the private address of each master's instance."));
+    } else if (settings.wanted(group).isEmpty()) {
       refusals.add(nothingWanted(group));
     } else if (!group.family().equals("ipv4")) {
       refusals.add(
@@ -43,12 +50,20 @@ final class GroupSuitability {
     return refusals;
   }
 
+  private List<String> withoutInstance(GroupSeen group) {
+    return settings.ips().stream()
+        .filter(ip -> settings.findsInstances(group.type()))
+        .filter(ip -> !group.context().instances().containsKey(ip))
+        .toList();
+  }
+
   private static Refusal nothingWanted(GroupSeen group) {
-    String setter = group.type().equals("instance") ? "instances(…)" : "targets(…)";
     return refusal(
         group,
         "needs targets of type " + group.type() + ", but none were given",
-        "Set the new targets with " + setter + ".");
+        group.type().equals("instance")
+            ? "Let the SDK find the instances by their addresses, with instancesFrom(…). Without asPort(), you can also name them with instances(…)."
+            : "Set the new targets with targets(…).");
   }
 
   static Refusal refusal(GroupSeen group, String found, String next) {

@@ -30,20 +30,22 @@ final class ListenerLookup {
   List<String> arns(GroupRef.ByListener ref) {
     Optional<List<Listener>> all = balancer(ref).flatMap(this::listeners);
     if (all.isEmpty()) {
-      return none("There is no load balancer " + ref.balancer() + ".");
+      return none(
+          "There is no load balancer %s. The SDK supports network and application load balancers, and does not see classic ones."
+              .formatted(ref.balancer()));
     }
     Optional<Listener> listener =
         all.get().stream().filter(l -> l.port() != null && l.port() == ref.port()).findFirst();
     if (listener.isEmpty()) {
       List<Integer> ports = all.get().stream().map(Listener::port).sorted().toList();
       return none(
-          "Load balancer %s does not listen on port %d. Its ports are %s."
+          "Load balancer %s does not listen on port %s. Its ports are %s."
               .formatted(ref.balancer(), ref.port(), ports));
     }
     List<String> groups = forwardedTo(listener.get().defaultActions());
     return groups.isEmpty()
         ? none(
-            "Port %d of load balancer %s forwards to no target group."
+            "Port %s of load balancer %s forwards to no target group."
                 .formatted(ref.port(), ref.balancer()))
         : groups;
   }

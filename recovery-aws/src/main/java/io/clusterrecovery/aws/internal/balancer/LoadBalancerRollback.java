@@ -35,7 +35,8 @@ public final class LoadBalancerRollback implements RecoveryStep<LoadBalancerResu
     BalancersSeen seen = new BalancerObserver(elb, calls).look(groups);
     BalancerRules.Decision decision = RollbackRules.decide(settings.floor(), done.updated(), seen);
     Plan plan = BalancerPlan.of(operation(), settings, seen, decision);
-    return new Prepared<>(plan, acting -> BalancerPlan.carryOut(elb, settings, decision, acting));
+    return new Prepared<>(
+        plan, acting -> BalancerPlan.carryOut(elb, settings, seen, decision, acting));
   }
 
   @Override

@@ -46,6 +46,14 @@ record TargetSeen(Target target, String zone, State state, String why) {
     return state == State.HEALTHY || state == State.INITIAL || state == State.OTHER;
   }
 
+  /**
+   * Whether it gets no traffic until a person acts: its zone is not enabled, or its instance is
+   * stopped (API reference, TargetHealth). A new target can be "not registered" for a moment.
+   */
+  boolean unusable() {
+    return state == State.UNUSED && !why.isEmpty() && !why.startsWith("Target.NotRegistered");
+  }
+
   /** As waits and errors show it. */
   String shown() {
     String state = state().name().toLowerCase(java.util.Locale.ROOT);

@@ -92,7 +92,7 @@ public final class AwsFailures {
         : "no reason was given";
   }
 
-  static String errorCode(AwsServiceException failure) {
+  public static String errorCode(AwsServiceException failure) {
     return failure.awsErrorDetails() == null
         ? ""
         : String.valueOf(failure.awsErrorDetails().errorCode());

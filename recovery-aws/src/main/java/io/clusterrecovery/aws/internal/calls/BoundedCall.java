@@ -22,7 +22,7 @@ import software.amazon.awssdk.core.exception.SdkClientException;
  *
  * <p>Its threads end by themselves once no call has needed them for a second.
  */
-final class BoundedCall {
+public final class BoundedCall {
   private final ExecutorService threads =
       new ThreadPoolExecutor(
           0,
@@ -32,7 +32,7 @@ final class BoundedCall {
           new SynchronousQueue<>(),
           DaemonThreads.named("aws-call"));
 
-  <T> T within(Duration limit, Supplier<T> call) {
+  public <T> T within(Duration limit, Supplier<T> call) {
     Future<T> task = threads.submit(call::get);
     try {
       return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);

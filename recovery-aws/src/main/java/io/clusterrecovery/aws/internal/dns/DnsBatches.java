@@ -18,11 +18,14 @@ final class DnsBatches {
   private final RunContext run;
   private final String records;
 
-  DnsBatches(RunContext run, String zoneId, List<RecordId> records) {
+  /**
+   * @param records tells this update from others, and is the same in each attempt
+   */
+  DnsBatches(RunContext run, String zoneId, List<?> records) {
     this.run = run;
     byte[] names = records.toString().getBytes(StandardCharsets.UTF_8);
     this.records =
-        " of %s for %d records %s".formatted(zoneId, records.size(), UUID.nameUUIDFromBytes(names));
+        " of %s for %s records %s".formatted(zoneId, records.size(), UUID.nameUUIDFromBytes(names));
   }
 
   /**

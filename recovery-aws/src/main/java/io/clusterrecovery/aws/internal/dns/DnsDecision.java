@@ -8,10 +8,15 @@ import java.util.Optional;
  * What is to be done to a zone: all refusals, or the edits.
  *
  * @param held what the zone holds afterwards, of every record that was named
- * @param notes records that stay unchanged, though they may lead to lost hosts
+ * @param tasks what people must do besides, as far as these rules know
+ * @param warnings what a person must know before accepting
  */
 public record DnsDecision(
-    List<Refusal> refusals, List<DnsEdit> edits, List<Held> held, List<String> notes) {
+    List<Refusal> refusals,
+    List<DnsEdit> edits,
+    List<Held> held,
+    List<String> tasks,
+    List<String> warnings) {
 
   /** One record afterwards; empty if there shall be none. */
   record Held(RecordId id, Optional<RecordSeen> record) {}
@@ -20,10 +25,7 @@ public record DnsDecision(
     refusals = List.copyOf(refusals);
     edits = List.copyOf(edits);
     held = List.copyOf(held);
-    notes = List.copyOf(notes);
-  }
-
-  long longestOldTtl() {
-    return edits.stream().mapToLong(DnsEdit::oldTtl).max().orElse(0);
+    tasks = List.copyOf(tasks);
+    warnings = List.copyOf(warnings);
   }
 }

@@ -40,10 +40,6 @@ public record DnsEdit(RecordId id, Optional<RecordSeen> before, Optional<RecordS
         shown(after));
   }
 
-  long oldTtl() {
-    return before.map(RecordSeen::ttl).orElse(0L);
-  }
-
   /** The new record in place of the old one, only if the old one is still exactly as seen. */
   List<software.amazon.awssdk.services.route53.model.Change> compareAndSet() {
     return Stream.concat(

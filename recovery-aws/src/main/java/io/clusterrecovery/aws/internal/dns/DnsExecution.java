@@ -10,12 +10,17 @@ import io.clusterrecovery.aws.DnsConflictException;
 import io.clusterrecovery.aws.DnsRecord;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.BatchedChanges;
+import io.clusterrecovery.aws.internal.calls.BoundedCall;
+import io.clusterrecovery.internal.shared.OpenTasks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.route53.Route53Client;
 import software.amazon.awssdk.services.route53.model.ChangeStatus;
 
@@ -44,28 +49,39 @@ final class DnsExecution {
     this.decision = decision;
     this.run = run;
     this.calls = calls;
+    // The records that a replacement finds can differ from attempt to attempt.
+    Map<String, String> replacements = settings.leaving().replacements();
     this.batches =
-        new DnsBatches(run, zone.id(), decision.held().stream().map(DnsDecision.Held::id).toList());
+        new DnsBatches(
+            run,
+            zone.id(),
+            replacements.isEmpty()
+                ? decision.held().stream().map(DnsDecision.Held::id).toList()
+                : List.of(replacements, settings.records()));
   }
 
-  DnsOutcome outcome() {
+  /**
+   * @param tasks finds the tasks that remain, of the zone and the edits of this run
+   */
+  DnsOutcome outcome(BiFunction<ZoneSeen, List<DnsEdit>, List<String>> tasks) {
     DnsPacking.batches(decision.edits()).forEach(this::submit);
     List<DnsBatches.Batch> own = batches.all();
     own.stream().filter(batch -> !batches.inSync(batch)).forEach(b -> awaitSync(b.id()));
     Optional<Instant> staleUntil =
         own.stream().map(batches::staleUntil).max(Comparator.naturalOrder());
-    List<DnsRecord> records = own.isEmpty() && decision.edits().isEmpty() ? records() : verified();
+    ZoneSeen now = own.isEmpty() && decision.edits().isEmpty() ? zone : verified();
+    OpenTasks.replace(run, tasks.apply(now, batches.edits()));
     staleUntil.ifPresent(this::awaitOldTtl);
     settings.resolvers().forEach(this::awaitResolver);
     return new DnsOutcome(
-        zone.id(), records, run.changed(), staleUntil, batches.edits(), run.remaining());
+        zone.id(), records(), run.changed(), staleUntil, batches.edits(), run.remaining());
   }
 
   private void submit(List<DnsEdit> batch) {
     batches.intend(batch);
     DnsSubmission submission = new DnsSubmission(route53, zone.id(), batch, run, calls);
     List<Change> changes = batch.stream().map(edit -> edit.planned(zone.id())).toList();
-    long oldTtl = batch.stream().mapToLong(DnsEdit::oldTtl).max().orElse(0);
+    long oldTtl = zone.oldTtl(batch);
     BatchedChanges.change(
         run,
         changes,
@@ -91,9 +107,8 @@ final class DnsExecution {
         .status();
   }
 
-  private List<DnsRecord> verified() {
-    List<String> names = decision.held().stream().map(held -> held.id().name()).toList();
-    ZoneSeen now = new DnsZone(route53, run, calls).with(zone, names);
+  private ZoneSeen verified() {
+    ZoneSeen now = new DnsZone(route53, run, calls).again(zone);
     List<DnsConflictException.Conflict> conflicts =
         decision.held().stream()
             .filter(held -> !isHeld(held, now))
@@ -113,7 +128,7 @@ final class DnsExecution {
           "Find out who else writes to zone " + zone.id() + ", then run this step again.",
           typed);
     }
-    return records();
+    return now;
   }
 
   private static boolean isHeld(DnsDecision.Held held, ZoneSeen now) {
@@ -164,8 +179,17 @@ final class DnsExecution {
         .await(
             Wait.named("resolver " + address + " returns the new records", limit),
             () -> {
-              Optional<String> differs = resolver.firstDifference(decision.held());
+              Optional<String> differs = firstDifference(resolver, limit);
               return differs.isEmpty() ? Poll.done(address) : Poll.notYet(differs.get());
             });
+  }
+
+  /** The JDK's DNS client does not notice an interrupt. */
+  private Optional<String> firstDifference(DnsResolver resolver, Duration limit) {
+    try {
+      return new BoundedCall().within(limit, () -> resolver.firstDifference(decision.held()));
+    } catch (SdkException e) {
+      return Optional.of("the resolver does not answer");
+    }
   }
 }

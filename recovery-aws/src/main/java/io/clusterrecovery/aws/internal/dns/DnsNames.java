@@ -39,6 +39,12 @@ public final class DnsNames {
     return String.join(".", labels) + ".";
   }
 
+  /** The host in a value of an SRV record, which is its last field (RFC 2782). */
+  static String serviceTarget(String value) {
+    String entry = value.strip();
+    return relative(entry.substring(entry.lastIndexOf(' ') + 1));
+  }
+
   public static String zoneId(String id) {
     return id.replaceFirst("^/hostedzone/", "");
   }

@@ -44,7 +44,9 @@ final class DnsResolver {
 
   // A routed record is not the whole answer, so what a resolver gives says nothing about it.
   private Optional<String> difference(DnsDecision.Held held) {
+    // Route 53 lists the asterisk of a wildcard as an octal escape, which cannot be asked for.
     if (!held.id().setIdentifier().isEmpty()
+        || held.id().name().contains("\\")
         || held.record().filter(r -> r.kind().isPresent()).isPresent()) {
       return Optional.empty();
     }

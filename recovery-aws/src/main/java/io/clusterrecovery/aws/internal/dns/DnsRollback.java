@@ -26,7 +26,7 @@ public final class DnsRollback {
         refusals.add(edited(edit, now));
       }
     }
-    return new DnsDecision(refusals, edits, held, List.of());
+    return new DnsDecision(refusals, edits, held, List.of(), List.of());
   }
 
   private static boolean same(Optional<RecordSeen> one, Optional<RecordSeen> other) {

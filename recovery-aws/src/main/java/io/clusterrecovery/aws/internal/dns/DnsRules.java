@@ -5,6 +5,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.aws.internal.calls.Ip;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,10 @@ public final class DnsRules {
   private final DnsSettings settings;
   private final ZoneSeen zone;
   private final List<Refusal> refusals = new ArrayList<>();
-  private final List<String> notes = new ArrayList<>();
+  private final List<String> tasks = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private final List<DnsEdit> edits = new ArrayList<>();
+  private final List<DnsDecision.Held> held = new ArrayList<>();
   private final Map<RecordId, List<String>> wanted = new LinkedHashMap<>();
 
   private DnsRules(DnsSettings settings, ZoneSeen zone) {
@@ -32,8 +36,6 @@ public final class DnsRules {
     settings.records().forEach(this::want);
     settings.etcd().ifPresent(this::wantEtcd);
     RecordRules rules = new RecordRules(settings, zone);
-    List<DnsEdit> edits = new ArrayList<>();
-    List<DnsDecision.Held> held = new ArrayList<>();
     wanted.forEach(
         (id, values) -> {
           List<Refusal> against = rules.against(id, values);
@@ -44,8 +46,61 @@ public final class DnsRules {
             held.add(held(id, edit, rules));
           }
         });
+    replace();
     noteOtherFamilies();
-    return new DnsDecision(refusals, edits, held, notes);
+    edits.forEach(this::checkEdit);
+    return new DnsDecision(refusals, edits, held, tasks, warnings);
+  }
+
+  /** A record that was given by its name gets the given values. */
+  private void replace() {
+    ReplacementRules rules = new ReplacementRules(settings, zone);
+    for (RecordSeen record : rules.concerned()) {
+      if (held.stream().noneMatch(named -> named.id().equals(record.id()))) {
+        Optional<DnsEdit> edit = rules.edit(record);
+        edit.ifPresent(edits::add);
+        Optional<RecordSeen> after = edit.map(DnsEdit::after).orElse(Optional.of(record));
+        // A record that stays with a lost address is not as wanted.
+        if (edit.isPresent()
+            || Collections.disjoint(
+                record.addresses(), settings.leaving().replacements().keySet())) {
+          held.add(new DnsDecision.Held(record.id(), after));
+        }
+      }
+    }
+    tasks.addAll(rules.notFound());
+    warnings.addAll(rules.onlyNewFound());
+    rules.notSearched().ifPresent(warnings::add);
+  }
+
+  private void checkEdit(DnsEdit edit) {
+    RecordId id = edit.id();
+    if (edit.before().isEmpty() && !settings.leaving().all().isEmpty()) {
+      warnings.add(
+          "The record %s does not exist, so it is created. If a lost host had it, check the name and the zone."
+              .formatted(id));
+    }
+    List<String> before = edit.before().map(RecordSeen::addresses).orElse(List.of());
+    for (String address : edit.after().map(RecordSeen::addresses).orElse(List.of())) {
+      if (settings.lost().contains(address) && !before.contains(address)) {
+        warnings.add(
+            "The record %s gets the lost address %s. That is right only if a new host has it now."
+                .formatted(id, address));
+      }
+    }
+    if (!settings.accepted().within(zone.name()).foreign().contains(id.name())) {
+      new RecordOwners(zone)
+          .doubtful(id)
+          .ifPresent(
+              mark ->
+                  warnings.add(
+                      "This text may be left from another record. If it marks %s, external-dns will undo the change: %s."
+                          .formatted(id, mark)));
+    }
+  }
+
+  private void note(String left) {
+    tasks.add("Correct or delete this record if it leads to a lost host: " + left + ".");
   }
 
   private static DnsDecision.Held held(RecordId id, Optional<DnsEdit> edit, RecordRules rules) {
@@ -79,7 +134,7 @@ public final class DnsRules {
     }
     EtcdIndexes.Given given = EtcdIndexes.decide(etcd, settings.lost(), zone);
     refusals.addAll(given.refusals());
-    notes.addAll(given.notes());
+    given.notes().forEach(this::note);
     given
         .addresses()
         .forEach((name, ip) -> want(RecordId.plain(name, Ip.recordType(ip)), List.of(ip)));
@@ -87,6 +142,15 @@ public final class DnsRules {
   }
 
   private void want(RecordId id, List<String> values) {
+    Optional<String> delegated = zone.delegation(id.name());
+    if (delegated.isPresent()) {
+      refuse(
+          Code.ZONE_UNKNOWN,
+          "Zone %s (%s) does not answer for %s: an NS record hands %s to other name servers."
+              .formatted(zone.id(), zone.name(), id.name(), delegated.get()),
+          "Use the zone %s.".formatted(delegated.get()));
+      return;
+    }
     List<String> earlier = wanted.putIfAbsent(id, values);
     if (earlier != null && !earlier.equals(values)) {
       refuse(
@@ -103,7 +167,7 @@ public final class DnsRules {
       boolean stays =
           !id.type().equals("SRV") && !wanted.containsKey(RecordId.plain(id.name(), other));
       if (stays && !zone.named(id.name(), other).isEmpty()) {
-        notes.add(
+        note(
             "%s also has %s %s, which was not given and stays unchanged"
                 .formatted(id.name(), other, zone.shown(id.name(), other)));
       }

@@ -12,12 +12,14 @@ import java.util.Set;
  *
  * @param records in the order given
  * @param lost addresses whose records may be taken; empty if any may
+ * @param leaving addresses that are replaced or searched for; they include the lost ones
  */
 public record DnsSettings(
     ZoneChoice zone,
     List<AddressRecord> records,
     Optional<Etcd> etcd,
     Set<String> lost,
+    LostAddresses leaving,
     DnsAccepted accepted,
     Duration ttlOfNew,
     Limits limits,

@@ -7,7 +7,9 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsRateLimiter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import software.amazon.awssdk.services.route53.Route53Client;
@@ -20,8 +22,12 @@ public final class DnsStep<T> implements RecoveryStep<T> {
   private final AwsRateLimiter rateLimiter;
   private final Function<DnsZone, ZoneSeen> look;
   private final Function<ZoneSeen, DnsDecision> decide;
+  private final boolean searches;
   private final Function<DnsOutcome, T> result;
 
+  /**
+   * @param searches whether the zone is searched for lost addresses; a rollback wants them back
+   */
   public DnsStep(
       String operation,
       Route53Client route53,
@@ -29,6 +35,7 @@ public final class DnsStep<T> implements RecoveryStep<T> {
       AwsRateLimiter rateLimiter,
       Function<DnsZone, ZoneSeen> look,
       Function<ZoneSeen, DnsDecision> decide,
+      boolean searches,
       Function<DnsOutcome, T> result) {
     this.operation = operation;
     this.route53 = route53;
@@ -36,6 +43,7 @@ public final class DnsStep<T> implements RecoveryStep<T> {
     this.rateLimiter = rateLimiter;
     this.look = look;
     this.decide = decide;
+    this.searches = searches;
     this.result = result;
   }
 
@@ -59,7 +67,15 @@ public final class DnsStep<T> implements RecoveryStep<T> {
                         decision,
                         acting.at("AWS"),
                         calls(acting.at("AWS")))
-                    .outcome()));
+                    .outcome((now, edits) -> tasks(now, decision, edits))));
+  }
+
+  private List<String> tasks(ZoneSeen zone, DnsDecision decision, List<DnsEdit> edits) {
+    List<String> tasks = new ArrayList<>(decision.tasks());
+    if (searches) {
+      tasks.addAll(new ZoneSearch(settings, zone, decision, edits).tasks());
+    }
+    return tasks;
   }
 
   private AwsCalls calls(RunContext run) {
@@ -75,34 +91,31 @@ public final class DnsStep<T> implements RecoveryStep<T> {
     decision.edits().forEach(edit -> plan.change(edit.planned(zone.id())));
     decision.refusals().forEach(plan::refuse);
     settings.accepted().shown().forEach(plan::forced);
-    decision
-        .notes()
-        .forEach(
-            left ->
-                plan.remains(
-                    "Correct or delete this record if it leads to a lost host: " + left + "."));
-    note(decision, plan);
+    decision.warnings().forEach(plan::warn);
+    zone.context().warnings().forEach(plan::warn);
+    tasks(zone.after(decision.edits()), decision, decision.edits()).forEach(plan::remains);
+    note(zone, decision, plan);
     return plan.build();
   }
 
-  private void note(DnsDecision decision, Plan.Builder plan) {
+  private void note(ZoneSeen zone, DnsDecision decision, Plan.Builder plan) {
     int batches = DnsPacking.batches(decision.edits()).size();
     if (batches > 1) {
       plan.note(
-          "too many records for one Route 53 request: the change is split into %d requests, and each is applied completely or not at all"
+          "too many records for one Route 53 request: the change is split into %s requests, and each is applied completely or not at all"
               .formatted(batches));
     }
-    Duration oldTtl = Duration.ofSeconds(decision.longestOldTtl());
+    Duration oldTtl = Duration.ofSeconds(zone.oldTtl(decision.edits()));
     long forgetting = Math.min(oldTtl.toSeconds(), settings.limits().oldTtl().toSeconds());
     // The API reference of ChangeResourceRecordSets: "generally … within 60 seconds".
     plan.takes(
         "up to 60 s in Route 53"
             + (forgetting > 0
-                ? ", then %d s until resolvers forget the old answers".formatted(forgetting)
+                ? ", then %s s until resolvers forget the old answers".formatted(forgetting)
                 : ""));
     if (oldTtl.compareTo(settings.limits().oldTtl()) > 0) {
       plan.warn(
-          "Resolvers may return old answers for %d s. The run waits at most %d s for this."
+          "Resolvers may return old answers for %s s. The run waits at most %s s for this."
               .formatted(oldTtl.toSeconds(), settings.limits().oldTtl().toSeconds()));
     }
   }

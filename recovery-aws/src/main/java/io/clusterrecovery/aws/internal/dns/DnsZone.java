@@ -1,13 +1,10 @@
 package io.clusterrecovery.aws.internal.dns;
 
-import io.clusterrecovery.AddressRecord;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import software.amazon.awssdk.services.route53.Route53Client;
 
 /** Looks at a zone; never judges. */
@@ -25,10 +22,9 @@ public final class DnsZone {
     this.calls = calls;
   }
 
-  /** The zone, and what it holds of the names that these settings are about. */
+  /** The whole zone and its context: a lost address, or an owner's mark, can stand anywhere. */
   public ZoneSeen look(DnsSettings settings) {
-    ZoneSeen zone = new ZoneFinder(route53, run, calls).find(settings.zone());
-    return with(zone, names(settings, zone.name()));
+    return whole(new ZoneFinder(route53, run, calls).find(settings.zone()));
   }
 
   /** The zone of that id, and what it holds of those whole names. */
@@ -36,37 +32,22 @@ public final class DnsZone {
     return with(new ZoneFinder(route53, run, calls).find(new ZoneChoice.ById(id)), names);
   }
 
-  /** The same zone, read again. */
-  ZoneSeen with(ZoneSeen zone, Collection<String> names) {
+  private ZoneSeen whole(ZoneSeen found) {
+    ZoneSeen zone = again(found);
+    ZoneContext context = new ZoneContextReader(route53, calls).read(zone);
+    return new ZoneSeen(zone.id(), zone.name(), zone.isPrivate(), zone.records(), context);
+  }
+
+  /** The same zone, with all records read again. */
+  ZoneSeen again(ZoneSeen zone) {
+    return with(zone, List.of(zone.name(), LAST + zone.name()));
+  }
+
+  private ZoneSeen with(ZoneSeen zone, Collection<String> names) {
     Map<String, List<RecordSeen>> records =
         names.isEmpty()
             ? Map.of()
             : new ZoneReader(route53, zone.id()).read(names, calls::repeatable);
-    return new ZoneSeen(zone.id(), zone.name(), zone.isPrivate(), records);
-  }
-
-  /**
-   * The names to read in order to decide about the records of the settings. A program that keeps a
-   * record up to date says so anywhere in the same domain, so all of that domain is read.
-   */
-  private static Set<String> names(DnsSettings settings, String zone) {
-    Set<String> names = new TreeSet<>();
-    for (AddressRecord record : settings.records()) {
-      DnsNames.within(zone, record.name()).ifPresent(name -> addDomain(above(name, zone), names));
-    }
-    settings
-        .etcd()
-        .filter(etcd -> DnsNames.within(zone, etcd.domain()).isPresent())
-        .ifPresent(etcd -> addDomain(etcd.domain(), names));
-    return names;
-  }
-
-  private static String above(String name, String zone) {
-    return name.equals(zone) ? zone : name.substring(name.indexOf('.') + 1);
-  }
-
-  private static void addDomain(String domain, Set<String> names) {
-    names.add(domain);
-    names.add(LAST + domain);
+    return new ZoneSeen(zone.id(), zone.name(), zone.isPrivate(), records, zone.context());
   }
 }

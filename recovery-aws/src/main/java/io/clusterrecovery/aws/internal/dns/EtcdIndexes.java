@@ -4,10 +4,12 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.aws.internal.calls.Ip;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -64,12 +66,15 @@ final class EtcdIndexes {
       unclaimed.remove(index);
       addresses.put(name(index), newcomer);
     }
+    List<String> services = services(unclaimed);
+    // The search of the zone names the records of lost hosts.
+    unclaimed.values().removeIf(record -> !lost.isEmpty() && holdsLost(record));
     unclaimed.forEach(
         (index, record) ->
             notes.add(
                 "%s (%s) belongs to no member and stays unchanged"
                     .formatted(name(index), String.join(", ", record.values()))));
-    return new Given(addresses, services(), refusals, notes);
+    return new Given(addresses, services, refusals, notes);
   }
 
   private NavigableMap<Integer, RecordSeen> keepThoseThatHaveOne() {
@@ -115,7 +120,7 @@ final class EtcdIndexes {
       refusals.add(
           new Refusal(
               Code.RECORD_NOT_NAMED,
-              "%d new members could take the records of %d hosts that are not members: %s."
+              "%s new members could take the records of %s hosts that are not members: %s."
                   .formatted(newcomers, free.size(), names),
               "Give the addresses of all members, or give the addresses of the lost hosts with"
                   + " lost(…)."));
@@ -136,7 +141,7 @@ final class EtcdIndexes {
   }
 
   // Priority, weight and port are as those of the entries that are there already.
-  private List<String> services() {
+  private List<String> services(Map<Integer, RecordSeen> unclaimed) {
     List<String> values =
         zone.named(serviceName(etcd.domain()), SRV).stream()
             .findFirst()
@@ -147,13 +152,40 @@ final class EtcdIndexes {
             .findFirst()
             .map(value -> value.substring(0, value.lastIndexOf(' ') + 1))
             .orElse("0 10 2380 ");
-    List<String> services = new ArrayList<>(values);
+    List<String> services = new ArrayList<>();
+    Set<String> listed = new HashSet<>();
+    for (String value : values) {
+      String host = DnsNames.serviceTarget(value);
+      Optional<String> member = memberAt(host);
+      if (member.isPresent() ? listed.add(member.get()) : stays(host, unclaimed)) {
+        services.add(value);
+      }
+    }
     for (String name : new TreeMap<>(byIndex()).values()) {
-      if (values.stream().noneMatch(value -> DnsNames.relative(value).endsWith(" " + name))) {
+      if (memberAt(name).filter(listed::add).isPresent()) {
         services.add(before + name);
       }
     }
     return services;
+  }
+
+  /** The member that a name leads to after the update. */
+  private Optional<String> memberAt(String host) {
+    return Optional.ofNullable(addresses.get(host))
+        .or(() -> zone.addressesOf(host).stream().filter(etcd.members()::contains).findFirst());
+  }
+
+  /** Discovery fails while the record lists a host that is no member (etcd issue 10002). */
+  private boolean stays(String host, Map<Integer, RecordSeen> unclaimed) {
+    Set<String> at = zone.addressesOf(host);
+    boolean indexed = unclaimed.keySet().stream().map(this::name).anyMatch(host::equals);
+    if ((indexed && lost.isEmpty()) || (!at.isEmpty() && lost.containsAll(at))) {
+      return false;
+    }
+    notes.add(
+        "the service record %s lists %s, which is no member and stays"
+            .formatted(serviceName(etcd.domain()), host));
+    return true;
   }
 
   private Map<Integer, String> byIndex() {

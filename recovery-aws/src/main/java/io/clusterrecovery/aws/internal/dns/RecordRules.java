@@ -2,7 +2,6 @@ package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.aws.internal.calls.Ip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,11 +28,13 @@ final class RecordRules {
     List<Refusal> refusals = new ArrayList<>();
     // A CNAME can stand beside no other record of its name.
     zone.named(id.name(), "CNAME").forEach(record -> refusals.add(byHand(id, "CNAME", record)));
-    owner(id).ifPresent(owner -> refusals.add(owned(id, owner)));
+    if (chosen(id).filter(record -> record.holds(values)).isEmpty()) {
+      owner(id).ifPresent(owner -> refusals.add(owned(id, owner)));
+    }
     refusals.addAll(againstRouting(id));
     chosen(id)
         .filter(record -> !record.holds(values))
-        .ifPresent(record -> refusals.addAll(againstContent(id, record)));
+        .ifPresent(record -> refusals.addAll(againstContent(id, record, values)));
     return refusals;
   }
 
@@ -87,7 +88,7 @@ final class RecordRules {
     return List.of(unsupported(id, described(routed.get(0)), next));
   }
 
-  private List<Refusal> againstContent(RecordId id, RecordSeen record) {
+  private List<Refusal> againstContent(RecordId id, RecordSeen record, List<String> values) {
     List<Refusal> refusals = new ArrayList<>();
     if (record.set().aliasTarget() != null && !accepted.alias().contains(id.name())) {
       String next =
@@ -99,17 +100,19 @@ final class RecordRules {
         && !id.type().equals(SRV)
         && !accepted.severalValues().contains(id.name())) {
       String next =
-          "Change this record by hand, or allow the change with acceptSeveralValues(\"%s\")."
+          "To change only the lost values, give replace(lostAddress, newAddress) in place of this record. To set all values to one, allow the change with acceptSeveralValues(\"%s\")."
               .formatted(id.name());
       refusals.add(unsupported(id, described(record), next));
     }
-    foreign(id, record).ifPresent(refusals::add);
+    foreign(id, record, values).ifPresent(refusals::add);
     return refusals;
   }
 
-  private Optional<Refusal> foreign(RecordId id, RecordSeen record) {
+  private Optional<Refusal> foreign(RecordId id, RecordSeen record, List<String> values) {
     boolean all = settings.lost().isEmpty() || id.type().equals(SRV);
-    boolean named = record.values().stream().map(Ip::normal).allMatch(settings.lost()::contains);
+    boolean named =
+        record.addresses().stream()
+            .allMatch(a -> settings.lost().contains(a) || values.contains(a));
     if (all || named || accepted.foreign().contains(id.name())) {
       return Optional.empty();
     }
@@ -118,8 +121,11 @@ final class RecordRules {
             Code.RECORD_NOT_NAMED,
             "The record %s is %s, but this is not the address of a lost host (%s)."
                 .formatted(id, record.shown(), sorted(settings.lost())),
-            "If the record may be taken from this host, add its address to lost(…), or allow the change with acceptForeign(\"%s\")."
-                .formatted(id.name())));
+            (record.values().size() > 1
+                    ? "To keep the other hosts in the record, give replace(lostAddress, newAddress) in place of this record. "
+                    : "")
+                + "If the record may be taken from this host, add its address to lost(…), or allow the change with acceptForeign(\"%s\")."
+                    .formatted(id.name())));
   }
 
   private Optional<String> owner(RecordId id) {

@@ -4,6 +4,7 @@ import io.clusterrecovery.aws.internal.calls.Ip;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import software.amazon.awssdk.services.route53.model.ResourceRecord;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
@@ -34,6 +35,21 @@ record RecordSeen(ResourceRecordSet set) {
 
   List<String> values() {
     return set.resourceRecords().stream().map(ResourceRecord::value).toList();
+  }
+
+  /** Its values in the one spelling of addresses; none if it is not an address record. */
+  List<String> addresses() {
+    return Set.of("A", "AAAA").contains(type())
+        ? values().stream().map(Ip::normal).toList()
+        : List.of();
+  }
+
+  /** The name that a CNAME or an alias stands for. */
+  Optional<String> otherName() {
+    return Optional.ofNullable(set.aliasTarget())
+        .map(alias -> alias.dnsName())
+        .or(() -> values().stream().filter(value -> type().equals("CNAME")).findFirst())
+        .map(DnsNames::relative);
   }
 
   /** The same record with other values. */

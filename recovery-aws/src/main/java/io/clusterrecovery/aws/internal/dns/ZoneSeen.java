@@ -1,8 +1,17 @@
 package io.clusterrecovery.aws.internal.dns;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What was seen of a zone.
@@ -13,7 +22,80 @@ import java.util.Optional;
  * @param records every record set that was read, of any type, by whole name
  */
 public record ZoneSeen(
-    String id, String name, boolean isPrivate, Map<String, List<RecordSeen>> records) {
+    String id,
+    String name,
+    boolean isPrivate,
+    Map<String, List<RecordSeen>> records,
+    ZoneContext context) {
+  /** A zone whose context was not read. */
+  ZoneSeen(String id, String name, boolean isPrivate, Map<String, List<RecordSeen>> records) {
+    this(id, name, isPrivate, records, ZoneContext.NONE);
+  }
+
+  /** All records, sorted. */
+  Stream<RecordSeen> all() {
+    return records.values().stream()
+        .flatMap(List::stream)
+        .sorted(Comparator.comparing(record -> record.id().toString()));
+  }
+
+  /** The domain at or above that name, which this zone hands to other name servers. */
+  Optional<String> delegation(String wholeName) {
+    for (String at = wholeName; at.endsWith("." + name); at = at.substring(at.indexOf('.') + 1)) {
+      if (!named(at, "NS").isEmpty()) {
+        return Optional.of(at);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The addresses that a name leads to within this zone, also through CNAMEs and aliases. */
+  Set<String> addressesOf(String wholeName) {
+    Set<String> addresses = new TreeSet<>();
+    Deque<String> open = new ArrayDeque<>(List.of(wholeName));
+    Set<String> visited = new HashSet<>();
+    while (!open.isEmpty()) {
+      String next = open.remove();
+      for (RecordSeen record : visited.add(next) ? named(next) : List.<RecordSeen>of()) {
+        addresses.addAll(record.addresses());
+        record.otherName().ifPresent(open::add);
+      }
+    }
+    return addresses;
+  }
+
+  /** The same zone after these edits. */
+  ZoneSeen after(List<DnsEdit> edits) {
+    Map<String, List<RecordSeen>> changed = new LinkedHashMap<>(records);
+    for (DnsEdit edit : edits) {
+      List<RecordSeen> sets = new ArrayList<>(changed.getOrDefault(edit.id().name(), List.of()));
+      sets.removeIf(record -> record.id().equals(edit.id()));
+      edit.after().ifPresent(sets::add);
+      changed.put(edit.id().name(), sets);
+    }
+    return new ZoneSeen(id, name, isPrivate, changed, context);
+  }
+
+  /**
+   * How many seconds resolvers may keep the answers that these edits replace. An alias has the TTL
+   * of its target, which is 60 for AWS's services (API reference, ResourceRecordSet, "TTL").
+   */
+  long oldTtl(List<DnsEdit> edits) {
+    return edits.stream().flatMap(e -> e.before().stream()).mapToLong(this::ttl).max().orElse(0);
+  }
+
+  private long ttl(RecordSeen record) {
+    if (record.set().aliasTarget() == null) {
+      return record.ttl();
+    }
+    return record.otherName().stream()
+        .flatMap(target -> named(target, record.type()).stream())
+        .filter(target -> target.set().aliasTarget() == null)
+        .mapToLong(RecordSeen::ttl)
+        .max()
+        .orElse(60);
+  }
+
   List<RecordSeen> named(String wholeName) {
     return records.getOrDefault(wholeName, List.of());
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.ec2.Ec2Client;
@@ -20,10 +21,10 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
  *
  * @param ids the ids that the caller gave, by the host's name
  */
-public record Instances(Ec2Client ec2, Map<String, String> ids) {
+public record Instances(Supplier<Ec2Client> ec2, Map<String, String> ids) {
 
   public Testimony testimony(RunContext run, Master host, Optional<Master> survivor) {
-    InstanceObserver observer = new InstanceObserver(ec2, run);
+    InstanceObserver observer = new InstanceObserver(ec2.get(), run);
     return AwsTestimony.orReason(InstanceRules.SOURCE, () -> testimony(observer, host, survivor));
   }
 
@@ -61,8 +62,17 @@ public record Instances(Ec2Client ec2, Map<String, String> ids) {
   public List<String> idsOf(RunContext run, Master host) {
     @Nullable String given = ids.get(host.name());
     return given == null
-        ? find(new InstanceObserver(ec2, run), host).stream().map(InstanceSeen::id).toList()
+        ? find(new InstanceObserver(ec2.get(), run), host).stream().map(InstanceSeen::id).toList()
         : List.of(given);
+  }
+
+  /** {@return the ids of the instances with that address in that VPC} */
+  public List<String> idsAt(RunContext run, String address, String vpc) {
+    return new InstanceObserver(ec2.get(), run)
+        .withAddress(address).stream()
+            .filter(seen -> seen.vpc().equals(vpc))
+            .map(InstanceSeen::id)
+            .toList();
   }
 
   private List<InstanceSeen> find(InstanceObserver observer, Master host) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BalancerExecutionTest {
   private static final List<Target> WANTED = Seen.targets("10.0.0.1");
+  private static final List<Target> OLD = Seen.targets("10.0.0.2");
   private static final GroupSeen GROUP = Seen.group("g", "10.0.0.2:6443/unhealthy");
   private static final GroupActions ACTIONS =
       new GroupActions(GROUP, WANTED, WANTED, List.of(), GROUP.targets().targets(), Set.of(), true);
@@ -29,7 +30,7 @@ class BalancerExecutionTest {
       String wanted, String old, String poll, String shown) {
     Poll<TargetList> result =
         BalancerExecution.settled(
-            ACTIONS, Seen.list("10.0.0.1:6443/%s 10.0.0.2:6443/%s".formatted(wanted, old)));
+            ACTIONS, Seen.list("10.0.0.1:6443/%s 10.0.0.2:6443/%s".formatted(wanted, old)), OLD);
 
     assertThat(result.getClass().getSimpleName()).isEqualTo(poll);
     assertThat(result.toString()).contains(shown);
@@ -37,7 +38,7 @@ class BalancerExecutionTest {
 
   @Test
   void settled_wantedOneGoneAsWell_isNotDone() {
-    assertThat(BalancerExecution.settled(ACTIONS, Seen.list("")).toString())
+    assertThat(BalancerExecution.settled(ACTIONS, Seen.list(""), OLD).toString())
         .contains("10.0.0.1:6443 is not registered");
   }
 
@@ -45,7 +46,7 @@ class BalancerExecutionTest {
   void settled_strangeOneRegistered_isNever() {
     assertThat(
             BalancerExecution.settled(
-                ACTIONS, Seen.list("10.0.0.1:6443/healthy 10.0.0.9:6443/initial")))
+                ACTIONS, Seen.list("10.0.0.1:6443/healthy 10.0.0.9:6443/initial"), OLD))
         .isInstanceOfSatisfying(
             Poll.Never.class, never -> assertThat(never.found()).contains("10.0.0.9"));
   }

@@ -29,7 +29,16 @@ class BalancerRulesTest {
     List<String> balancers = inUse ? List.of("b") : List.of();
     GroupSeen group =
         new GroupSeen(
-            "arn", "g", type, family, Seen.PORT, balancers, false, Set.of(), Seen.list(""));
+            "arn",
+            "g",
+            type,
+            family,
+            Seen.PORT,
+            balancers,
+            false,
+            Set.of(),
+            Seen.list(""),
+            GroupContext.NONE);
 
     BalancerRules.Decision decision = decide(null, group);
 
@@ -54,12 +63,15 @@ class BalancerRulesTest {
             1,
             false,
             false,
-            some.limits());
+            some.limits(),
+            some.finder());
     GroupSeen group = Seen.group("g", "instance", false, Set.of(), "");
 
     assertThat(BalancerRules.decide(noInstances, Seen.all(group)).refusals())
         .extracting(Refusal::next)
-        .containsExactly("Set the new targets with instances(…).");
+        .singleElement()
+        .asString()
+        .contains("instancesFrom(…)", "instances(…)");
   }
 
   // Present targets as ip:port/state; the port asked for; what goes in; what goes out. Wanted is
@@ -142,7 +154,7 @@ class BalancerRulesTest {
 
     assertThat(allActions)
         .extracting(m -> m.in().get(0).availabilityZone())
-        .containsExactly("all", "", "");
+        .containsExactly("all", "", "all");
   }
 
   @Test

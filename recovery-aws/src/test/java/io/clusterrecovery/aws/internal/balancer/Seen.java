@@ -54,11 +54,17 @@ public final class Seen {
         List.of("balancer"),
         internal,
         tagKeys,
-        list(targets));
+        list(targets),
+        GroupContext.NONE);
+  }
+
+  public static GroupSeen emptyGroup(String arn) {
+    return new GroupSeen(
+        arn, "api", "ip", "ipv4", PORT, List.of(), true, Set.of(), list(""), GroupContext.NONE);
   }
 
   static BalancersSeen all(GroupSeen... groups) {
-    return new BalancersSeen(List.of(groups), List.of());
+    return new BalancersSeen(List.of(groups), List.of(), List.of(), List.of());
   }
 
   /** Wanted is .1 or i-1, leaving are .3 and i-3. */
@@ -75,6 +81,7 @@ public final class Seen {
         1,
         registersOnly,
         false,
-        new BalancerLimits(limit, limit, limit));
+        new BalancerLimits(limit, limit, limit),
+        Optional.empty());
   }
 }

@@ -25,6 +25,7 @@ final class DnsFixtures {
         records,
         Optional.empty(),
         Set.of(lost),
+        new LostAddresses(Map.of(), Set.of(lost)),
         accepted,
         Duration.ofSeconds(45),
         new DnsSettings.Limits(LIMIT, LIMIT, LIMIT),

@@ -158,7 +158,7 @@ class DnsRulesTest {
             record("etcd-1", "A", "10.0.0.11"),
             record("etcd-1", "AAAA", "fd00::11"));
 
-    assertThat(decision.notes()).singleElement().asString().contains("AAAA fd00::11", "stays");
+    assertThat(decision.tasks()).singleElement().asString().contains("AAAA fd00::11", "stays");
   }
 
   @ParameterizedTest

@@ -45,6 +45,29 @@ class RecordOwnersTest {
   }
 
   @Test
+  void of_textOfADeletedRecordWithALongerName_isOnlyDoubtful() {
+    RecordOwners owners =
+        new RecordOwners(
+            zone(
+                record("api", "A", "10.0.0.7"),
+                record("a-api-docs", "TXT", MARK),
+                record("api-docs", "TXT", MARK)));
+
+    assertThat(owners.of(API)).isEmpty();
+    assertThat(owners.doubtful(API)).isPresent();
+  }
+
+  @Test
+  void of_sameSuffixAtAnotherRecord_isASuffix() {
+    assertThat(
+            owned(
+                record("a-api-prod", "TXT", MARK),
+                record("www", "A", "10.0.0.8"),
+                record("a-www-prod", "TXT", MARK)))
+        .isTrue();
+  }
+
+  @Test
   void of_encryptedText_countsOnlyWhereTheTypeIsInTheName() {
     String cipher = "\"" + "QUJD".repeat(20) + "\"";
 

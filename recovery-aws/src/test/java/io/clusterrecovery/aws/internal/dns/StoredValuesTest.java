@@ -12,7 +12,7 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
 import io.clusterrecovery.aws.internal.balancer.GroupSeen;
-import io.clusterrecovery.aws.internal.balancer.TargetList;
+import io.clusterrecovery.aws.internal.balancer.Seen;
 import io.clusterrecovery.aws.internal.balancer.TargetsBefore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,19 +59,12 @@ class StoredValuesTest {
   void resume_targetsThatTheFirstReleaseSaw_areThoseOfBefore() throws IOException {
     resume(
         run -> {
-          GroupSeen now =
-              new GroupSeen(
-                  GROUP, "api", "ip", "ipv4", 6443, List.of(), true, Set.of(), noTargets());
-
+          GroupSeen now = Seen.emptyGroup(GROUP);
           assertThat(TargetsBefore.of(run, now).registered())
               .containsExactly(
                   new Registration(new Target("10.0.1.10", 6443), "", true),
                   new Registration(new Target("10.0.1.11", 6443), "all", false));
         });
-  }
-
-  private static TargetList noTargets() {
-    return new TargetList(List.of());
   }
 
   private void resume(Consumer<RunContext> look) throws IOException {

@@ -1,0 +1,26 @@
+package io.clusterrecovery.aws.internal.dns;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The addresses that should leave a zone.
+ *
+ * @param replacements the new address for each of those that are replaced wherever they stand
+ * @param others those that are only searched for
+ */
+public record LostAddresses(Map<String, String> replacements, Set<String> others) {
+  public LostAddresses {
+    replacements = Collections.unmodifiableMap(new TreeMap<>(replacements));
+    others = Set.copyOf(others);
+  }
+
+  Set<String> all() {
+    Set<String> all = new TreeSet<>(replacements.keySet());
+    all.addAll(others);
+    return all;
+  }
+}
