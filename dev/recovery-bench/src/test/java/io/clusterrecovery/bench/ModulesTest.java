@@ -111,6 +111,28 @@ class ModulesTest {
     noClasses().should().callMethod(Thread.class, "sleep", long.class).check(CLASSES);
   }
 
+  /**
+   * In some default locales, {@code %d} and {@code %f} give other digits or a comma. A whole number
+   * needs only {@code %s}; for other formats, pass {@code Locale.ROOT}.
+   */
+  @Test
+  void library_formatsNoNumberInTheDefaultLocale() throws IOException {
+    Pattern number = Pattern.compile("(?<!-c |printf '|printf 'litter=|%m-)%[-+,.$0-9]*[df]");
+    List<String> found = new ArrayList<>();
+    for (String module : LIBRARY) {
+      try (Stream<Path> files = Files.walk(Checkout.module(module).resolve("src/main/java"))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          Stream.of(Files.readString(file).split(";\n", -1))
+              .filter(statement -> number.matcher(statement).find())
+              .filter(statement -> !statement.contains("Locale.ROOT"))
+              .forEach(statement -> found.add(file.getFileName() + ": " + statement.strip()));
+        }
+      }
+    }
+
+    assertThat(found).isEmpty();
+  }
+
   /** Reads the sources, because the class path of this test lacks some published modules. */
   @ParameterizedTest(name = "{0}")
   @CsvSource(

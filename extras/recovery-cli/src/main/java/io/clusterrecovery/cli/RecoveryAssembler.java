@@ -5,6 +5,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.aws.DnsUpdater;
+import io.clusterrecovery.aws.Ec2Witness;
 import io.clusterrecovery.aws.LoadBalancerUpdater;
 import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
 import io.clusterrecovery.aws.LoadBalancerWitness;
@@ -138,7 +139,7 @@ final class RecoveryAssembler implements AutoCloseable {
     Optional<EtcdCertificate> usual = file.platform().certificate(survivor());
     int port = settings.port("port", ETCD_PORT);
     return EtcdCluster.at(
-            URI.create("https://%s:%d".formatted(SiteMaster.bracketed(survivor.host()), port)))
+            URI.create("https://%s:%s".formatted(SiteMaster.bracketed(survivor.host()), port)))
         .tlsFrom(
             survivor(),
             file(settings, "ca", usual.map(EtcdCertificate::ca)),
@@ -198,15 +199,13 @@ final class RecoveryAssembler implements AutoCloseable {
         .optional("zone")
         .ifPresent(
             zone ->
-                description.dns(
-                    DnsUpdater.on(made.route53()).zone(zone).asPort(),
-                    places(fresh).stream()
-                        .map(place -> place.dns().orElseThrow(() -> withoutRecord(place)))
-                        .toArray(String[]::new)));
+                description.dns(DnsUpdater.on(made.route53()).zone(zone).asPort(), names(fresh)));
     List<String> groups = settings.texts("targetGroups");
     if (!groups.isEmpty()) {
-      LoadBalancerUpdaterBuilder balancer = LoadBalancerUpdater.on(made.loadBalancing());
-      LoadBalancerWitness witness = LoadBalancerWitness.of(made.loadBalancing());
+      Ec2Witness ec2 = Ec2Witness.from(made);
+      LoadBalancerUpdaterBuilder balancer =
+          LoadBalancerUpdater.on(made.loadBalancing()).instancesFrom(ec2);
+      LoadBalancerWitness witness = LoadBalancerWitness.of(made.loadBalancing()).instancesFrom(ec2);
       for (String arn : groups) {
         balancer.targetGroup(arn);
         witness = witness.targetGroup(arn);
@@ -215,9 +214,21 @@ final class RecoveryAssembler implements AutoCloseable {
     }
   }
 
+  /** If the file names no record, the records are found by the lost masters' addresses. */
+  private String[] names(int fresh) {
+    if (file.masters().stream().allMatch(master -> master.dns().isEmpty())) {
+      return new String[0];
+    }
+    return places(fresh).stream()
+        .map(place -> place.dns().orElseThrow(() -> withoutRecord(place)))
+        .toArray(String[]::new);
+  }
+
   private static IllegalArgumentException withoutRecord(SiteMaster place) {
     return new IllegalArgumentException(
-        "the site file has a zone, but no 'dns' for master " + place.host().name());
+        "the site file has a zone, but no 'dns' for master "
+            + place.host().name()
+            + ". Give it for all masters, or for none");
   }
 
   /**
@@ -228,7 +239,7 @@ final class RecoveryAssembler implements AutoCloseable {
   private List<SiteMaster> places(int fresh) {
     if (fresh > options.lost.size()) {
       throw new IllegalArgumentException(
-          "there are %d new masters, but only %d lost ones".formatted(fresh, options.lost.size()));
+          "there are %s new masters, but only %s lost ones".formatted(fresh, options.lost.size()));
     }
     List<SiteMaster> places = new ArrayList<>(List.of(survivor));
     options.lost.stream().limit(fresh).map(file::master).forEach(places::add);

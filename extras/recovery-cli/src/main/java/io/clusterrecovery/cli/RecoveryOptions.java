@@ -48,7 +48,8 @@ final class RecoveryOptions {
       splitSynopsisLabel = ",",
       paramLabel = "NAME=ADDRESS",
       description =
-          "A new master that takes part. It takes the DNS record of a lost one, in the same order.")
+          "A new master that takes part. It takes the DNS record of a lost one, in the same order."
+              + " Add further addresses and names of its certificate with '+'.")
   List<String> fresh = List.of();
 
   @Option(
@@ -246,12 +247,22 @@ final class RecoveryOptions {
       if (parts.length < 2) {
         throw new IllegalArgumentException("--new takes NAME=ADDRESS, not '%s'".formatted(given));
       }
-      Master master = Master.of(parts[0].strip(), parts[1].strip());
+      String[] addresses = parts[1].strip().split("\\s*\\+\\s*", -1);
+      Master master = asInSite(Master.of(parts[0].strip(), addresses[0]), site).alsoAt(addresses);
       Stream.concat(staying.stream(), masters.stream())
           .forEach(other -> requireDistinct(master, other));
       masters.add(master);
     }
     return masters;
+  }
+
+  /** A master that was rebuilt under its name and address keeps its further addresses. */
+  private static Master asInSite(Master master, SiteFile site) {
+    return site.masters().stream()
+        .map(SiteMaster::host)
+        .filter(master::equals)
+        .findFirst()
+        .orElse(master);
   }
 
   private static void requireDistinct(Master fresh, Master other) {

@@ -13,6 +13,7 @@ import io.clusterrecovery.testkit.LabHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RecoverIT {
   @RegisterExtension
   static final LabExtension LAB =
-      LabExtension.of(Lab.builder().hosts("master-0", "master-1").kubeadm(true).aws(false));
+      LabExtension.of(Lab.builder().hosts("master-0", "master-1").kubeadm(true));
 
   /** What a host of the lab needs that ordinary ones do not. */
   private static final String LAB_SETTINGS =
@@ -40,16 +41,24 @@ class RecoverIT {
             kubeletExtraArgs: [{name: node-ip, value: '{address}'}]
       """;
 
+  /** No master names its record: the records are found by the lost address. */
+  private static final String AWS_SETTINGS =
+      "aws: {region: us-east-1, endpoint: '%s', zone: %s, targetGroups: ['%s']}\n";
+
+  private static final List<String> CREDENTIALS = List.of("aws.accessKeyId", "aws.secretAccessKey");
+
   @TempDir Path folder;
   private TypedCommands typed;
 
   @BeforeEach
   void sitDown(Lab lab) {
     typed = new TypedCommands(lab, folder);
+    CREDENTIALS.forEach(property -> System.setProperty(property, "lab"));
   }
 
   @AfterEach
   void leave() {
+    CREDENTIALS.forEach(System::clearProperty);
     typed.close();
   }
 
@@ -63,7 +72,8 @@ class RecoverIT {
     typed.recover("init", "core@master-0", "-o", "site.yaml");
     Files.writeString(
         folder.resolve("site.yaml"),
-        LAB_SETTINGS.formatted(lab.bin().resolve("etcdutl")),
+        LAB_SETTINGS.formatted(lab.bin().resolve("etcdutl"))
+            + AWS_SETTINGS.formatted(lab.awsEndpoint(), lab.zoneId(), lab.internalTargetGroup()),
         StandardOpenOption.APPEND);
     assertThat(folder.resolve("site.yaml"))
         .content()
@@ -105,6 +115,8 @@ class RecoverIT {
     assertThat(typed.nodes(survivor))
         .containsPattern("master-0 +Ready")
         .containsPattern("master-2 +Ready");
+    assertThat(survivor.run("getent", "hosts", "etcd-1." + lab.zone()).out())
+        .startsWith(fresh.address() + " ");
     typed.recover("report", run);
     assertThat(typed.out()).contains("grow etcd: master-2", "DONE");
 

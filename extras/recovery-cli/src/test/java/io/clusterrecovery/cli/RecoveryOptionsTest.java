@@ -12,6 +12,7 @@ import io.clusterrecovery.site.RecoverySite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,12 +64,35 @@ class RecoveryOptionsTest {
         .containsExactly(new Master("d", "10.0.0.4"), new Master("b", "10.0.0.2"));
   }
 
+  @Test
+  void fresh_furtherAddresses_comeFromTheOptionAndFromTheSite() throws Exception {
+    RecoveryOptions options =
+        typed("--lost=b,c", "--own-data", "--new=d=10.0.0.4 + fd00::4+d.example.com,b=10.0.0.2");
+    Path file =
+        Files.writeString(
+            folder.resolve("site.yaml"),
+            """
+            platform: kubeadm
+            masters:
+              a: 10.0.0.1
+              b: {address: 10.0.0.2, alsoAt: [192.168.0.2]}
+              c: 10.0.0.3
+            """);
+
+    List<Master> fresh = options.fresh(SiteFile.read(file));
+
+    assertThat(fresh).extracting(Master::address).containsExactly("10.0.0.4", "10.0.0.2");
+    assertThat(fresh.get(0).addresses()).contains("10.0.0.4", "fd00::4", "d.example.com");
+    assertThat(fresh.get(1).addresses()).contains("10.0.0.2", "192.168.0.2");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
         "d=10.0.0.313|neither an IP address nor a host name",
         "d=|neither an IP address nor a host name",
+        "d=10.0.0.4+|neither an IP address nor a host name",
         "Master_3=10.0.0.4|cannot be the name of a node",
         "d|--new takes NAME=ADDRESS",
         "d=10.0.0.4,d=10.0.0.5|the address of d at 10.0.0.4",

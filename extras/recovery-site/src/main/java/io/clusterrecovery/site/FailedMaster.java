@@ -126,7 +126,8 @@ public final class FailedMaster {
 
   private CsrApprover approver(ApiClient client, List<Master> masters) {
     CsrApprover.Builder approver = CsrApprover.on(client).createdAfter(failedAt);
-    masters.forEach(m -> approver.expectNode(m.name(), m.address(), m.name()));
+    masters.forEach(
+        m -> approver.expectNode(m.name(), m.address(), m.addresses().toArray(String[]::new)));
     return approver.build();
   }
 

@@ -22,6 +22,7 @@ record LostMachines(ApiClient client, List<Master> lost, List<Master> survivors)
   }
 
   private static Master master(Machine machine) {
-    return new Master(machine.node(), machine.internalIps().get(0));
+    return new Master(machine.node(), machine.internalIps().get(0))
+        .alsoAt(machine.internalIps().toArray(String[]::new));
   }
 }

@@ -101,7 +101,8 @@ public final class RecoverySite implements AutoCloseable {
    * the caller, which is a {@link SitePlatform} as a rule.
    */
   public MemberExpander.Builder expander(List<Master> masters) {
-    MemberExpander.Builder expander = MemberExpander.on(settings.etcd());
+    MemberExpander.Builder expander =
+        MemberExpander.on(settings.etcd()).probeFrom(host(settings.survivor()));
     for (Master master : masters) {
       String member = settings.platform().memberName(master.name());
       expander.add(member, settings.peerUrl(master), host(master));

@@ -191,7 +191,8 @@ public final class RecoverySiteBuilder {
    * Sets whose names are corrected; none by default.
    *
    * @param names the survivor's, then one for each new master, which so takes the name that a lost
-   *     one had
+   *     one had. Without names, each new master's address replaces that of a lost master, in the
+   *     same order, in all records that have it
    */
   public RecoverySiteBuilder dns(DnsRecords dns, String... names) {
     this.dns = SetOnce.value("dns", this.dns, dns);
@@ -252,7 +253,7 @@ public final class RecoverySiteBuilder {
     int members = 1 + newMasters.names().size();
     if (peerUrls != null && peerUrls.size() != members) {
       throw new IllegalStateException(
-          "peerUrls(…) has %d URLs for the survivor and %d new masters"
+          "peerUrls(…) has %s URLs for the survivor and %s new masters"
               .formatted(peerUrls.size(), members - 1));
     }
     return new RecoverySite(

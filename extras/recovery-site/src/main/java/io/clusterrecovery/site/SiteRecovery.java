@@ -104,10 +104,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     boolean keysOnHosts = settings.keysOnHosts() || settings.platform().keysOnHosts();
     for (Master master : masters) {
       if (keysOnHosts) {
-        List<String> addresses = List.of(master.address(), master.name());
-        approver.expectNode(master.name(), addresses, site.host(master));
+        approver.expectNode(master.name(), master.addresses(), site.host(master));
       } else {
-        approver.expectNode(master.name(), master.address(), master.name());
+        approver.expectNode(
+            master.name(), master.address(), master.addresses().toArray(String[]::new));
       }
     }
     return approver.build();

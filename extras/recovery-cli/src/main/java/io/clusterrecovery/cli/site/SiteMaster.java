@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli.site;
 
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
 import java.net.URI;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.function.Predicate;
  * @param dns its record in DNS, if it has one
  */
 public record SiteMaster(Master host, String ssh, Optional<URI> peerUrl, Optional<String> dns) {
-  static final List<String> KEYS = List.of("address", "ssh", "peerUrl", "dns");
+  static final List<String> KEYS = List.of("address", "alsoAt", "ssh", "peerUrl", "dns");
 
   private static String address(Section section, String key, Predicate<String> valid) {
     String address = section.text(key);
@@ -38,10 +39,19 @@ public record SiteMaster(Master host, String ssh, Optional<URI> peerUrl, Optiona
     Section more = masters.section(name).only(KEYS);
     String address = address(more, "address", valid);
     return new SiteMaster(
-        new Master(name, address),
+        withFurther(new Master(name, address), more),
         more.optional("ssh").orElse(address),
         more.url("peerUrl"),
         more.optional("dns"));
+  }
+
+  private static Master withFurther(Master master, Section settings) {
+    String[] more = settings.texts("alsoAt").toArray(String[]::new);
+    try {
+      return master.alsoAt(more);
+    } catch (IllegalArgumentException e) {
+      throw settings.wrong("alsoAt", FailureText.of(e));
+    }
   }
 
   /**
