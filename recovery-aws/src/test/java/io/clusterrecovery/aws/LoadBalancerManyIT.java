@@ -69,7 +69,8 @@ class LoadBalancerManyIT {
     run().carryOut(updater(groups, SURVIVOR, LATER).leaving(NEW).build());
 
     List<AwsCall> calls = aws.calls().subList(before, aws.calls().size());
-    assertThat(count(calls, c -> c.call().equals("DescribeTargetGroups"))).isEqualTo(1);
+    // One call for all named groups, and one for the other groups of their load balancer.
+    assertThat(count(calls, c -> c.call().equals("DescribeTargetGroups"))).isEqualTo(2);
     assertThat(count(calls, c -> c.changing() && c.answer() == 200)).isEqualTo(2 * GROUPS);
     assertThat(count(calls, c -> c.call().startsWith("Describe") && c.answer() != 200)).isZero();
     assertThat(groups)
