@@ -75,6 +75,8 @@ final class Forks implements AutoCloseable {
     if (each.needsLab()) {
       // A JVM that mostly waits for its lab gains nothing by the second compiler, or by G1.
       command.addAll(List.of(jvm.toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+      // Verifying bytecode takes a fifth of a short JVM's time, and the unit tests do that already.
+      command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     } else {
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     }
