@@ -62,8 +62,12 @@ public final class EtcdLab implements AutoCloseable {
   }
 
   public static EtcdLab of(String... hosts) {
+    return of(CALL_LIMIT, hosts);
+  }
+
+  static EtcdLab of(Duration callLimit, String... hosts) {
     String version = Optional.ofNullable(System.getenv("LAB_ETCD")).orElse(LabBuilder.ETCD_VERSION);
-    return new EtcdLab(Lab.builder().hosts(hosts).etcd(version).start(), CALL_LIMIT);
+    return new EtcdLab(Lab.builder().hosts(hosts).etcd(version).start(), callLimit);
   }
 
   /** What a lab that somebody else closes is asked by. */

@@ -28,13 +28,16 @@ class GrowthUnderLoadIT {
   private static final int WRITES_A_SECOND = 500;
   private static final Duration LONGEST_GAP = Duration.ofSeconds(5);
 
+  /** Five loaded members and another lab share two cores. */
+  private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
+
   private final AtomicLong written = new AtomicLong();
   private final AtomicLong last = new AtomicLong();
   private final AtomicLong gap = new AtomicLong();
 
   @Test
   void expand_fromOneToThreeAndToFive_writesGoOnAndAllMembersHoldTheSame() throws Exception {
-    try (EtcdLab lab = EtcdLab.of("one");
+    try (EtcdLab lab = EtcdLab.of(CALL_LIMIT, "one");
         Client client = lab.client(lab.lab.host("one"))) {
       lab.fill(lab.lab.host("one"), MEGABYTES);
       grow(lab, client, List.of("two", "three"));
