@@ -74,6 +74,14 @@ class CsrGoalTest extends ApproverSetup {
   }
 
   @Test
+  void plan_heldRequestWhileTheClientRequestIsPending_isNotTheKubelets() {
+    api.add(RequestFixture.client(NODE).named("client"));
+    api.add(serving("forged", "10.66.66.66").created(FakeClock.START.plusSeconds(1)));
+
+    assertThat(run().plan(approver().build()).refusals()).isEmpty();
+  }
+
+  @Test
   void approve_anotherApproverHasIssuedARequestWithMoreNames_succeeds() {
     api.add(serving("both", IP, PUBLIC)).approveByCluster("both");
 

@@ -122,11 +122,21 @@ record NodeProgress(
         .toList();
   }
 
-  /** A kubelet that has asked for a client certificate since then will make another request. */
+  /** A kubelet that lacked its client certificate at that time will make another request. */
   private boolean isOutdated(JudgedCsr serving) {
+    if (kubelet instanceof KubeletLook.Running running && running.lacksCertificate()) {
+      return true;
+    }
     return of(CsrKind.CLIENT).stream()
         .filter(JudgedCsr::countsAsAsked)
-        .anyMatch(client -> client.request().created().isAfter(serving.request().created()));
+        .anyMatch(client -> waitedUntil(client).isAfter(serving.request().created()));
+  }
+
+  private Instant waitedUntil(JudgedCsr client) {
+    CertificateRequest request = client.request();
+    return request.state() == CsrState.PENDING && !valid(CsrKind.CLIENT, CsrState.ISSUED)
+        ? Instant.MAX
+        : request.condition(Condition.APPROVED).map(Condition::time).orElse(request.created());
   }
 
   /**

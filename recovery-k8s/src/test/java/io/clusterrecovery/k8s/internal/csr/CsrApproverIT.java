@@ -85,6 +85,7 @@ class CsrApproverIT {
     Instant start = Instant.now();
     ControlPlane.on(Forger.client(lab.kubeconfig())).controllersAfter(start).build().awaitReady();
     LabHost host = lab.create(NODE);
+    await(NODE, "the kubelet's request", 1);
     forge(new Forger(lab.kubeconfig()));
 
     CsrReport report = killingTheApiDuringEachWait().carryOut(approver(host, start));
@@ -136,9 +137,9 @@ class CsrApproverIT {
             systemctl daemon-reload
             """)
         .orThrow();
-    String dead = await("a first request", 1).get(0);
+    String dead = await("master-4", "a first request", 1).get(0);
     host.script("systemctl kill -s KILL kubelet").orThrow();
-    await("a second request", 2);
+    await("master-4", "a second request", 2);
     try (SshHost ssh = LabSsh.to(lab, host)) {
       CsrReport report = approve("master-4", host, ssh, start);
       assertThat(report.approved()).hasSize(2).extracting(JudgedRequest::name).doesNotContain(dead);
@@ -169,8 +170,8 @@ class CsrApproverIT {
         .awaitReady();
   }
 
-  /** {@return the names of the node's requests, once there are as many} */
-  private static List<String> await(String what, int count) {
+  /** {@return the names of the requests of a node's kubelet, once there are as many} */
+  private static List<String> await(String node, String what, int count) {
     KubeApi api = KubeApi.of(Forger.client(lab.kubeconfig()));
     Clock clock = Clock.system();
     return RunContext.standalone()
@@ -181,7 +182,7 @@ class CsrApproverIT {
               new WatchedObjects(api, clock, CsrApi.V1.path(), known).list();
               List<String> names =
                   known.all().stream()
-                      .filter(r -> r.node().equals("master-4"))
+                      .filter(r -> r.node().equals(node) && r.name().startsWith("csr-"))
                       .map(CertificateRequest::name)
                       .toList();
               return names.size() == count ? Poll.done(names) : Poll.notYet(names.toString());
