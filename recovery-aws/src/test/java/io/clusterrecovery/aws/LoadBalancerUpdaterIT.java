@@ -180,6 +180,9 @@ class LoadBalancerUpdaterIT {
   @Test
   void update_drainTakesTooLong_timesOutNamingWhatDrains() throws IOException {
     masters.serve(NEW, PORT);
+    // The SDK waits only for a target that serves, and not if it knows that the delay is longer.
+    masters.serve(LOST, PORT);
+    aws.faults().deny("elasticloadbalancing:DescribeTargetGroupAttributes");
     LoadBalancerUpdater updater = wanted(b -> b.drainedLimit(Duration.ofSeconds(2)));
 
     assertThatThrownBy(() -> run().carryOut(updater))
