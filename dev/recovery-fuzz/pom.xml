@@ -41,7 +41,7 @@
     </dependency>
     <dependency>
       <groupId>io.clusterrecovery</groupId>
-      <artifactId>recovery-cli</artifactId>
+      <artifactId>recovery-site</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

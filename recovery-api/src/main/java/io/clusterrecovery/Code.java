@@ -191,5 +191,9 @@ public enum Code {
   /** A step of the caller refused. */
   STEP_REFUSED,
   /** An error without its own code; see its cause. */
-  UNEXPECTED
+  UNEXPECTED,
+  /** etcd cannot start with a member's data. */
+  DATA_DAMAGED,
+  /** The SDK has no remedy for this platform. */
+  PLATFORM_UNSUPPORTED
 }

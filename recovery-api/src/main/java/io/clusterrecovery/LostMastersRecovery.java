@@ -48,7 +48,16 @@ public final class LostMastersRecovery<R> {
 
   /** {@return a builder of a recovery that starts with this restore} */
   public static <R> LostMastersRecoveryBuilder<R> restoring(RecoveryStep<R> restore) {
-    return new LostMastersRecoveryBuilder<>(requireNonNull(restore, "restore"));
+    return new LostMastersRecoveryBuilder<>(
+        RecoveryPart.RESTORE.title(), requireNonNull(restore, "restore"));
+  }
+
+  /**
+   * {@return a builder of a recovery that starts with another step than a restore, such as the
+   * removal of a member} The step has the name of its operation.
+   */
+  public static <R> LostMastersRecoveryBuilder<R> startingWith(RecoveryStep<R> first) {
+    return new LostMastersRecoveryBuilder<>(first.operation(), first);
   }
 
   /**

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result of the restore
  */
 public final class LostMastersRecoveryBuilder<R> {
+  private final String firstStep;
   private final RecoveryStep<R> restore;
   private final List<RecoveryStep<?>> checks = new ArrayList<>();
   private final List<RecoveryStep<?>> releaseLooks = new ArrayList<>();
@@ -37,7 +38,8 @@ public final class LostMastersRecoveryBuilder<R> {
   private @Nullable List<String> names;
   private @Nullable TargetPool balancer;
 
-  LostMastersRecoveryBuilder(RecoveryStep<R> restore) {
+  LostMastersRecoveryBuilder(String firstStep, RecoveryStep<R> restore) {
+    this.firstStep = firstStep;
     this.restore = restore;
   }
 
@@ -190,6 +192,7 @@ public final class LostMastersRecoveryBuilder<R> {
   public LostMastersRecovery<R> build() {
     RecoverySettings<R> settings =
         new RecoverySettings<>(
+            firstStep,
             restore,
             survivors == null ? List.of() : survivors,
             lost == null ? List.of() : lost,

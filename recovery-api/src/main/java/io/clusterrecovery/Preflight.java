@@ -1,5 +1,8 @@
 package io.clusterrecovery;
 
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.internal.preflight.CertificateUse;
 import io.clusterrecovery.internal.preflight.ClockRules;
 import io.clusterrecovery.internal.preflight.PreflightRules;
 import io.clusterrecovery.internal.preflight.PreflightScript;
@@ -12,6 +15,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +34,10 @@ import org.jspecify.annotations.Nullable;
  *       exist yet. Too little free space is a problem, and so is a file system that is not
  *       writable.
  *   <li>A missing tool of {@link Builder#needs} is a problem. Other tools are only listed.
- *   <li>An expired certificate is a problem, measured by the clock of its host. A certificate that
- *       expires within {@link Builder#certificatesFor} is a warning. In a bundle of authorities,
- *       only the certificate that is valid longest counts.
+ *   <li>An expired certificate is a problem, measured by the clock of its host. In the usual
+ *       places, one that no setting on the host names is only a warning. A certificate that expires
+ *       within {@link Builder#certificatesFor} is a warning. In a bundle of authorities, only the
+ *       certificate that is valid longest counts.
  * </ol>
  *
  * <p>Changes nothing, and is safe to run at any time. As a {@link RecoveryStep} it refuses if there
@@ -109,8 +114,20 @@ public final class Preflight implements RecoveryStep<PreflightReport> {
 
   private PreflightReport look(RunContext run) {
     PreflightScript script = new PreflightScript(wants, certificates, run.clock());
-    FleetResult<HostState> seen = fleet.observe("preflight", script::look);
-    return PreflightRules.report(seen, wants, run.clock().now());
+    Map<String, RemoteHost> hosts = new ConcurrentHashMap<>();
+    FleetResult<HostState> seen =
+        fleet.observe(
+            "preflight",
+            host -> {
+              hosts.put(host.name(), host);
+              return script.look(host);
+            });
+    boolean named = !certificates.equals(PreflightScript.USUAL_PLACES);
+    return PreflightRules.report(
+        seen,
+        wants,
+        run.clock().now(),
+        (host, path) -> named || CertificateUse.isPossible(requireNonNull(hosts.get(host)), path));
   }
 
   @Override

@@ -20,12 +20,13 @@ final class RecipeWriter<R> {
 
   private final RecoverySettings<R> recovery;
   private final Runbook.Builder book;
-  private final StepRef<R> restored = new StepRef<>(RecoveryPart.RESTORE.title());
+  private final StepRef<R> restored;
   private @Nullable StepRef<List<Master>> masters;
 
   RecipeWriter(RecoverySettings<R> recovery, Runbook.Builder book) {
     this.recovery = recovery;
     this.book = book;
+    this.restored = new StepRef<>(recovery.firstStep());
   }
 
   void write() {

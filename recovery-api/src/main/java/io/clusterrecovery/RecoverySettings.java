@@ -9,6 +9,7 @@ import java.util.function.Function;
 /**
  * What a recovery is made of.
  *
+ * @param firstStep the name of the restore's step
  * @param checks looks of the caller's own before the first change
  * @param releaseLooks looks of the caller's own while controllers wait
  * @param parts how to build those parts that any step can be
@@ -17,6 +18,7 @@ import java.util.function.Function;
  *     their addresses
  */
 record RecoverySettings<R>(
+    String firstStep,
     RecoveryStep<R> restore,
     List<Master> survivors,
     List<Master> lost,

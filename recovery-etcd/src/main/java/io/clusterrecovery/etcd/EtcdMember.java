@@ -6,6 +6,8 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.growth.MembershipObserver;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import java.net.URI;
 import java.util.List;
@@ -52,6 +54,15 @@ public record EtcdMember(
           "Check that this host is a master, and that its etcd has data.");
     }
     return data.members();
+  }
+
+  /**
+   * {@return the members that a running etcd lists} Needs no quorum, and changes nothing.
+   *
+   * @throws RefusedException if no endpoint answers
+   */
+  public static List<EtcdMember> listedBy(EtcdCluster cluster) {
+    return new MembershipObserver(EtcdEndpoints.of(cluster)).members();
   }
 
   /** {@return whether it has ever started} */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
@@ -16,6 +17,7 @@ import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmEnd;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmJob;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmStart;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -108,6 +110,11 @@ public final class KubeadmJoin implements MemberStarter {
   @Override
   public Start prepareStart(JoiningMember member, RunContext run, Plan.Builder plan) {
     return KubeadmStart.prepare(member, source, dataDirectory, run, plan);
+  }
+
+  @Override
+  public List<Refusal> check(String name, RemoteHost host) {
+    return KubeadmStart.check(name, host);
   }
 
   @Override

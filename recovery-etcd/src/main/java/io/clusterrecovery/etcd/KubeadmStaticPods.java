@@ -5,24 +5,32 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletPod;
+import io.clusterrecovery.etcd.internal.platform.staticpod.ManifestCopies;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodCaches;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodFence;
+import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodJoin;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodOwnData;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRestart;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRestore;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRules;
+import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodService;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodUndo;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Order;
 
 /**
  * etcd run by the kubelet from {@code etcd.yaml}, beside API server, controller manager and
@@ -33,8 +41,8 @@ import java.util.function.Consumer;
  * place until the restored data is ready:
  *
  * <ol>
- *   <li>copies the tool given with {@link #tools}, if any, and the snapshot to {@code
- *       /var/lib/cluster-recovery/RUN}, digests compared;
+ *   <li>copies the snapshot, and {@code etcdutl} from {@link #tools} or else, if the host has none,
+ *       from etcd's image, to {@code /var/lib/cluster-recovery/RUN}, digests compared;
  *   <li>restores it aside, with a fresh token and, where the tool can, with revisions raised a
  *       billion above any that was seen, and marked compacted, so that no watch goes on with an
  *       older cache; removes the tool again;
@@ -65,7 +73,8 @@ import java.util.function.Consumer;
  *       for a container of etcd with another id than the forced one.
  * </ol>
  */
-public final class KubeadmStaticPods implements RestoreMethod {
+public final class KubeadmStaticPods extends SupervisedEtcd
+    implements RestoreMethod, MemberStarter {
   private final Optional<Path> tools;
 
   private KubeadmStaticPods(Optional<Path> tools) {
@@ -112,14 +121,16 @@ public final class KubeadmStaticPods implements RestoreMethod {
   private static boolean isRefused(
       RemoteHost host, StaticPodFiles files, String memberName, Plan.Builder plan) {
     boolean kubelet = SystemdUnit.of(host, "kubelet").exists();
-    List<Refusal> refusals = StaticPodRules.refusals(host.name(), files, kubelet, memberName);
+    List<Refusal> refusals =
+        new ArrayList<>(StaticPodRules.refusals(host.name(), files, kubelet, memberName));
+    refusals.addAll(ManifestCopies.refusals(host, files.folder()));
     refusals.forEach(plan::refuse);
     return !refusals.isEmpty();
   }
 
   @Override
   public Optional<String> dataDirectory(RemoteHost host) {
-    return StaticPodFiles.of(host, "/nonexistent").etcd().flatMap(StaticPodRules::dataDir);
+    return StaticPodService.files(host).etcd().flatMap(StaticPodRules::dataDir);
   }
 
   /**
@@ -170,6 +181,7 @@ public final class KubeadmStaticPods implements RestoreMethod {
   @Override
   public Consumer<RunContext> prepareFence(RemoteHost other, RunContext run, Plan.Builder plan) {
     StaticPodFiles files = files(other, run);
+    ManifestCopies.refusals(other, files.folder()).forEach(plan::refuse);
     if (files.etcd().isEmpty()) {
       EtcdProcesses.refuseAny(other, this, plan);
     }
@@ -192,6 +204,28 @@ public final class KubeadmStaticPods implements RestoreMethod {
   public Undo prepareUndo(RemoteHost host, RunId undone, RunContext run, Plan.Builder plan) {
     StaticPodFiles files = StaticPodFiles.of(host, RunFolder.of(undone));
     return StaticPodUndo.prepare(host, undone, files, plan);
+  }
+
+  /**
+   * Lets etcd join again on a host that has been a master of this cluster, such as one that a
+   * restore has fenced. Its old data is moved aside, and its manifest gets the flags for the join.
+   * The other manifests go back when the member votes. For an empty host, use {@link KubeadmJoin}.
+   */
+  @Override
+  public Start prepareStart(JoiningMember member, RunContext run, Plan.Builder plan) {
+    return StaticPodJoin.prepare(member, run, plan);
+  }
+
+  @Override
+  public List<Refusal> check(String name, RemoteHost host) {
+    Plan.Builder plan = Plan.of("check", host.name());
+    isRefused(host, StaticPodService.files(host), name, plan);
+    return plan.build().refusals();
+  }
+
+  @Override
+  EtcdService service() {
+    return new StaticPodService();
   }
 
   private static StaticPodFiles files(RemoteHost host, RunContext run) {

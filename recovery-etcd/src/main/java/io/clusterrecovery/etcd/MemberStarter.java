@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import java.net.URI;
@@ -34,6 +35,17 @@ public interface MemberStarter {
    */
   default boolean addsMember() {
     return false;
+  }
+
+  /**
+   * {@return what keeps a host from joining, as far as that is known without the cluster} A whole
+   * recovery asks before its first change, and again when it is resumed: so a host that this
+   * starter has begun to join must pass. Changes nothing. The default implementation finds nothing.
+   *
+   * @param name the name of the new member
+   */
+  default List<Refusal> check(String name, RemoteHost host) {
+    return List.of();
   }
 
   /**

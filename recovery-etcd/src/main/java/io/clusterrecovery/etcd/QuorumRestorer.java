@@ -10,7 +10,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
+import io.clusterrecovery.etcd.internal.hold.ControllerReleases;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.RestorePlanner;
 import io.clusterrecovery.etcd.internal.restore.RestoreRollback;
@@ -102,7 +102,7 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
 
   @Override
   public RecoveryStep<Boolean> releasing() {
-    return new ControllerRelease(settings.survivor());
+    return new ControllerReleases(settings.apiHosts());
   }
 
   /**

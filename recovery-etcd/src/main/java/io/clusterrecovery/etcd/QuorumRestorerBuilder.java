@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.OldMembers;
+import io.clusterrecovery.etcd.internal.restore.RestoreKind;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
@@ -53,6 +54,10 @@ public final class QuorumRestorerBuilder {
   private @Nullable EtcdCluster etcd;
   private @Nullable Path snapshot;
   private boolean ownData;
+  private boolean databaseCopy;
+  private boolean rewind;
+  private boolean damageRequired;
+  private final List<RemoteHost> apiHosts = new ArrayList<>();
   private @Nullable String memberName;
   private @Nullable URI peerUrl;
   private @Nullable RestoreMethod method;
@@ -79,6 +84,52 @@ public final class QuorumRestorerBuilder {
    */
   public QuorumRestorerBuilder fromOwnData() {
     this.ownData = true;
+    return this;
+  }
+
+  /**
+   * Restores from a copy of the survivor's database, where {@link #fromOwnData} is refused: its log
+   * is damaged, or its version of etcd breaks data with {@code --force-new-cluster}. The SDK stops
+   * etcd, checks the copy's pages on this machine, and bumps revisions. Writes that were only in
+   * the log are lost. A damaged survivor is refused if another voter has sound data. Under systemd
+   * and with kubeadm only.
+   */
+  public QuorumRestorerBuilder fromDatabaseCopy() {
+    this.databaseCopy = true;
+    return this;
+  }
+
+  /**
+   * Takes a cluster back to the snapshot although it works. This loses acknowledged writes, and
+   * takes quorum away. The SDK prepares the restored data, stops the API servers, saves a snapshot,
+   * and fences every member; then it proves that quorum is lost, as in any restore. Give each other
+   * member with {@link #memberHost}. {@link QuorumRestorer#rollback()} starts all members again.
+   * Under systemd and with kubeadm only. Shown in plan and report.
+   */
+  public QuorumRestorerBuilder rewind() {
+    this.rewind = true;
+    return this;
+  }
+
+  /**
+   * Refuses while a majority of the voters has sound data, also if etcd is stopped on them: a start
+   * loses nothing. Without this, a member that is stopped on its {@link #memberHost} counts as
+   * lost.
+   */
+  public QuorumRestorerBuilder requireDamage() {
+    this.damageRequired = true;
+    return this;
+  }
+
+  /**
+   * Gives the host of an API server, where etcd has hosts of its own; may be called for each of
+   * them. The SDK checks the encryption keys, holds the controllers and restarts the API server on
+   * these hosts. By default it does that on the survivor.
+   *
+   * @param host the host; the caller closes it
+   */
+  public QuorumRestorerBuilder apiHost(RemoteHost host) {
+    apiHosts.add(requireNonNull(host, "host"));
     return this;
   }
 
@@ -185,8 +236,9 @@ public final class QuorumRestorerBuilder {
   }
 
   /**
-   * Tells witnesses on which host a member is. By default they get the member's own name, and the
-   * addresses in its URLs.
+   * Tells on which host a member is. By default witnesses get the member's own name, and the
+   * addresses in its URLs. If the cluster does not know the name, it stands for the member without
+   * a name at that address, or for none.
    *
    * @param name the member's name, or its id if it has none
    * @throws IllegalArgumentException if that member's host was given already
@@ -334,7 +386,14 @@ public final class QuorumRestorerBuilder {
    */
   public QuorumRestorer build() {
     SetOnce.required("etcd(cluster)", etcd);
-    if (ownData == (snapshot != null)) {
+    if (databaseCopy && (ownData || snapshot != null)) {
+      throw new IllegalStateException(
+          "fromDatabaseCopy() is a source of its own: call neither fromSnapshot(file) nor fromOwnData() with it");
+    }
+    if (rewind && snapshot == null) {
+      throw new IllegalStateException("rewind() needs fromSnapshot(file)");
+    }
+    if (!databaseCopy && ownData == (snapshot != null)) {
       throw new IllegalStateException(
           ownData
               ? "fromSnapshot(file) and fromOwnData() were both called: call only one of them"
@@ -368,7 +427,10 @@ public final class QuorumRestorerBuilder {
             oldMembersWatch,
             safetyFolder == null ? defaultFolder() : safetyFolder,
             withoutSafetySnapshots,
-            healthyLimit),
+            healthyLimit,
+            new RestoreKind(rewind, databaseCopy, damageRequired),
+            SupervisedEtcd.serviceOf(requireNonNull(method)),
+            apiHosts.isEmpty() ? List.of(survivor) : List.copyOf(apiHosts)),
         holdPolicy,
         false);
   }

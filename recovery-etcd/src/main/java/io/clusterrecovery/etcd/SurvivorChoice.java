@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.Concurrently;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorObserver;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorRules;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.nio.file.Path;
 import java.util.ArrayList;

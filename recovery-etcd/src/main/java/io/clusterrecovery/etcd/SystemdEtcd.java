@@ -1,9 +1,13 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
@@ -13,6 +17,7 @@ import io.clusterrecovery.etcd.internal.platform.systemd.SystemdFence;
 import io.clusterrecovery.etcd.internal.platform.systemd.SystemdJoin;
 import io.clusterrecovery.etcd.internal.platform.systemd.SystemdOwnData;
 import io.clusterrecovery.etcd.internal.platform.systemd.SystemdRestore;
+import io.clusterrecovery.etcd.internal.platform.systemd.SystemdService;
 import io.clusterrecovery.etcd.internal.platform.systemd.SystemdUndo;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import java.nio.file.Path;
@@ -21,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 
 /**
  * etcd run by systemd, as kubespray, packages of distributions and many hand-made clusters have it.
@@ -56,7 +62,7 @@ import java.util.stream.Stream;
  *       starts etcd.
  * </ol>
  */
-public final class SystemdEtcd implements RestoreMethod, MemberStarter {
+public final class SystemdEtcd extends SupervisedEtcd implements RestoreMethod, MemberStarter {
   private final String unit;
   private final List<String> restarting;
   private final Optional<Path> tools;
@@ -184,6 +190,16 @@ public final class SystemdEtcd implements RestoreMethod, MemberStarter {
   @Override
   public Start prepareStart(JoiningMember member, RunContext run, Plan.Builder plan) {
     return SystemdJoin.prepare(unit, restarting, member, run, plan);
+  }
+
+  @Override
+  public List<Refusal> check(String name, RemoteHost host) {
+    return SystemdJoin.check(unit, name, host);
+  }
+
+  @Override
+  EtcdService service() {
+    return new SystemdService(unit);
   }
 
   @Override

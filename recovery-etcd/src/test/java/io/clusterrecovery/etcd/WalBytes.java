@@ -3,6 +3,10 @@ package io.clusterrecovery.etcd;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.CRC32C;
 
 /** Files of etcd's write-ahead log, byte by byte. */
 public final class WalBytes {
@@ -27,6 +31,37 @@ public final class WalBytes {
       bytes.writeBytes(data);
     }
     return bytes.toByteArray();
+  }
+
+  /**
+   * {@return a file of records with their running checksums; each record is a type and its data}
+   */
+  public static byte[] checked(List<Map.Entry<Integer, byte[]>> records) {
+    CRC32C crc = new CRC32C();
+    List<byte[]> framed = new ArrayList<>();
+    for (Map.Entry<Integer, byte[]> record : records) {
+      crc.update(record.getValue());
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      number(bytes, 1, record.getKey());
+      number(bytes, 2, crc.getValue());
+      // The length of field 3, whose wire type is 2.
+      ByteArrayOutputStream length = new ByteArrayOutputStream();
+      number(length, 3, record.getValue().length);
+      byte[] head = length.toByteArray();
+      head[0] |= 2;
+      bytes.writeBytes(head);
+      bytes.writeBytes(record.getValue());
+      framed.add(
+          ByteBuffer.allocate(Long.BYTES + bytes.size())
+              .order(ByteOrder.LITTLE_ENDIAN)
+              .putLong(bytes.size())
+              .put(bytes.toByteArray())
+              .array());
+    }
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    framed.forEach(file::writeBytes);
+    file.writeBytes(new byte[1024]);
+    return file.toByteArray();
   }
 
   /** Each record is padded to eight bytes, which its length tells. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
@@ -62,26 +63,28 @@ public final class ReleaseCheck implements RecoveryStep<List<String>> {
     return new Prepared<>(plan.build(), acting -> List.copyOf(found));
   }
 
-  /** A login without this right must not keep anybody from a recovery. */
+  /**
+   * A login without this right must not keep anybody from a recovery. A server that has just
+   * started denies everybody; {@link ApiCalls} waits for that to pass.
+   */
   private List<String> seen(RunContext run, String kind, Supplier<List<String>> look) {
-    return new ApiCalls(api, run).read("look at " + kind, () -> readable(kind, look));
+    try {
+      return shortened(kind, new ApiCalls(api, run).read("look at " + kind, look));
+    } catch (RecoveryException e) {
+      if (e.getCause() instanceof ApiFailure denied && denied.status() == 403) {
+        return List.of("%s were not looked at: %s".formatted(kind, denied.said()));
+      }
+      throw e;
+    }
   }
 
-  private static List<String> readable(String kind, Supplier<List<String>> look) {
-    try {
-      List<String> found = look.get();
-      if (found.size() <= SHOWN) {
-        return found;
-      }
-      List<String> first = new ArrayList<>(found.subList(0, SHOWN));
-      first.add("%s more of these %s".formatted(found.size() - SHOWN, kind));
-      return first;
-    } catch (ApiFailure e) {
-      if (e.status() != 403) {
-        throw e;
-      }
-      return List.of("%s were not looked at: %s".formatted(kind, e.said()));
+  private static List<String> shortened(String kind, List<String> found) {
+    if (found.size() <= SHOWN) {
+      return found;
     }
+    List<String> first = new ArrayList<>(found.subList(0, SHOWN));
+    first.add("%s more of these %s".formatted(found.size() - SHOWN, kind));
+    return first;
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.drill.RecoveryRunner.Survived;
+import io.clusterrecovery.drill.outages.OutageDrill;
 import io.clusterrecovery.drill.processes.ProcessDrill;
 import io.clusterrecovery.examples.LibraryLogs;
 import io.clusterrecovery.testkit.Lab;
@@ -66,6 +67,13 @@ public final class Drill {
     } catch (IllegalArgumentException e) {
       out.println("drill: " + FailureText.of(e) + "; bin/drill --help has the options");
       return Exit.USAGE.status();
+    }
+    DrillArguments typed = DrillArguments.parse(arguments);
+    if (!typed.outages.isEmpty()) {
+      return (OutageDrill.run(typed.outages, typed.reportFolder(), out)
+              ? Exit.HELD
+              : Exit.CHECK_FAILED)
+          .status();
     }
     String stop = options.stop();
     return (stop == null ? new Drill(options, out).wanted() : stop(stop, out)).status();

@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill;
 
+import io.clusterrecovery.drill.outages.OutageDrill;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Option;
       "       bin/drill [...] --kill-at POINT... [--begun-by DIR]",
       "       bin/drill [...] --kill-at all [--shard I/N] [--per-drill N]",
       "       bin/drill [--platform NAME] [--from SOURCE] --list-points",
+      "       bin/drill --outage NAME,...|all [--report DIR]",
       "       bin/drill --stop ID|all",
       "       bin/drill --processes [--etcd VERSION] [--report DIR] [--quiet]",
       "       bin/drill --clusters N [--labs M] [--kills K] [--seed S]",
@@ -55,7 +57,8 @@ public final class DrillArguments {
           "--shard",
           "--per-drill",
           "--continue",
-          "--list-points");
+          "--list-points",
+          "--outage");
   private static final List<String> OF_MANY =
       List.of("--clusters", "--labs", "--kills", "--seed", "--simulated");
   private static final String EXIT_STATUS =
@@ -144,6 +147,14 @@ public final class DrillArguments {
       description = "N clusters in memory: prints what they take of Temporal and of a worker")
   boolean simulated;
 
+  @Option(
+      names = "--outage",
+      split = ",",
+      paramLabel = "NAME",
+      description =
+          "break a lab in this way, run 'recover diagnose', type what it prints, and check the result; see below")
+  List<String> outages = new ArrayList<>();
+
   @Option(names = "--keep", description = "leave the lab up, and print lab=ID")
   boolean keep;
 
@@ -223,6 +234,11 @@ public final class DrillArguments {
     CommandLines.parse(arguments, words)
         .matchedOptions()
         .forEach(option -> arguments.given.add(option.longestName()));
+    OutageDrill.require(arguments.outages);
+    if (!arguments.outages.isEmpty()
+        && !List.of("--outage", "--report", "--download").containsAll(arguments.given)) {
+      throw new IllegalArgumentException("--outage takes only --report and --download");
+    }
     Optional<String> ofALab = arguments.labOption();
     if (ofALab.isPresent() && (arguments.processes || arguments.many())) {
       throw new IllegalArgumentException(ofALab.get() + " needs a lab, not plain processes");
@@ -240,6 +256,8 @@ public final class DrillArguments {
                   .formatted(each, each.description().replace("; ", ";\n" + " ".repeat(16))))
           .append("%16setcd %s\n".formatted("", String.join(", ", each.etcdVersions())));
     }
+    text.append("\nOutages:\n")
+        .append(String.join(" ", OutageDrill.names()).replaceAll("(.{1,76})( |$)", "  $1\n"));
     return text.append(EXIT_STATUS).toString();
   }
 

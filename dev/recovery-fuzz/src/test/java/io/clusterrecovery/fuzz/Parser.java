@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunbookPlan;
-import io.clusterrecovery.cli.site.SiteFile;
-import io.clusterrecovery.cli.site.SiteFileException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.host.EnvironmentText;
 import io.clusterrecovery.etcd.internal.host.PeerCertificate;
@@ -19,6 +17,8 @@ import io.clusterrecovery.etcd.internal.voters.LoggedChanges;
 import io.clusterrecovery.etcd.internal.voters.RaftSnapshot;
 import io.clusterrecovery.internal.journal.JournalLines;
 import io.clusterrecovery.k8s.internal.csr.Pkcs10Reader;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.ssh.internal.config.SshConfig;
 import io.clusterrecovery.ssh.internal.shell.Reply;
 import java.io.IOException;
@@ -122,10 +122,16 @@ enum Parser {
           file -> SshConfig.read("master-0", List.of(file), file.resolveSibling("home"), Map.of()));
     }
   },
-  SITE(Set.of(SiteFileException.class)) {
+  SITE(Set.of(InvalidSiteException.class)) {
     @Override
     void read(byte[] input) throws IOException {
-      inFile(input, SiteFile::read);
+      inFile(
+          input,
+          file -> {
+            try (ClusterDescription cluster = ClusterDescription.read(file)) {
+              return cluster.hosts();
+            }
+          });
     }
   },
   JOURNAL(Set.of()) {

@@ -1,14 +1,9 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.OwnerOnly;
-import io.clusterrecovery.cli.platform.CliPlatform;
-import io.clusterrecovery.cli.platform.CliPlatforms;
-import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.ssh.SshHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,7 +37,7 @@ final class InitCommand implements Callable<Integer> {
     if (file != null && Files.exists(file)) {
       throw new IllegalArgumentException(file + " exists already; name another file");
     }
-    String text = describe();
+    String text = ssh.reader().siteFile(target);
     if (file == null) {
       Output.escaping(command.commandLine().getOut()).printf("%s", text);
     } else {
@@ -54,14 +49,5 @@ final class InitCommand implements Callable<Integer> {
           .println("Written to %s. Read it, and fill in what it lacks.".formatted(file));
     }
     return 0;
-  }
-
-  private String describe() {
-    try (SshHost host = ssh.host(target)) {
-      CliPlatform platform = CliPlatforms.on(host).orElseThrow(() -> UnknownMaster.of(host));
-      List<EtcdMember> members = EtcdMember.listedOn(host, platform.method());
-      MasterLook look = MasterLook.at(host, platform.kubeconfig());
-      return new NewSiteFile(target, host, ssh, platform, members, look).text();
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.Outcome;
 import io.clusterrecovery.RunbookPlan;
 import picocli.CommandLine.Option;
 
@@ -11,6 +12,17 @@ final class PlanDetail {
   boolean verbose;
 
   String of(RunbookPlan plan) {
-    return verbose ? plan.details() : plan.toString();
+    return OptionWords.of(verbose ? plan.details() : plan.toString());
+  }
+
+  /** Prints a plan that nobody is asked about, and returns the exit status. */
+  int show(RunbookPlan plan, Output output) {
+    if (output.json) {
+      output.out().println(plan.toJson());
+    } else {
+      output.out().println(of(plan));
+      Acceptance.tell(plan, output.out());
+    }
+    return plan.refusals().isEmpty() ? 0 : Outcome.REFUSED.exitStatus();
   }
 }

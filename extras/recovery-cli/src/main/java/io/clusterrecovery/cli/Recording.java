@@ -24,6 +24,7 @@ final class Recording {
   private final Output output;
   private final boolean interactive;
   private boolean reported;
+  private boolean released;
 
   /** The two runbooks that a stored run can have. */
   enum Part {
@@ -121,7 +122,7 @@ final class Recording {
 
   /** Shows a report, and returns the exit status. */
   int show(Report report) {
-    output.out().println(output.json ? report.toJson() : report);
+    output.out().println(output.json ? report.toJson() : OptionWords.of(report.toString()));
     if (output.json) {
       tell(report.remaining());
     }
@@ -175,10 +176,14 @@ final class Recording {
 
   /** The plan was accepted as a whole. Only the controllers wait for another word. */
   private boolean confirms(String step, Change change) {
-    return !change.id().startsWith(RELEASE)
-        || Terminal.agrees(
+    if (!change.id().startsWith(RELEASE) || released) {
+      return true;
+    }
+    released =
+        Terminal.agrees(
             "The controllers wait. Create again what the restored state lacks.\n"
                 + "Type yes to let the controllers act on the restored state: ");
+    return released;
   }
 
   private void tellInterrupted(StoredRun run, Part part) {

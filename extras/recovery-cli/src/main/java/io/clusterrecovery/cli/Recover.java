@@ -26,7 +26,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
     name = "recover",
     description = {
-      "Bring a Kubernetes or OpenShift control plane back after most of its masters are lost.",
+      "Bring a Kubernetes or OpenShift control plane back. Start with 'recover diagnose HOST'.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -34,22 +34,29 @@ import picocli.CommandLine.ScopeType;
     versionProvider = Recover.Version.class,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
+      DiagnoseCommand.class,
+      PlanCommand.class,
+      RunCommand.class,
+      ReplaceCommand.class,
+      AddCommand.class,
+      RemoveCommand.class,
+      RenewCommand.class,
+      RewindCommand.class,
+      ResumeCommand.class,
+      RollbackCommand.class,
+      ReportCommand.class,
       InspectCommand.class,
       DiffCommand.class,
       SurvivorsCommand.class,
       InitCommand.class,
-      PlanCommand.class,
-      RunCommand.class,
-      ResumeCommand.class,
-      RollbackCommand.class,
-      ReportCommand.class,
       GenerateCompletion.class,
       HelpCommand.class
     },
     footerHeading = "%nExit status:%n",
     footer = {
-      "  0 done, 2 wrong usage or site file, 3 no suitable Java, 4 refused and nothing",
-      "  changed, 5 a step failed or timed out, 130 interrupted"
+      "  0 done, 1 diagnose has found something, 2 wrong usage or site file, 3 no",
+      "  suitable Java, 4 refused and nothing changed, 5 a step failed or timed out,",
+      "  130 interrupted"
     })
 public final class Recover {
   private static final int WIDTH = 80;
@@ -74,6 +81,9 @@ public final class Recover {
   static CommandLine commandLine(Path folder) {
     CommandLine command = new CommandLine(new Recover());
     command.registerConverter(Path.class, text -> folder.resolve(OptionValues.path(text)));
+    command.registerConverter(
+        SiteArgument.class,
+        text -> new SiteArgument(text, folder.resolve(OptionValues.path(text))));
     command.registerConverter(Duration.class, OptionValues::duration);
     command.setUsageHelpWidth(WIDTH);
     command.setParameterExceptionHandler((e, arguments) -> usage(e));
@@ -102,7 +112,7 @@ public final class Recover {
     if (e instanceof SiteFileException
         || e instanceof IllegalArgumentException
         || e instanceof IllegalStateException) {
-      err.println("recover: " + FailureText.of(e));
+      err.println("recover: " + OptionWords.of(FailureText.of(e)));
       return ExitCode.USAGE;
     }
     if (e instanceof RefusedException refused) {
@@ -124,7 +134,7 @@ public final class Recover {
   private static void print(List<Refusal> reasons, Outcome outcome, CommandLine command) {
     for (Refusal reason : reasons) {
       command.getErr().println(Printable.line(reason.code() + ": " + reason.found()));
-      command.getErr().println(Printable.line("Next: " + reason.next()));
+      command.getErr().println(Printable.line("Next: " + OptionWords.of(reason.next())));
     }
     if (command.getParseResult().matchedOptionValue("--json", false)) {
       command.getOut().println(Facts.json(new Failure(outcome, reasons)));

@@ -37,7 +37,7 @@ final class ResumeCommand implements Callable<Integer> {
 
   @Option(
       names = "--new",
-      split = RecoveryOptions.COMMA,
+      split = RemedyArguments.COMMA,
       splitSynopsisLabel = ",",
       paramLabel = "NAME=ADDRESS",
       description = "Correct the new masters of the run. Name all of them.")
@@ -61,13 +61,12 @@ final class ResumeCommand implements Callable<Integer> {
   }
 
   private int resume(StoredRun run, Recording recording, boolean withPlan) throws Exception {
-    try (RecoveryAssembler recovery = StoredRunOptions.open(run, ssh, fresh)) {
+    try (StoredRemedy recovery = StoredRemedy.open(run, ssh, fresh)) {
       if (withPlan) {
         return decide(run, recovery, recording);
       }
       Report report =
-          recording.record(
-              run, Recording.Part.RECOVERY, recovery.runbook(run.journal()), Runbook::resume);
+          recording.record(run, Recording.Part.RECOVERY, recovery.runbook(), Runbook::resume);
       RecoveryException failure = report.failure();
       if (!(failure instanceof RefusedException) || !NOT_COVERED.contains(failure.code())) {
         return recording.show(run, Recording.Part.RECOVERY, report);
@@ -77,26 +76,24 @@ final class ResumeCommand implements Callable<Integer> {
         return decide(run, recovery, recording);
       }
       int status = recording.show(report);
-      offer(run, plan(run, recovery, recording), recording);
+      offer(run, plan(recovery, recording), recording);
       return status;
     }
   }
 
-  private int decide(StoredRun run, RecoveryAssembler recovery, Recording recording)
-      throws Exception {
-    RunbookPlan plan = plan(run, recovery, recording);
+  private int decide(StoredRun run, StoredRemedy recovery, Recording recording) throws Exception {
+    RunbookPlan plan = plan(recovery, recording);
     return recording.decide(
         plan, detail, acceptance, () -> carryOut(run, recovery, recording, plan));
   }
 
-  private int carryOut(
-      StoredRun run, RecoveryAssembler recovery, Recording recording, RunbookPlan plan)
+  private int carryOut(StoredRun run, StoredRemedy recovery, Recording recording, RunbookPlan plan)
       throws IOException {
     if (!fresh.isEmpty()) {
       run.correctNewMasters(fresh);
     }
     return recording.of(
-        run, Recording.Part.RECOVERY, recovery.runbook(run.journal()), book -> book.resume(plan));
+        run, Recording.Part.RECOVERY, recovery.runbook(), book -> book.resume(plan));
   }
 
   /** Without a terminal, the person accepts the plan with another command. */
@@ -113,8 +110,8 @@ final class ResumeCommand implements Callable<Integer> {
     }
   }
 
-  private static RunbookPlan plan(StoredRun run, RecoveryAssembler recovery, Recording recording) {
-    return recording.asking(recovery.runbook(run.journal())).build().planResume();
+  private static RunbookPlan plan(StoredRemedy recovery, Recording recording) {
+    return recording.asking(recovery.runbook()).build().planResume();
   }
 
   private static RefusedException ended(StoredRun run, String how) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "rollback",
     description = {
-      "Put back what the restore of a run has replaced: etcd's old data, without quorum.",
+      "Put back what the restore of a run has replaced: etcd's old data. After a rewind, all members start again.",
       "Shows the plan and asks before it changes anything."
     })
 final class RollbackCommand implements Callable<Integer> {
@@ -37,7 +37,7 @@ final class RollbackCommand implements Callable<Integer> {
   }
 
   private int rollBack(StoredRun run, Recording recording) throws Exception {
-    try (RecoveryAssembler recovery = StoredRunOptions.openWithoutNewMasters(run, ssh)) {
+    try (StoredRemedy recovery = StoredRemedy.openForRollback(run, ssh)) {
       Runbook.Builder book =
           Runbook.named("roll back " + run.name()).journal(run.undoing()).undoing(run.journal());
       if (takeOver != null) {

@@ -33,13 +33,14 @@ record StoredRun(Path folder) {
   private static final String ASKED = "asked.properties";
   private static final String NEW_MASTERS = "new-masters";
   private static final String SITE = "site";
+  private static final String REJOIN = "rejoin";
   private static final String FOLDER = "folder";
   private static final String ARGUMENT = "argument.";
 
   /**
    * What was asked for.
    *
-   * @param arguments those of {@code recover run}
+   * @param arguments those of {@code recover}
    * @param folder where it was typed; relative paths are seen from there
    * @param site the site file as it was given
    */
@@ -55,21 +56,25 @@ record StoredRun(Path folder) {
     return base.resolve("cluster-recovery").resolve("runs");
   }
 
-  /** Makes a new one. The site file is copied, so that a later change does not touch this run. */
-  static StoredRun create(Path runs, Asked asked, Instant now) throws IOException {
+  /**
+   * Makes a new one. It keeps the text of the site file, so that a later change does not touch this
+   * run.
+   */
+  static StoredRun create(Path runs, Asked asked, String site, Instant now) throws IOException {
     Files.createDirectories(runs, OwnerOnly.folder(runs));
     Path folder = runs.resolve(NAME.format(now));
     Files.createDirectory(folder, OwnerOnly.folder(folder));
     StoredRun run = new StoredRun(folder);
-    Files.copy(asked.site(), run.site());
+    Files.writeString(run.site(), site);
     Properties properties = new Properties();
+    properties.setProperty(REJOIN, "yes");
     properties.setProperty(SITE, asked.site().toAbsolutePath().toString());
     properties.setProperty(FOLDER, asked.folder().toAbsolutePath().toString());
     for (int i = 0; i < asked.arguments().size(); i++) {
       properties.setProperty(ARGUMENT + i, asked.arguments().get(i));
     }
     try (Writer out = Files.newBufferedWriter(folder.resolve(ASKED))) {
-      properties.store(out, "What 'recover run' was asked for");
+      properties.store(out, "What 'recover' was asked for");
     }
     return run;
   }
@@ -110,11 +115,21 @@ record StoredRun(Path folder) {
     return String.valueOf(folder.getFileName());
   }
 
-  Asked asked() throws IOException {
+  /** {@return whether the run lets fenced masters join again; those of earlier releases do not} */
+  boolean letsMastersRejoin() throws IOException {
+    return properties().containsKey(REJOIN);
+  }
+
+  private Properties properties() throws IOException {
     Properties properties = new Properties();
     try (Reader in = new StringReader(read(folder.resolve(ASKED)))) {
       properties.load(in);
     }
+    return properties;
+  }
+
+  Asked asked() throws IOException {
+    Properties properties = properties();
     List<String> arguments = new ArrayList<>();
     for (int i = 0; properties.containsKey(ARGUMENT + i); i++) {
       arguments.add(properties.getProperty(ARGUMENT + i));

@@ -1,11 +1,10 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.cli.platform.CliPlatform;
-import io.clusterrecovery.cli.platform.CliPlatforms;
 import io.clusterrecovery.etcd.SurvivorAdvice;
 import io.clusterrecovery.etcd.SurvivorChoice;
 import io.clusterrecovery.etcd.SurvivorOption;
+import io.clusterrecovery.site.PlatformType;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +59,7 @@ final class SurvivorsCommand implements Callable<Integer> {
 
   private SurvivorChoice choice(Map<String, RemoteHost> hosts) {
     RemoteHost first = hosts.values().iterator().next();
-    CliPlatform platform = CliPlatforms.on(first).orElseThrow(() -> UnknownMaster.of(first));
+    PlatformType platform = ssh.reader().platformOf(first);
     SurvivorChoice.Builder choice = SurvivorChoice.by(platform.method());
     hosts.values().forEach(choice::candidate);
     if (snapshot != null) {

@@ -79,12 +79,12 @@ class RecoverTest {
 
   @Test
   void plan_wrongUse_saysWhatIsMissingOrValid() {
-    assertUsage("Missing required option: '--lost=MASTER'", "plan", "site.yaml", "--snapshot=s");
+    assertUsage("these masters are left: a, b, c", "plan", "site.yaml", "--snapshot=s");
     assertUsage("--snapshot", "plan", "site.yaml", "--lost=b,c");
     assertUsage("no master 'x'. Its masters: a, b, c", of("--lost=x"));
     assertUsage("these masters are left: a, b. Choose one with --survivor", of("--lost=c"));
     assertUsage("a cannot be lost and the survivor", of("--lost=a,b", "--survivor=a"));
-    assertUsage("all masters of the site file are lost", of("--lost=a,b,c"));
+    assertUsage("all masters of the site are lost", of("--lost=a,b,c"));
     assertUsage(
         "'3moons' is no time. Write it like 72h", of("--lost=b,c", "--accept-snapshot-age=3moons"));
     assertUsage(

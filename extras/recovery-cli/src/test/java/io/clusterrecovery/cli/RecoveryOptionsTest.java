@@ -3,12 +3,10 @@ package io.clusterrecovery.cli;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.mockito.Mockito.mock;
 
 import io.clusterrecovery.Master;
-import io.clusterrecovery.cli.site.SiteFile;
-import io.clusterrecovery.etcd.OpenShift4Scripts;
-import io.clusterrecovery.site.RecoverySite;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterRestore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,37 +20,15 @@ import picocli.CommandLine;
 class RecoveryOptionsTest {
   @TempDir Path folder;
 
-  /** That file can be given once. */
   @Test
-  void platform_secondFileOfABackup_isTheOneThatIsRestored() throws Exception {
-    RecoveryOptions options =
-        typed("--lost=b,c", "--snapshot=snapshot.db", "--static-resources=other/files.tar.gz");
-    OpenShift4Scripts scripts =
-        (OpenShift4Scripts)
-            options.platform(site("openshift4")).restoreMethod(mock(RecoverySite.class));
-
-    Path another = Path.of("another.tar.gz");
-    assertThatThrownBy(() -> scripts.staticResources(another))
-        .hasMessage(
-            "staticResources was already set to '%s'", folder.resolve("other/files.tar.gz"));
-  }
-
-  @Test
-  void platform_secondFileWhereBackupsHaveOne_isRefused() throws Exception {
+  void build_secondFileWhereBackupsHaveOne_isRefused() throws Exception {
     RecoveryOptions options =
         typed("--lost=b,c", "--snapshot=snapshot.db", "--static-resources=files.tar.gz");
-    SiteFile site = site("kubeadm");
-    assertThatThrownBy(() -> options.platform(site))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage(
-            "a backup of the platform 'kubeadm' has one file. Leave out --static-resources");
-  }
+    ClusterRestore restore = options.of(site("kubeadm"));
 
-  @Test
-  void remaining_isNeitherLostNorTheSurvivor() throws Exception {
-    assertThat(typed("--lost=b,c", "--own-data").remaining(site("openshift4"))).isEmpty();
-    assertThat(typed("--lost=b", "--survivor=c", "--own-data").remaining(site("openshift4")))
-        .containsExactly(new Master("a", "10.0.0.1"));
+    assertThatThrownBy(restore::build)
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageStartingWith("a backup of the platform 'kubeadm' has one file.");
   }
 
   @Test
@@ -60,30 +36,16 @@ class RecoveryOptionsTest {
     RecoveryOptions options = typed("--lost=b, c", "--own-data", "--new=d=10.0.0.4, b = 10.0.0.2");
 
     assertThat(options.lost).containsExactly("b", "c");
-    assertThat(options.fresh(site("kubeadm")))
+    assertThat(RemedyArguments.masters(options.fresh))
         .containsExactly(new Master("d", "10.0.0.4"), new Master("b", "10.0.0.2"));
   }
 
   @Test
-  void fresh_furtherAddresses_comeFromTheOptionAndFromTheSite() throws Exception {
-    RecoveryOptions options =
-        typed("--lost=b,c", "--own-data", "--new=d=10.0.0.4 + fd00::4+d.example.com,b=10.0.0.2");
-    Path file =
-        Files.writeString(
-            folder.resolve("site.yaml"),
-            """
-            platform: kubeadm
-            masters:
-              a: 10.0.0.1
-              b: {address: 10.0.0.2, alsoAt: [192.168.0.2]}
-              c: 10.0.0.3
-            """);
+  void masters_furtherAddresses_areTakenApart() {
+    List<Master> fresh = RemedyArguments.masters(List.of("d=10.0.0.4 + fd00::4+d.example.com"));
 
-    List<Master> fresh = options.fresh(SiteFile.read(file));
-
-    assertThat(fresh).extracting(Master::address).containsExactly("10.0.0.4", "10.0.0.2");
+    assertThat(fresh).extracting(Master::address).containsExactly("10.0.0.4");
     assertThat(fresh.get(0).addresses()).contains("10.0.0.4", "fd00::4", "d.example.com");
-    assertThat(fresh.get(1).addresses()).contains("10.0.0.2", "192.168.0.2");
   }
 
   @ParameterizedTest
@@ -102,9 +64,9 @@ class RecoveryOptionsTest {
       })
   void fresh_masterThatCannotJoin_isRefused(String fresh, String message) throws Exception {
     RecoveryOptions options = typed("--lost=b", "--survivor=a", "--own-data", "--new=" + fresh);
-    SiteFile site = site("kubeadm");
+    ClusterDescription site = site("kubeadm");
 
-    assertThatThrownBy(() -> options.fresh(site))
+    assertThatThrownBy(() -> options.of(site).build())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);
   }
@@ -115,7 +77,7 @@ class RecoveryOptionsTest {
         Files.writeString(
             folder.resolve("site.yaml"), "platform: kubeadm\nmasters: {a: 10.0.0.311}");
 
-    assertThatThrownBy(() -> SiteFile.read(file))
+    assertThatThrownBy(() -> ClusterDescription.read(file))
         .hasMessageContaining("'10.0.0.311' is not an IP address");
   }
 
@@ -126,8 +88,8 @@ class RecoveryOptionsTest {
     return run.options;
   }
 
-  private SiteFile site(String platform) throws IOException {
-    return SiteFile.read(
+  private ClusterDescription site(String platform) throws IOException {
+    return ClusterDescription.read(
         Files.writeString(
             folder.resolve("site.yaml"),
             "platform: %s\nmasters: {a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3}\n"

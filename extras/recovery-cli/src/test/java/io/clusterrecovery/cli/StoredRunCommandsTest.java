@@ -137,7 +137,10 @@ class StoredRunCommandsTest {
     List<String> arguments =
         List.of("run", "site.yaml", "--lost=b", "--own-data", "--new=d=" + address);
     return StoredRun.create(
-        folder.resolve("runs"), new Asked(arguments, folder, site), Instant.EPOCH);
+        folder.resolve("runs"),
+        new Asked(arguments, folder, site),
+        Files.readString(site),
+        Instant.EPOCH);
   }
 
   private static Runbook recovery(StoredRun run, Runnable after) {

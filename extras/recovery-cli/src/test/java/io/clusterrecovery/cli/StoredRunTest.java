@@ -23,7 +23,7 @@ class StoredRunTest {
     Asked asked = new Asked(List.of("run", "site.yaml", "--decided-by=Ada\nK. = :"), folder, site);
     Path runs = folder.resolve("runs");
 
-    StoredRun run = StoredRun.create(runs, asked, NOW);
+    StoredRun run = StoredRun.create(runs, asked, Files.readString(site), NOW);
     Files.writeString(site, "changed");
 
     assertThat(run.name()).isEqualTo("20261123-010203");

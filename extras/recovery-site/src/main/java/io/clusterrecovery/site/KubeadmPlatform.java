@@ -10,11 +10,13 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.KubeadmJoin;
 import io.clusterrecovery.etcd.KubeadmStaticPods;
+import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -72,6 +74,16 @@ public final class KubeadmPlatform implements SitePlatform {
   @Override
   public RestoreMethod restoreMethod(RecoverySite site) {
     return restore;
+  }
+
+  @Override
+  public Optional<MemberStarter> rejoining() {
+    return Optional.of(restore);
+  }
+
+  @Override
+  public Optional<MemberStarter> joining(RecoverySite site) {
+    return Optional.of(join.apply(site));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
+import java.util.Optional;
 
 /** A platform that needs nothing besides these two. */
 record PlainPlatform(RestoreMethod restore, MemberStarter starter) implements SitePlatform {
@@ -16,6 +17,16 @@ record PlainPlatform(RestoreMethod restore, MemberStarter starter) implements Si
   @Override
   public void addGrowth(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {
     recovery.growth(found -> site.expander(found.masters()).starter(starter).build());
+  }
+
+  @Override
+  public Optional<MemberStarter> rejoining() {
+    return Optional.of(starter);
+  }
+
+  @Override
+  public Optional<MemberStarter> joining(RecoverySite site) {
+    return Optional.of(starter);
   }
 
   @Override

@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.LoggerFactory;
 
 /**
- * A control plane that has lost most of its masters, described so that the whole recovery can be
- * put together from it.
+ * A control plane that has lost quorum, with its connections, so that the whole recovery can be put
+ * together from it. {@link ClusterRestore} makes one from a {@link ClusterDescription}.
  *
  * <pre>{@code
  * RecoverySite site =
@@ -84,7 +84,7 @@ public final class RecoverySite implements AutoCloseable {
    * @throws IllegalStateException if something that the restore or the platform needs is missing
    */
   public LostMastersRecoveryBuilder<RestoreResult> recovery() {
-    return new SiteRecovery(this, settings).builder();
+    return parts().builder();
   }
 
   /**
@@ -93,7 +93,7 @@ public final class RecoverySite implements AutoCloseable {
    * @throws IllegalStateException if something that the restore needs is missing
    */
   public QuorumRestorer restorer() {
-    return new SiteRecovery(this, settings).restorer();
+    return parts().restorer();
   }
 
   /**
@@ -104,7 +104,7 @@ public final class RecoverySite implements AutoCloseable {
     MemberExpander.Builder expander =
         MemberExpander.on(settings.etcd()).probeFrom(host(settings.survivor()));
     for (Master master : masters) {
-      String member = settings.platform().memberName(master.name());
+      String member = settings.memberName(master);
       expander.add(member, settings.peerUrl(master), host(master));
     }
     return expander;
@@ -126,6 +126,10 @@ public final class RecoverySite implements AutoCloseable {
           .debug("there is no host for the lost " + master, e);
       return Optional.empty();
     }
+  }
+
+  SiteRecovery parts() {
+    return new SiteRecovery(this, settings);
   }
 
   /** {@return whether an earlier step has needed that master's host} */

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the description of a site; each setting can be given once. Required are {@link
- * #survivor}, {@link #lost}, {@link #masters}, {@link #replacingMachines} or {@link
- * #withoutNewMasters}, {@link #hosts}, {@link #etcd}, {@link #kubernetes}, and {@link
- * #fromSnapshot} or {@link #restoring}. Not thread-safe.
+ * #survivor}, {@link #masters}, {@link #replacingMachines} or {@link #withoutNewMasters}, {@link
+ * #hosts}, {@link #etcd}, {@link #kubernetes}, and {@link #fromSnapshot} or {@link #restoring}. Not
+ * thread-safe.
  */
 public final class RecoverySiteBuilder {
   private final SitePlatform platform;
@@ -53,6 +53,7 @@ public final class RecoverySiteBuilder {
   private boolean witnessRequired;
   private boolean keysOnHosts;
   private boolean replacingMachines;
+  private SiteLayout layout = SiteLayout.USUAL;
 
   RecoverySiteBuilder(SitePlatform platform) {
     this.platform = platform;
@@ -64,7 +65,15 @@ public final class RecoverySiteBuilder {
     return this;
   }
 
-  /** Sets the masters that are gone for good, at least one: you vouch that they are off. */
+  RecoverySiteBuilder layout(SiteLayout layout) {
+    this.layout = layout;
+    return this;
+  }
+
+  /**
+   * Sets the masters that are gone for good, at least one: you vouch that they are off. Without
+   * any, the restore refuses while a majority has sound data.
+   */
   public RecoverySiteBuilder lost(Master... lost) {
     this.lost = SetOnce.value("lost", this.lost, atLeastOne("lost", List.of(lost)));
     return this;
@@ -260,12 +269,14 @@ public final class RecoverySiteBuilder {
         new SiteSettings(
             platform,
             SetOnce.required("survivor", survivor),
-            SetOnce.required("lost", lost),
+            lost == null ? List.of() : lost,
             remaining == null ? List.of() : remaining,
             newMasters,
             SetOnce.required("hosts", hosts),
             SetOnce.required("etcd", etcd),
-            SetOnce.required("kubernetes", kubernetes),
+            layout.hasKubernetes()
+                ? Optional.of(SetOnce.required("kubernetes", kubernetes))
+                : Optional.empty(),
             order == null ? platform.order() : order,
             peerUrls == null ? List.of() : peerUrls,
             Optional.ofNullable(dns),
@@ -276,7 +287,8 @@ public final class RecoverySiteBuilder {
             Optional.ofNullable(requester),
             witnesses,
             witnessRequired,
-            restore()));
+            restore(),
+            layout));
   }
 
   private NewMasters ofMachines() {

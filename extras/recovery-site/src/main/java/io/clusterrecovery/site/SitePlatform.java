@@ -7,6 +7,7 @@ import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
+import java.util.Optional;
 
 /**
  * How the masters of a site run etcd, and what their recovery needs besides: {@link
@@ -56,6 +57,21 @@ public interface SitePlatform {
    * @param recovery has the parts that every platform needs
    */
   default void addRenewal(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {}
+
+  /**
+   * {@return how etcd joins again on a host that is set up for it, such as one that a restore has
+   * fenced; by default it cannot} Remedies other than a restore need this.
+   */
+  default Optional<MemberStarter> rejoining() {
+    return Optional.empty();
+  }
+
+  /**
+   * {@return how etcd is started on a new master, for a check of the host; by default not known}
+   */
+  default Optional<MemberStarter> joining(RecoverySite site) {
+    return Optional.empty();
+  }
 
   /**
    * {@return in which order new masters take part; {@link RecoveryOrder#GROWTH_LAST} by default}

@@ -3,13 +3,17 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.LostMastersRecovery;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Preflight;
 import io.clusterrecovery.Recovered;
+import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdBackup;
 import io.clusterrecovery.etcd.EtcdStore;
+import io.clusterrecovery.etcd.MemberRetirer;
+import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
@@ -20,62 +24,191 @@ import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.EndpointCheck;
 import io.clusterrecovery.k8s.ReleaseCheck;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Puts the recovery of a site together from the operations of the SDK. */
 record SiteRecovery(RecoverySite site, SiteSettings settings) {
 
+  private static final String ETCD_ALONE =
+      "The SDK knows of no API server for this etcd, and recovers etcd alone. If Kubernetes uses it, give each host of an API server the role 'api' in a site file.";
+  private static final String GROWTH = "grow etcd by the new hosts";
+
+  /** {@return the recovery that begins with a restore} */
   LostMastersRecoveryBuilder<RestoreResult> builder() {
     LostMastersRecoveryBuilder<RestoreResult> recovery =
-        LostMastersRecovery.restoring(restorer())
-            .survivors(settings.survivor())
-            .lost(settings.lost().toArray(Master[]::new))
-            .order(settings.order())
-            .check(Preflight.of(hostsThere()).build())
-            .check(endpoint(settings.masters().there(), List.of()))
-            .beforeRelease(
-                ReleaseCheck.on(settings.kubernetes(), lostNames().toArray(String[]::new)))
-            .after(RecoveryPart.RESTORE, "free locks of dead leaders", found -> locks(at(found)))
-            .api(found -> api(at(found)))
-            .nodes(this::nodes)
-            .cleaning(found -> cleaner(at(found)));
+        etcdParts(LostMastersRecovery.restoring(restorer()));
+    if (layout().hasKubernetes()) {
+      recovery
+          .beforeRelease(ReleaseCheck.on(settings.kubernetes(), lostNames().toArray(String[]::new)))
+          .after(RecoveryPart.RESTORE, "free locks of dead leaders", found -> locks(at(found)))
+          .api(found -> api(at(found)))
+          .cleaning(found -> cleaner(afterRestore(at(found))));
+    } else {
+      recovery.check(new PlanCheck("look for Kubernetes", "", plan -> plan.warn(ETCD_ALONE)));
+    }
+    return withNewMasters(recovery, true);
+  }
+
+  /** {@return the recovery that begins with another step, while etcd has quorum} */
+  LostMastersRecoveryBuilder<RestoreResult> startingWith(RecoveryStep<RestoreResult> first) {
+    LostMastersRecoveryBuilder<RestoreResult> recovery =
+        etcdParts(LostMastersRecovery.startingWith(first));
+    if (layout().hasKubernetes() && (settings.masters().any() || !settings.lost().isEmpty())) {
+      recovery
+          .after(
+              RecoveryPart.RESTORE,
+              "suspend webhooks that block",
+              found -> leftovers(at(found)).only("blocking-webhooks").build())
+          .cleaning(found -> cleaner(leftovers(at(found))));
+    }
+    return withNewMasters(recovery, false);
+  }
+
+  /** Redundancy comes first: hosts that are there join before anything waits for the API. */
+  private LostMastersRecoveryBuilder<RestoreResult> etcdParts(
+      LostMastersRecoveryBuilder<RestoreResult> recovery) {
+    recovery
+        .survivors(
+            Stream.of(List.of(settings.survivor()), layout().staying(), layout().rejoining())
+                .flatMap(List::stream)
+                .toArray(Master[]::new))
+        .lost(
+            Stream.concat(settings.lost().stream(), layout().retired().stream())
+                .toArray(Master[]::new))
+        .order(layout().stacked() ? settings.order() : RecoveryOrder.GROWTH_LAST)
+        .check(Preflight.of(hostsThere()).build())
+        .check(new PlanCheck("check the hosts that join", "", this::checkJoining));
+    if (!layout().rejoining().isEmpty()) {
+      recovery.after(RecoveryPart.RESTORE, Rejoin.TITLE, found -> rejoin());
+    }
     settings.masters().addTo(recovery);
     settings.dns().ifPresent(dns -> recovery.dns(dns, settings.names().toArray(String[]::new)));
     settings.balancer().ifPresent(recovery::balancer);
     settings
         .backups()
         .ifPresent(folder -> recovery.backup(found -> EtcdBackup.of(settings.etcd(), folder)));
-    settings.platform().addRenewal(recovery, site);
+    return recovery;
+  }
+
+  private LostMastersRecoveryBuilder<RestoreResult> withNewMasters(
+      LostMastersRecoveryBuilder<RestoreResult> recovery, boolean restored) {
+    if (layout().stacked()) {
+      recovery.nodes(this::nodes);
+      if (restored) {
+        settings.platform().addRenewal(recovery, site);
+      }
+    }
     if (settings.masters().any()) {
-      recovery.approval(found -> approver(found.masters(), at(found)));
-      settings.platform().addGrowth(recovery, site);
+      addGrowth(recovery);
     }
     // Last, so that DNS and load balancer are corrected, and the backup is kept in any case.
-    return recovery.after(
-        RecoveryPart.BACKUP,
-        "try the cluster's endpoint",
-        found -> endpoint(found.masters(), found.masters()));
+    return !layout().hasKubernetes()
+        ? recovery
+        : recovery
+            .check(endpoint(settings.masters().there(), List.of()))
+            .after(
+                RecoveryPart.BACKUP,
+                "try the cluster's endpoint",
+                found -> endpoint(found.masters(), found.masters()));
+  }
+
+  /** The platform's growth may change only what has the name of a new master. */
+  private void addGrowth(LostMastersRecoveryBuilder<RestoreResult> recovery) {
+    if (layout().stacked()) {
+      recovery.approval(found -> approver(found.masters(), at(found)));
+    }
+    boolean renamed =
+        settings.masters().there().stream()
+            .anyMatch(master -> layout().members().apply(master).isPresent());
+    if (layout().stacked() && !renamed) {
+      settings.platform().addGrowth(recovery, site);
+    } else {
+      recovery.after(
+          RecoveryPart.GROWTH,
+          GROWTH,
+          found -> site.expander(found.masters()).starter(newStarter().orElseThrow()).build());
+    }
+  }
+
+  /** A host without an API server cannot join by kubeadm; its etcd has to be set up already. */
+  private Optional<MemberStarter> newStarter() {
+    return layout().stacked() ? settings.platform().joining(site) : settings.platform().rejoining();
+  }
+
+  private void checkJoining(Plan.Builder plan) {
+
+    for (Master master : layout().rejoining()) {
+      settings
+          .platform()
+          .rejoining()
+          .ifPresent(
+              starter ->
+                  starter
+                      .check(settings.memberName(master), site.host(master))
+                      .forEach(plan::refuse));
+    }
+    for (Master master : settings.masters().there()) {
+      newStarter()
+          .ifPresent(
+              starter ->
+                  starter
+                      .check(settings.memberName(master), site.host(master))
+                      .forEach(plan::refuse));
+    }
+    if (layout().stacked()) {
+      layout()
+          .retired()
+          .forEach(
+              master ->
+                  plan.remains(
+                      "Drain and delete the node %s, and take its host out of service."
+                          .formatted(master.name())));
+    }
+  }
+
+  private Rejoin rejoin() {
+    MemberRetirer.Builder fencing =
+        MemberRetirer.on(settings.etcd(), settings.platform().restoreMethod(site));
+    layout()
+        .rejoining()
+        .forEach(
+            master ->
+                fencing.fenceIfUnlisted(
+                    settings.memberName(master), settings.peerUrl(master), site.host(master)));
+    return new Rejoin(
+        fencing.build(),
+        site.expander(layout().rejoining())
+            .starter(settings.platform().rejoining().orElseThrow())
+            .build());
   }
 
   QuorumRestorer restorer() {
     Master survivor = settings.survivor();
-    SitePlatform platform = settings.platform();
     QuorumRestorerBuilder restorer =
         QuorumRestorer.on(site.host(survivor))
             .etcd(settings.etcd())
-            .member(platform.memberName(survivor.name()), settings.peerUrl(survivor))
-            .lost(lostNames().stream().map(platform::memberName).toArray(String[]::new))
-            .method(platform.restoreMethod(site));
-    settings.lost().forEach(m -> restorer.memberAt(platform.memberName(m.name()), m));
+            .member(settings.memberName(survivor), settings.peerUrl(survivor))
+            .method(settings.platform().restoreMethod(site));
     for (Master lost : settings.lost()) {
-      site.lostHost(lost)
-          .ifPresent(host -> restorer.lostHost(platform.memberName(lost.name()), host));
+      String member = settings.memberName(lost);
+      restorer.lost(member).memberAt(member, lost);
+      site.lostHost(lost).ifPresent(host -> restorer.lostHost(member, host));
     }
     settings
         .remaining()
-        .forEach(m -> restorer.memberHost(platform.memberName(m.name()), site.host(m)));
+        .forEach(
+            m ->
+                restorer
+                    .memberHost(settings.memberName(m), site.host(m))
+                    .memberAt(settings.memberName(m), m));
+    if (!layout().apiHosts().isEmpty()) {
+      apiHosts().forEach(master -> restorer.apiHost(site.host(master)));
+    }
+    if (settings.lost().isEmpty()) {
+      restorer.requireDamage();
+    }
     settings.witnesses().forEach(witness -> restorer.witness(host -> witness.of(host, survivor)));
     if (settings.witnessRequired()) {
       restorer.requireWitness();
@@ -85,10 +218,27 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     return restorer.build();
   }
 
+  private SiteLayout layout() {
+    return settings.layout();
+  }
+
+  /** {@return the hosts whose API servers run during the restore; the first one is asked} */
+  private List<Master> apiHosts() {
+    return Stream.concat(
+            Stream.of(settings.survivor()).filter(any -> layout().stacked()),
+            layout().apiHosts().stream())
+        .toList();
+  }
+
   private List<RemoteHost> hostsThere() {
-    List<Master> there = new ArrayList<>(List.of(settings.survivor()));
-    there.addAll(settings.masters().there());
-    return there.stream().map(site::host).toList();
+    return Stream.of(
+            List.of(settings.survivor()),
+            layout().rejoining(),
+            layout().apiHosts(),
+            settings.masters().there())
+        .flatMap(List::stream)
+        .map(site::host)
+        .toList();
   }
 
   private ControlPlane api(Instant restoredAt) {
@@ -127,11 +277,11 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     // Nobody may have a login on masters that the Machine API has made.
     List<RemoteHost> hosts =
         Stream.concat(
-                Stream.of(settings.survivor()),
-                joined.stream().filter(master -> site.isReached(master)))
+                Stream.of(apiHosts().get(0)),
+                joined.stream().filter(master -> layout().stacked() && site.isReached(master)))
             .map(site::host)
             .toList();
-    return EndpointCheck.on(settings.kubernetes(), settings.survivor(), hosts, lost);
+    return EndpointCheck.on(settings.kubernetes(), apiHosts().get(0), hosts, lost);
   }
 
   /**
@@ -147,25 +297,32 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   private ControlPlane nodes(List<Master> masters, Instant restoredAt) {
     return ControlPlane.on(settings.kubernetes())
         .node(settings.survivor().name())
+        .nodes(layout().rejoining().stream().map(Master::name).toList())
         .nodes(masters.stream().map(Master::name).toList())
         .heartbeatAfter(restoredAt)
         .build();
   }
 
-  private ClusterCleaner cleaner(Instant restoredAt) {
-    return leftovers(restoredAt).store(EtcdStore.of(settings.etcd())).build();
+  private ClusterCleaner cleaner(ClusterCleaner.Builder leftovers) {
+    return leftovers.store(EtcdStore.of(settings.etcd())).build();
   }
 
-  /** Without this, the controllers wait until the locks of processes that have ended run out. */
+  /**
+   * Without this, the controllers wait until the locks of processes that have ended run out. These
+   * are the first writes to the API, so webhooks that would reject them are suspended before.
+   */
   private RecoveryStep<CleanReport> locks(Instant restoredAt) {
-    return new PatientStep<>(leftovers(restoredAt).only("dead-leaders", "leader-locks").build());
+    return new PatientStep<>(
+        afterRestore(restoredAt).only("blocking-webhooks", "dead-leaders", "leader-locks").build());
+  }
+
+  private ClusterCleaner.Builder afterRestore(Instant restoredAt) {
+    return leftovers(restoredAt).survivor(apiHosts().get(0).name());
   }
 
   private ClusterCleaner.Builder leftovers(Instant restoredAt) {
     ClusterCleaner.Builder cleaner =
-        ClusterCleaner.on(settings.kubernetes())
-            .restoredAt(restoredAt)
-            .survivor(settings.survivor().name());
+        ClusterCleaner.on(settings.kubernetes()).restoredAt(restoredAt);
     settings.lost().forEach(master -> cleaner.lost(master.name(), master.address()));
     return cleaner;
   }

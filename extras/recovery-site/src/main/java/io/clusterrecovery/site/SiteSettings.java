@@ -21,6 +21,7 @@ import java.util.function.Function;
  * The description of a site.
  *
  * @param remaining masters that are left besides the survivor
+ * @param client of the Kubernetes API; empty for etcd alone
  * @param peerUrls of the survivor, then of each new master; empty if they follow from addresses
  * @param names in DNS, in the same order
  * @param keysOnHosts whether keys are made on the new masters whatever the platform says
@@ -39,7 +40,7 @@ record SiteSettings(
     NewMasters masters,
     Function<Master, RemoteHost> hosts,
     EtcdCluster etcd,
-    ApiClient kubernetes,
+    Optional<ApiClient> client,
     RecoveryOrder order,
     List<URI> peerUrls,
     Optional<DnsRecords> dns,
@@ -50,14 +51,28 @@ record SiteSettings(
     Optional<Requester> requester,
     List<Witness> witnesses,
     boolean witnessRequired,
-    Consumer<QuorumRestorerBuilder> restoring) {
+    Consumer<QuorumRestorerBuilder> restoring,
+    SiteLayout layout) {
 
   SiteSettings {
     witnesses = List.copyOf(witnesses);
   }
 
+  ApiClient kubernetes() {
+    return client.orElseThrow(() -> new IllegalStateException("this site has no Kubernetes"));
+  }
+
+  /** {@return the name of etcd's member on that master} */
+  String memberName(Master master) {
+    return layout.members().apply(master).orElseGet(() -> platform.memberName(master.name()));
+  }
+
   /** {@return the peer URL of etcd on that master} */
   URI peerUrl(Master master) {
+    URI known = layout.peerUrls().get(master);
+    if (known != null) {
+      return known;
+    }
     if (peerUrls.isEmpty()) {
       String address = master.address();
       return URI.create(

@@ -5,12 +5,14 @@ import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.HostState;
 import io.clusterrecovery.PreflightReport;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Certificates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /** Decides what of the hosts' states stands in the way of a recovery. */
 public final class PreflightRules {
@@ -31,6 +33,19 @@ public final class PreflightRules {
    */
   public static PreflightReport report(
       FleetResult<HostState> seen, PreflightWants wants, Instant now) {
+    return report(seen, wants, now, (host, path) -> true);
+  }
+
+  /**
+   * Likewise.
+   *
+   * @param inUse tells by host and path whether a program uses a certificate; others only warn
+   */
+  public static PreflightReport report(
+      FleetResult<HostState> seen,
+      PreflightWants wants,
+      Instant now,
+      BiPredicate<String, String> inUse) {
     PreflightRules rules = new PreflightRules(wants, now);
     Map<String, HostState> hosts = seen.results();
     rules.problems.addAll(seen.refusals());
@@ -40,7 +55,7 @@ public final class PreflightRules {
     for (HostState host : hosts.values()) {
       host.room().forEach((path, room) -> rules.judgeRoom(host.host(), path, room));
       rules.judgeTools(host);
-      host.certificates().forEach(c -> rules.judgeCertificate(host, c));
+      host.certificates().forEach(c -> rules.judgeCertificate(host, c, inUse));
       host.unread()
           .forEach(f -> rules.warnings.add(host.host() + ", certificates not checked: " + f + "."));
     }
@@ -75,16 +90,22 @@ public final class PreflightRules {
     }
   }
 
-  private void judgeCertificate(HostState host, HostState.CertificateSpan certificate) {
+  private void judgeCertificate(
+      HostState host, HostState.CertificateSpan certificate, BiPredicate<String, String> inUse) {
     Instant there = now.plus(host.clock().ahead());
     String which =
         "%s: the certificate %s (%s)"
             .formatted(host.host(), certificate.path(), certificate.subject());
-    if (certificate.until().isBefore(there)) {
+    boolean valid = !certificate.until().isBefore(there) && !certificate.from().isAfter(there);
+    if (!valid && !inUse.test(host.host(), certificate.path())) {
+      warnings.add(
+          "%s is not valid now. No setting on that host names it, so the recovery goes on."
+              .formatted(which));
+    } else if (certificate.until().isBefore(there)) {
       refuse(
           Code.CERTIFICATE_EXPIRED,
           "%s expired at %s.".formatted(which, certificate.until()),
-          "Renew the certificate. If the clock of the host is wrong, correct the clock instead.");
+          Certificates.RENEW);
     } else if (certificate.from().isAfter(there)) {
       refuse(
           Code.CERTIFICATE_EXPIRED,

@@ -8,6 +8,10 @@ import java.util.List;
 
 /** Parses X.509 certificates in PEM or DER. It does not verify them. */
 public final class Certificates {
+  /** What to do about an expired certificate. */
+  public static final String RENEW =
+      "Renew the certificate; with kubeadm, 'recover renew' does that. If the clock of the host is wrong, correct the clock instead.";
+
   private Certificates() {}
 
   /** {@return the first certificate} The rest of the input, such as a key, is not read. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -21,7 +22,7 @@ final class Histories {
   /** Journals are forced to disk line by line, which takes no time in memory. */
   private static final Path MEMORY = Path.of("/dev/shm");
 
-  private final Set<Rule> without;
+  private final LongFunction<World> history;
   private final AtomicLong next;
   private final AtomicLong done = new AtomicLong();
   private final AtomicReference<Failed> failed = new AtomicReference<>();
@@ -33,8 +34,13 @@ final class Histories {
    * @param without the rules of the SDK that they take out
    */
   Histories(long first, Set<Rule> without) {
+    this(first, seed -> one(seed, without));
+  }
+
+  /** Histories of another kind, each of which a number gives. */
+  Histories(long first, LongFunction<World> history) {
     this.next = new AtomicLong(first);
-    this.without = without;
+    this.history = history;
   }
 
   /** A history that has violated something, with all that happened in it. */
@@ -72,7 +78,7 @@ final class Histories {
       if (seed >= last) {
         return;
       }
-      World world = one(seed, without);
+      World world = history.apply(seed);
       if (!world.violations().isEmpty()) {
         failed.compareAndSet(null, new Failed(seed, world.violations(), world.told()));
       }
@@ -83,6 +89,16 @@ final class Histories {
   /** {@return the world after that history} */
   static World one(long seed, Set<Rule> without) {
     History history = new History(seed, without);
+    inFolder(history::run);
+    return history.world();
+  }
+
+  /** Work with files. */
+  interface InFolder {
+    void run(Path folder) throws IOException;
+  }
+
+  static void inFolder(InFolder history) {
     try {
       Path folder =
           Files.isWritable(MEMORY)
@@ -96,7 +112,6 @@ final class Histories {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return history.world();
   }
 
   private static void delete(Path folder) throws IOException {

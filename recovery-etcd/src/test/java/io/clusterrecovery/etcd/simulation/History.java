@@ -55,10 +55,10 @@ final class History {
     world.scheduler().pass(Duration.ofSeconds(random.nextInt(10)));
     Trouble trouble = new Trouble(world, disaster, random);
     ModelPlatform platform =
-        new ModelPlatform(world, new Comeback(world, disaster, trouble, random));
+        new ModelPlatform(world, Optional.of(new Comeback(world, disaster, trouble, random)));
     List<String> newMembers = newMembers(disaster);
     giveFlaw(newMembers);
-    Operator operator = new Operator(world, disaster, platform, snapshot, newMembers, folder);
+    Operator operator = Operator.after(world, disaster, platform, snapshot, newMembers, folder);
     boolean killed = random.nextInt(2) == 0;
     Program first =
         killed ? new Program("first", 1 + random.nextInt(MOST_STEPS)) : new Program("first");
@@ -66,7 +66,7 @@ final class History {
     Ended ended = operator.run(first);
     trouble.end();
     world.faults().calm();
-    new Advice(world, disaster, operator).follow(ended, ROUNDS);
+    new AdviceFollower(world, disaster, operator).follow(ended, ROUNDS);
     world.afterAll();
   }
 

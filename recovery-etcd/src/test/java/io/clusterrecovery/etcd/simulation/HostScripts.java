@@ -2,15 +2,21 @@ package io.clusterrecovery.etcd.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.WalBytes;
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -35,6 +41,18 @@ final class HostScripts {
   CommandResult run(Command command) {
     List<String> words = command.arguments();
     String script = words.stream().filter(w -> w.contains(" ")).findFirst().orElse(words.get(0));
+    if (script.contains("Lists what etcd's data directory has")) {
+      return printed(
+          machine.data == null
+              ? ""
+              : "member=yes\ndatabase=1\nchanged=0\nlog=" + DATABASE + "wal/0.wal\n");
+    }
+    if (script.contains("stopped-api-servers")) {
+      return printed("");
+    }
+    if (script.contains("hostname -I") && script.contains("run_free")) {
+      return printed("member=yes\nlooked=yes\n");
+    }
     if (script.contains("flock -w 10 9")) {
       return lock(words.get(4), words.get(5), words.get(6));
     }
@@ -106,13 +124,46 @@ final class HostScripts {
     return Base64.getEncoder().encodeToString(WalBytes.file(WalBytes.record(1, ids)));
   }
 
+  String address() {
+    return "10.0.0." + address(machine);
+  }
+
+  /** {@return the log or the database, with its damage} */
+  byte[] file(String path) {
+    Data data = machine.data;
+    if (data == null) {
+      throw new RefusedException(
+          new Refusal(Code.FILE_UNREADABLE, path + " does not exist.", "Check the path."), null);
+    }
+    if (!path.endsWith(".wal")) {
+      byte[] database = SnapshotFile.database(data);
+      if (machine.condition == MemberHealth.Data.DATABASE_DAMAGED) {
+        Arrays.fill(database, 2 * 4096, database.length, (byte) 0);
+      }
+      return database;
+    }
+    byte[] log =
+        WalBytes.checked(
+            List.of(
+                Map.entry(
+                    1,
+                    WalBytes.numbers(
+                        Long.parseLong(data.member(), 16), Long.parseLong(data.cluster(), 16))),
+                Map.entry(3, WalBytes.numbers(data.term(), 1, data.index())),
+                Map.entry(2, "entry".getBytes(UTF_8))));
+    if (machine.condition == MemberHealth.Data.LOG_DAMAGED) {
+      log[new String(log, StandardCharsets.ISO_8859_1).indexOf("entry")]++;
+    }
+    return log;
+  }
+
   /** What reads the database of etcd, by blocks or by pages. */
   private CommandResult database(Command command) {
     if (machine.data == null) {
       return new CommandResult(1, "", "No such file or directory", Duration.ZERO);
     }
     List<String> words = command.arguments();
-    byte[] all = SnapshotFile.database(machine.data);
+    byte[] all = file(words.stream().filter(w -> w.startsWith(DATABASE)).findFirst().orElseThrow());
     if (words.get(0).equals("stat")) {
       return printed(all.length + "\n");
     }

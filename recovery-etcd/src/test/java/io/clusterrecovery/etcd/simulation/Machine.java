@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.simulation;
 
+import io.clusterrecovery.etcd.MemberHealth;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -42,6 +43,12 @@ final class Machine {
   /** What is wrong with its set-up as a new member. */
   Flaw flaw = Flaw.NONE;
 
+  /** What is damaged of its data. */
+  MemberHealth.Data condition = MemberHealth.Data.SOUND;
+
+  /** Another program has a port of its etcd. */
+  boolean portTaken;
+
   boolean runs;
 
   /** When its etcd was started last. */
@@ -76,6 +83,21 @@ final class Machine {
   void boot() {
     endEtcd();
     enabled = data != null;
+  }
+
+  /** Whether etcd ends at once when it is started. */
+  boolean cannotStart() {
+    return portTaken || condition != MemberHealth.Data.SOUND;
+  }
+
+  boolean crashes() {
+    return enabled && !fenced && cannotStart();
+  }
+
+  /** Puts other data, or none, in place of its data. */
+  void replace(Data other) {
+    data = other;
+    condition = MemberHealth.Data.SOUND;
   }
 
   void endEtcd() {

@@ -23,4 +23,15 @@ class ManyHistoriesIT {
     assertThat(histories.run(MANY, Duration.ofHours(2))).isEmpty();
     assertThat(histories.done()).isEqualTo(MANY);
   }
+
+  @Test
+  void advice_fiveMembersInEachState_leadsOut() {
+    AllStatesTest.assertLeadsOut(5, 1);
+  }
+
+  @Test
+  void remedies_threeThousandMore_keepWhatIsPromised() {
+    assertThat(new Histories(FIRST, OutageHistory::troubled).run(3_000, Duration.ofHours(2)))
+        .isEmpty();
+  }
 }

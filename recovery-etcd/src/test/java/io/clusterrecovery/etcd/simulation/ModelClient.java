@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
@@ -130,6 +132,26 @@ final class ModelClient implements EtcdClient {
     agreed("alarm list");
     return call(
         "alarms", at -> world.alarmed.stream().map(id -> "NOSPACE of member " + id).toList());
+  }
+
+  @Override
+  public void disarm(String memberId) {
+    agreed("alarm disarm");
+    call("alarms", at -> world.alarmed.remove(memberId));
+  }
+
+  @Override
+  public Optional<byte[]> value(String key) {
+    return call(
+        "own read",
+        at ->
+            Optional.ofNullable(at.data.agreed().keys().get(key))
+                .map(any -> "written".getBytes(UTF_8)));
+  }
+
+  @Override
+  public KeyHash hash(long revision) {
+    throw new UnsupportedOperationException("no remedy compares hashes");
   }
 
   @Override

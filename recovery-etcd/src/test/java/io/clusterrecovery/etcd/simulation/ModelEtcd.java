@@ -113,7 +113,11 @@ final class ModelEtcd {
     if (!machine.on) {
       machine.endEtcd();
     }
-    if (!machine.on || machine.fenced || !machine.enabled || machine.runs) {
+    if (!machine.on
+        || machine.fenced
+        || !machine.enabled
+        || machine.runs
+        || machine.cannotStart()) {
       return;
     }
     if (machine.data == null) {

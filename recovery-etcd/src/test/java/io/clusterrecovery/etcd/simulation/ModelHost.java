@@ -115,7 +115,22 @@ record ModelHost(World world, Machine machine) implements RemoteHost {
 
   @Override
   public RemoteFile download(String path, Path to, Consumer<TransferProgress> progress) {
-    throw new UnsupportedOperationException("the model has no downloads");
+    byte[] content = does("download", at -> new HostScripts(world, at).file(path));
+    try {
+      Files.write(to, content);
+      String sha256 = SnapshotFile.digest(content);
+      does(
+          "digest",
+          at -> {
+            if (at.data != null) {
+              world.keep(sha256, at.data.agreed());
+            }
+            return true;
+          });
+      return new RemoteFile(path, content.length, sha256);
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalStateException("a test can write a file", e);
+    }
   }
 
   @Override

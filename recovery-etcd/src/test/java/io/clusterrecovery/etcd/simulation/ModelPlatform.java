@@ -14,24 +14,50 @@ import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.RestoreMethod.Gate;
+import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.SupervisedForTests;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.ServiceState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import org.junit.jupiter.api.Order;
 
 /** How etcd runs on hosts of the model: a platform of one's own, as any caller can write it. */
-final class ModelPlatform implements RestoreMethod, MemberStarter {
+final class ModelPlatform extends SupervisedForTests implements RestoreMethod, MemberStarter {
   /** The data directory of each host. */
   static final String DATA = "/var/lib/etcd";
 
   private final World world;
-  private final Comeback comeback;
+  private final Optional<Comeback> comeback;
 
-  ModelPlatform(World world, Comeback comeback) {
+  /**
+   * A platform.
+   *
+   * @param comeback what happens during slow work; without it, nothing takes time
+   */
+  ModelPlatform(World world, Optional<Comeback> comeback) {
     this.world = world;
     this.comeback = comeback;
+  }
+
+  @Override
+  protected EtcdService supervisor() {
+    return new EtcdService() {
+      @Override
+      public Map<String, String> settings(RemoteHost host) {
+        return Map.of();
+      }
+
+      @Override
+      public ServiceState state(RemoteHost host) {
+        return ServiceState.UNKNOWN;
+      }
+    };
   }
 
   private static String folder(RunId run) {
@@ -54,11 +80,11 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
     String snapshot = folder + "/snapshot.db";
     Runnable beside =
         () -> {
-          pause(order.host(), "begin the upload", comeback::uploadStarts);
+          pause(order.host(), "begin the upload", Comeback::uploadStarts);
           approach(order.gate(), run);
           order.host().upload(Upload.of(order.snapshot().file(), snapshot), sent -> {});
           approach(order.gate(), run);
-          pause(order.host(), "start the restore tool", comeback::toolStarts);
+          pause(order.host(), "start the restore tool", Comeback::toolStarts);
           on(
               order.host(),
               "restore beside",
@@ -104,8 +130,8 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
   }
 
   /** Starts something on a host, and waits as long as that takes. */
-  private void pause(RemoteHost host, String what, Supplier<Duration> starts) {
-    world.scheduler().pause(on(host, what, at -> starts.get()));
+  private void pause(RemoteHost host, String what, Function<Comeback, Duration> starts) {
+    world.scheduler().pause(on(host, what, at -> comeback.map(starts).orElse(Duration.ZERO)));
   }
 
   private static void requireRoom(Machine at, RemoteHost host) {
@@ -180,9 +206,10 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
           world.etcd().stop(at);
           Data made = taken.apply(at);
           at.kept.put(old, at.data);
-          at.data = made;
+          at.replace(made);
           world.restored(source.apply(at));
         }
+        at.fenced = false;
         world.etcd().start(at);
         return true;
       }
@@ -205,7 +232,7 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
     return on(
         host,
         "look for etcd",
-        at -> at.runs ? EtcdPresence.runs("etcd runs") : EtcdPresence.stopped(""));
+        at -> at.runs || at.crashes() ? EtcdPresence.runs("etcd runs") : EtcdPresence.stopped(""));
   }
 
   @Override
@@ -227,7 +254,7 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
                     world.etcd().stop(at);
                     return true;
                   });
-              pause(other, "wait for the stop", comeback::fenceStarts);
+              pause(other, "wait for the stop", Comeback::fenceStarts);
             });
   }
 
@@ -273,7 +300,7 @@ final class ModelPlatform implements RestoreMethod, MemberStarter {
     world.etcd().stop(at);
     if (at.data != null) {
       at.kept.put(folder(run.runId()) + "/aside-" + at.kept.size(), at.data);
-      at.data = null;
+      at.replace(null);
     }
     return true;
   }

@@ -19,37 +19,56 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Recovers a cluster of the model by a runbook: restores quorum, then adds members. */
 final class Operator {
   private final World world;
-  private final Disaster disaster;
-  private final ModelPlatform platform;
-  private final Optional<Path> snapshot;
-  private final List<String> newMembers;
+  private final Consumer<Runbook.Builder> steps;
+  private final Runnable afterSuccess;
   private final Path folder;
   private int journals;
 
   /**
    * An operator who has done nothing yet.
    *
-   * @param snapshot what to restore; empty for the survivor's own data
+   * @param steps adds the steps of the runbook
+   * @param afterSuccess judges a run that has succeeded, and has left no task
    * @param folder for journals
    */
-  Operator(
+  Operator(World world, Consumer<Runbook.Builder> steps, Runnable afterSuccess, Path folder) {
+    this.world = world;
+    this.steps = steps;
+    this.afterSuccess = afterSuccess;
+    this.folder = folder;
+  }
+
+  /**
+   * {@return an operator who restores on the machine "a"}
+   *
+   * @param snapshot what to restore; empty for the survivor's own data
+   */
+  static Operator after(
       World world,
       Disaster disaster,
       ModelPlatform platform,
       Optional<Path> snapshot,
       List<String> newMembers,
       Path folder) {
-    this.world = world;
-    this.disaster = disaster;
-    this.platform = platform;
-    this.snapshot = snapshot;
-    this.newMembers = newMembers;
-    this.folder = folder;
+    return new Operator(
+        world,
+        book -> {
+          QuorumRestorerBuilder restorer = restorer(world, platform, "a");
+          disaster.describe(restorer);
+          snapshot.ifPresentOrElse(restorer::fromSnapshot, restorer::fromOwnData);
+          book.step("restore quorum", restorer.build());
+          if (!newMembers.isEmpty()) {
+            book.step("grow etcd", expander(world, platform, "a", newMembers));
+          }
+        },
+        () -> new GrowthOracle(world, newMembers).judge(),
+        folder);
   }
 
   /**
@@ -89,7 +108,7 @@ final class Operator {
                 Report report = run.get();
                 RecoveryException failure = report.failure();
                 if (failure == null && !leavesGrowthTasks(report)) {
-                  new GrowthOracle(world, newMembers).judge();
+                  afterSuccess.run();
                 }
                 ended.set(new Ended(failure == null, Optional.ofNullable(failure)));
               } catch (RecoveryException e) {
@@ -137,34 +156,28 @@ final class Operator {
             .clock(world.scheduler())
             .listener(EventListener.NONE)
             .owner("alice");
-    book.step("restore quorum", restorer());
-    if (!newMembers.isEmpty()) {
-      book.step("grow etcd", expander());
-    }
+    steps.accept(book);
     return book.build();
   }
 
-  private EtcdCluster etcd() {
+  static EtcdCluster etcd(World world, String at) {
     return Clusters.connectedBy(
-        List.of(world.machine("a").clientUrl()), url -> new ModelClient(world, url));
+        List.of(world.machine(at).clientUrl()), url -> new ModelClient(world, url));
   }
 
-  private QuorumRestorer restorer() {
-    QuorumRestorerBuilder restorer =
-        QuorumRestorer.on(world.host("a"))
-            .etcd(etcd())
-            .member("a", world.machine("a").peerUrl())
-            .withoutSafetySnapshots()
-            .oldMembersWatch(Duration.ofMillis(1))
-            .method(platform);
-    disaster.describe(restorer);
-    snapshot.ifPresentOrElse(restorer::fromSnapshot, restorer::fromOwnData);
-    return restorer.build();
+  static QuorumRestorerBuilder restorer(World world, ModelPlatform platform, String on) {
+    return QuorumRestorer.on(world.host(on))
+        .etcd(etcd(world, on))
+        .member(on, world.machine(on).peerUrl())
+        .withoutSafetySnapshots()
+        .oldMembersWatch(Duration.ofMillis(1))
+        .method(platform);
   }
 
-  private MemberExpander expander() {
+  static MemberExpander expander(
+      World world, ModelPlatform platform, String at, List<String> newMembers) {
     MemberExpander.Builder expander =
-        MemberExpander.on(etcd()).starter(platform).hostOf("a", world.host("a"));
+        MemberExpander.on(etcd(world, at)).starter(platform).hostOf(at, world.host(at));
     newMembers.forEach(n -> expander.add(n, world.machine(n).peerUrl(), world.host(n)));
     return expander.build();
   }

@@ -18,7 +18,7 @@ final class SnapshotFile {
   /** {@return the file with its checksum; the world knows the content by its digest} */
   static byte[] of(Agreed content, World world) {
     try {
-      byte[] file = BoltBytes.withTrailer(database(content));
+      byte[] file = BoltBytes.withTrailer(database(content, 0));
       world.keep(digest(file), content);
       return file;
     } catch (Exception e) {
@@ -28,10 +28,10 @@ final class SnapshotFile {
 
   /** {@return the database of a member as it is on its disk} */
   static byte[] database(Data data) {
-    return database(data.agreed());
+    return database(data.agreed(), data.index());
   }
 
-  private static byte[] database(Agreed content) {
+  private static byte[] database(Agreed content, long index) {
     EtcdBytes etcd = new EtcdBytes();
     Map<String, String> members = new TreeMap<>();
     content.members().forEach(m -> members.put(m.id(), json(m)));
@@ -47,6 +47,7 @@ final class SnapshotFile {
     if (!written.containsKey(content.revision())) {
       etcd.delete(content.revision(), "gone");
     }
+    etcd.meta("consistent_index", EtcdBytes.number(index));
     return etcd.done();
   }
 

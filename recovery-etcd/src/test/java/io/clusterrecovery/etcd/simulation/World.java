@@ -49,6 +49,9 @@ final class World {
   /** Whether lost members have returned after the SDK's last look at all members. */
   boolean backSinceTheLook;
 
+  /** Whether the operator has asked for a rewind, which takes quorum away. */
+  boolean rewinding;
+
   /** The ids of the members that have raised NOSPACE. */
   final Set<String> alarmed = new TreeSet<>();
 
@@ -273,7 +276,7 @@ final class World {
   }
 
   private void requireQuorumKept(Set<Integer> before, String who) {
-    if (!before.isEmpty() && etcd.taking().isEmpty()) {
+    if (!before.isEmpty() && etcd.taking().isEmpty() && !rewinding) {
       violated("quorum was lost by " + who);
     }
   }

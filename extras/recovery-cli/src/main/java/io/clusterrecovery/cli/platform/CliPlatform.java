@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A platform as {@code recover} knows it. To add one, implement this interface and name the class
- * in {@code META-INF/services}.
+ * A platform as {@code recover} knows it. One that {@code META-INF/services} names is still found.
+ *
+ * @deprecated use {@link io.clusterrecovery.site.PlatformType}
  */
+@Deprecated
 public interface CliPlatform {
 
   /** {@return the value of {@code platform:}, which is also the name of its section} */

@@ -6,5 +6,7 @@ package io.clusterrecovery.cli.platform;
  * @param ca the authority
  * @param certificate the client's certificate
  * @param key its key
+ * @deprecated use {@link io.clusterrecovery.site.PlatformType.ClientCertificate}
  */
+@Deprecated
 public record EtcdCertificate(String ca, String certificate, String key) {}

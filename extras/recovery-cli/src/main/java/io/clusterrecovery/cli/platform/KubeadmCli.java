@@ -1,70 +1,14 @@
 package io.clusterrecovery.cli.platform;
 
-import io.clusterrecovery.Master;
-import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.cli.site.Section;
-import io.clusterrecovery.etcd.KubeadmStaticPods;
-import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
-import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.site.KubeadmPlatform;
-import io.clusterrecovery.site.SitePlatform;
-import java.util.List;
-import java.util.Optional;
-
-/** Masters that kubeadm has made. */
-public final class KubeadmCli implements CliPlatform {
-  private static final String PKI = "/etc/kubernetes/pki/";
-
-  @Override
-  public String name() {
-    return "kubeadm";
-  }
-
-  @Override
-  public List<String> settings() {
-    return List.of("etcdutl", "join");
-  }
-
-  /** In the settings for a join, {@code {name}} and {@code {address}} are those of the master. */
-  @Override
-  public SitePlatform onSite(Section settings, Master survivor) {
-    String more = settings.yaml("join");
-    KubeadmPlatform platform = KubeadmPlatform.joiningBySurvivor(member -> filled(more, member));
-    return settings.path("etcdutl").map(platform::tools).orElse(platform);
-  }
-
-  private static String filled(String text, JoiningMember member) {
-    String host = member.peerUrl().getHost();
-    return text.replace("{name}", member.name())
-        .replace("{address}", host.replaceAll("[\\[\\]]", ""));
-  }
-
-  @Override
-  public RestoreMethod method() {
-    return KubeadmStaticPods.ofHost();
-  }
-
-  /** A manifest may have been moved aside by a recovery. */
-  @Override
-  public boolean runsOn(RemoteHost host) {
-    return HostTest.holds(
-        host,
-        "[ -e /etc/kubernetes/admin.conf ]"
-            + " && ls /etc/kubernetes/manifests/etcd.yaml /var/lib/cluster-recovery/*/manifests/etcd.yaml"
-            + " 2>/dev/null | grep -q .");
-  }
-
-  @Override
-  public Optional<EtcdCertificate> certificate() {
-    return Optional.of(
-        new EtcdCertificate(
-            PKI + "etcd/ca.crt",
-            PKI + "apiserver-etcd-client.crt",
-            PKI + "apiserver-etcd-client.key"));
-  }
-
-  @Override
-  public String toString() {
-    return name();
+/**
+ * Masters that kubeadm has made.
+ *
+ * @deprecated use {@link io.clusterrecovery.site.ClusterReader#platforms}
+ */
+@Deprecated
+public final class KubeadmCli extends BuiltInCli implements CliPlatform {
+  /** Creates the platform. */
+  public KubeadmCli() {
+    super("kubeadm");
   }
 }

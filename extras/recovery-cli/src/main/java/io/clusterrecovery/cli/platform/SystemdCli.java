@@ -1,62 +1,14 @@
 package io.clusterrecovery.cli.platform;
 
-import io.clusterrecovery.Master;
-import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.cli.site.Section;
-import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.etcd.SystemdEtcd;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.site.SitePlatform;
-import java.util.List;
-
-/** Masters whose etcd is a unit of systemd. */
-public final class SystemdCli implements CliPlatform {
-  private static final String UNIT = "etcd";
-
-  /** The units on a host that cache etcd's content, the API server first. */
-  private static final String USERS =
-      "systemctl list-unit-files --type=service --no-legend --plain"
-          + " | grep -oE '^(kube|k8s)[a-z0-9-]*(apiserver|controller-manager)' | sort";
-
-  @Override
-  public String name() {
-    return "systemd";
-  }
-
-  @Override
-  public List<String> settings() {
-    return List.of("unit", "restarting", "etcdutl");
-  }
-
-  @Override
-  public SitePlatform onSite(Section settings, Master survivor) {
-    SystemdEtcd etcd =
-        SystemdEtcd.unit(settings.optional("unit").orElse(UNIT))
-            .restarting(settings.texts("restarting").toArray(String[]::new));
-    return SitePlatform.of(settings.path("etcdutl").map(etcd::tools).orElse(etcd));
-  }
-
-  @Override
-  public RestoreMethod method() {
-    return SystemdEtcd.unit(UNIT);
-  }
-
-  @Override
-  public boolean runsOn(RemoteHost host) {
-    return HostTest.holds(host, "systemctl cat " + UNIT + ".service > /dev/null 2>&1");
-  }
-
-  @Override
-  public List<String> describe(RemoteHost host) {
-    String units = host.run(HostScripts.sh(USERS).asRoot()).text();
-    return List.of(
-        "  unit: " + UNIT,
-        "  # These units cache etcd's content, and are restarted after a restore.",
-        "  restarting: [%s]".formatted(String.join(", ", units.lines().toList())));
-  }
-
-  @Override
-  public String toString() {
-    return name();
+/**
+ * Masters whose etcd is a unit of systemd.
+ *
+ * @deprecated use {@link io.clusterrecovery.site.ClusterReader#platforms}
+ */
+@Deprecated
+public final class SystemdCli extends BuiltInCli implements CliPlatform {
+  /** Creates the platform. */
+  public SystemdCli() {
+    super("systemd");
   }
 }

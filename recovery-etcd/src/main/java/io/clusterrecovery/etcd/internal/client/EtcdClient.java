@@ -6,6 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -50,6 +51,18 @@ public interface EtcdClient extends AutoCloseable {
   /** The keys that begin so, with the revision at which each was written last; with quorum only. */
   Map<String, Long> keysBelow(String prefix);
 
+  /** The value of a key as this member has it; answered without quorum. */
+  Optional<byte[]> value(String key);
+
+  /**
+   * The hash of this member's keys up to a revision. Two hashes can be compared only if they begin
+   * at the same compacted revision.
+   */
+  KeyHash hash(long revision);
+
+  /** Disarms all alarms of one member; with quorum only. */
+  void disarm(String memberId);
+
   /** Deletes the key if it was written last at that revision; whether it was. */
   boolean deleteUnchanged(String key, long revision);
 
@@ -64,6 +77,9 @@ public interface EtcdClient extends AutoCloseable {
 
   @Override
   void close();
+
+  /** The hash of the keys since the last compaction. */
+  record KeyHash(long compacted, int hash) {}
 
   /**
    * What an endpoint reports of itself.

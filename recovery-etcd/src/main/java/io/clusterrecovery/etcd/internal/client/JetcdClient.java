@@ -29,6 +29,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -214,6 +215,28 @@ public final class JetcdClient implements EtcdClient {
         .filter(alarm -> alarm.getAlarmType() == AlarmType.NOSPACE)
         .forEach(
             alarm -> call("alarm disarm", () -> client.getMaintenanceClient().alarmDisarm(alarm)));
+  }
+
+  @Override
+  public void disarm(String memberId) {
+    call("alarm list", () -> client.getMaintenanceClient().listAlarms()).getAlarms().stream()
+        .filter(alarm -> Long.toHexString(alarm.getMemberId()).equals(memberId))
+        .forEach(
+            alarm -> call("alarm disarm", () -> client.getMaintenanceClient().alarmDisarm(alarm)));
+  }
+
+  @Override
+  public Optional<byte[]> value(String key) {
+    GetOption own = GetOption.builder().withSerializable(true).build();
+    return call("read", () -> client.getKVClient().get(bytes(key), own)).getKvs().stream()
+        .map(kv -> kv.getValue().getBytes())
+        .findFirst();
+  }
+
+  @Override
+  public KeyHash hash(long revision) {
+    var answer = call("hash", () -> client.getMaintenanceClient().hashKV(way.target(), revision));
+    return new KeyHash(answer.getCompacted(), answer.getHash());
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.internal.Concurrently;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException.Kind;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
@@ -13,16 +12,17 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
+import io.clusterrecovery.internal.shared.Concurrently;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Asks every voter of a cluster what it knows, all at the same time; judges nothing. */
-final class MembershipObserver {
+public final class MembershipObserver {
   private final EtcdEndpoints cluster;
 
-  MembershipObserver(EtcdEndpoints cluster) {
+  public MembershipObserver(EtcdEndpoints cluster) {
     this.cluster = cluster;
   }
 
@@ -33,7 +33,7 @@ final class MembershipObserver {
   }
 
   /** The members as the first endpoint that answers lists them. */
-  List<EtcdMember> members() {
+  public List<EtcdMember> members() {
     List<EtcdCallException> failures = new ArrayList<>();
     for (URI endpoint : cluster.urls()) {
       try (EtcdClient client = cluster.connect(endpoint)) {

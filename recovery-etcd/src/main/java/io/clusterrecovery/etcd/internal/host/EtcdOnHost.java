@@ -39,6 +39,8 @@ public record EtcdOnHost(Etcd etcd, String why) {
     DOES_NOT_RUN,
     /** The member does not run, and the host starts it again and again. */
     CRASHES,
+    /** The member does not run, and cannot: its data is damaged or gone. */
+    CANNOT_START,
     /** The host is not the member's: it is empty, or another machine. */
     NOT_THERE,
     /** The host answers, and the SDK cannot log in as root. */

@@ -126,6 +126,11 @@ public record EtcdProcesses(
     return showsAny() && ports.has(peerUrl.getPort()) && logs.stream().noneMatch(OpenLog::inData);
   }
 
+  /** {@return whether an etcd runs on the directory that was asked for, or may do so} */
+  public boolean mayHaveDataOpen() {
+    return !failure.isEmpty() || logs.stream().anyMatch(OpenLog::inData);
+  }
+
   /** Whether an etcd of any cluster runs in the host's own network. */
   boolean showsAny() {
     return logs.stream().anyMatch(OpenLog::inHostNetwork);

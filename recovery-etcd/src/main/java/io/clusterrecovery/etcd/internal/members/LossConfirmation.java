@@ -50,7 +50,10 @@ public final class LossConfirmation {
       plan.warn(sentence(unconfirmed));
     }
     List<MemberEvidence> byName =
-        members.stream().sorted(Comparator.comparing(m -> MemberName.given(m.member()))).toList();
+        members.stream()
+            .filter(m -> m.standing() != MemberEvidence.Standing.SURVIVOR)
+            .sorted(Comparator.comparing(m -> MemberName.given(m.member())))
+            .toList();
     List<String> mayReturn = new ArrayList<>();
     for (MemberEvidence member : byName) {
       String name = MemberName.given(member.member());

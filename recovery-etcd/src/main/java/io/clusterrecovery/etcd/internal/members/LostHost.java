@@ -8,8 +8,8 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.Concurrently;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.internal.shared.Concurrently;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -27,11 +27,14 @@ public record LostHost(RemoteHost host, boolean uncheckedAccepted) {
   Optional<Refusal> tryLogin() {
     Refusal silent = new Refusal(Code.HOST_UNREACHABLE, "It does not answer.", "");
     return Concurrently.join(
-        Concurrently.start(this::logIn)
+        Concurrently.start(() -> logIn(host))
             .completeOnTimeout(Optional.of(silent), LOGIN_LIMIT.toSeconds(), TimeUnit.SECONDS));
   }
 
-  private Optional<Refusal> logIn() {
+  /**
+   * {@return why a command cannot be run there as root; empty if it can} Has no limit of its own.
+   */
+  public static Optional<Refusal> logIn(RemoteHost host) {
     try {
       runChecked(host, "the test of the login", Command.of("true").asRoot());
       return Optional.empty();

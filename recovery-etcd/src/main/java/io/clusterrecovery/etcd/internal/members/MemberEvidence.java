@@ -111,6 +111,7 @@ public record MemberEvidence(
   private boolean isShownOff() {
     return host.etcd() == EtcdOnHost.Etcd.DOES_NOT_RUN
         || host.etcd() == EtcdOnHost.Etcd.CRASHES
+        || host.etcd() == EtcdOnHost.Etcd.CANNOT_START
         || testimonies.stream().anyMatch(Testimony::isOff);
   }
 
@@ -130,6 +131,12 @@ public record MemberEvidence(
   /** Whether it may run where it can be stopped, and nobody called it lost. */
   boolean canBeFenced() {
     return standing == Standing.UNMENTIONED && host.mayRun();
+  }
+
+  /** {@return this member, of which its host has shown that it does not run} */
+  public MemberEvidence down(EtcdOnHost shown) {
+    return new MemberEvidence(
+        member, standing, ClientAnswer.SILENT, PeerPort.NOT_ASKED, shown, testimonies);
   }
 
   public String seen() {

@@ -59,7 +59,8 @@ public final class PeerPorts {
     return askAt(from, urls).containsValue(PeerPort.OPEN);
   }
 
-  private static Map<URI, PeerPort> askAt(RemoteHost from, List<URI> urls) {
+  /** Likewise, for any URLs. */
+  public static Map<URI, PeerPort> askAt(RemoteHost from, List<URI> urls) {
     if (urls.isEmpty()) {
       return Map.of();
     }

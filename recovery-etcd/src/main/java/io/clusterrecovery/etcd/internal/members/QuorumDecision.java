@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -15,15 +16,19 @@ import java.util.function.Predicate;
  *
  * <p>A member that did not answer is unknown, not lost, until its host shows that etcd does not run
  * there, a witness says that the host is off, or the caller vouches for it; a vouch never outweighs
- * evidence; learners do not count. A member that runs or may run, shows no quorum, and can be
- * stopped through its host is no reason to refuse, but it counts as one that is left: what stops it
- * must not be what loses quorum.
+ * evidence; learners do not count. A member whose data is damaged is down, also if its host starts
+ * it again and again, and also if it is the survivor. A member that runs or may run, shows no
+ * quorum, and can be stopped through its host is no reason to refuse, but it counts as one that is
+ * left: what stops it must not be what loses quorum.
  *
  * <p>Where too many voters are left, nothing is asked of members that do not vote: a vouch for one
  * of those cannot change the count. Where who votes is not known, all others must be down, whoever
  * of them votes.
  */
 public final class QuorumDecision {
+  private static final String REWIND =
+      "To go back to a snapshot on purpose, use rewind() or 'recover rewind'.";
+
   private final List<MemberEvidence> members;
   private final boolean votersKnown;
 
@@ -40,6 +45,28 @@ public final class QuorumDecision {
   /** Likewise, where the roles of the members may not be what they are. */
   public static List<Refusal> refusals(List<MemberEvidence> members, boolean votersKnown) {
     return new QuorumDecision(members, votersKnown).refusals();
+  }
+
+  /** {@return why no restore is needed, if a majority of the voters has data that may be sound} */
+  public static Optional<Refusal> soundMajority(List<MemberEvidence> members) {
+    QuorumDecision decision = new QuorumDecision(members, true);
+    List<String> sound =
+        members.stream()
+            .filter(m -> m.member().votes() && m.standing() != Standing.VOUCHED_LOST)
+            .filter(m -> m.standing() == Standing.SURVIVOR || m.host().hasMember())
+            .filter(m -> m.host().etcd() != EtcdOnHost.Etcd.CANNOT_START)
+            .map(m -> MemberName.label(m.member()))
+            .sorted()
+            .toList();
+    return sound.size() < decision.quorum().needed()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.QUORUM_IS_THERE,
+                "A majority of the voters has data without known damage: %s."
+                    .formatted(String.join(", ", sound)),
+                "Start etcd on them, which loses nothing; 'recover diagnose' shows how. "
+                    + REWIND));
   }
 
   /** {@return the arithmetic, in words} */
@@ -130,7 +157,7 @@ public final class QuorumDecision {
   }
 
   private long lostVoters() {
-    return others(m -> m.member().votes() && m.isProvenDown()).size();
+    return members.stream().filter(m -> m.member().votes() && m.isProvenDown()).count();
   }
 
   private static Refusal quorumIsThere(MemberEvidence m) {
@@ -143,7 +170,8 @@ public final class QuorumDecision {
     return new Refusal(
         Code.QUORUM_IS_THERE,
         "etcd has quorum: " + sign + MemberName.label(m.member()) + ".",
-        "Do not restore, because a restore would lose data. Replace the failed members one by one with MemberExpander.");
+        "Do not restore, because a restore would lose data. Replace failed members with MemberExpander or 'recover replace'. "
+            + REWIND);
   }
 
   private static Refusal vouchedButAlive(MemberEvidence m) {
@@ -242,6 +270,7 @@ public final class QuorumDecision {
     return new Refusal(
         Code.QUORUM_IS_THERE,
         "Not enough voters are lost: " + proof() + ".",
-        "Start etcd on the remaining members again. You do not need a restore for that.");
+        "Start etcd on the remaining members again. You do not need a restore for that. If etcd crashes on one of them, 'recover diagnose' shows why; a member that you stop counts as lost. "
+            + REWIND);
   }
 }

@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * What was seen of a cluster that is to be restored.
@@ -57,6 +58,12 @@ public record QuorumObservation(
         .filter(m -> m.isProvenDown() && !m.host().hasMember())
         .map(MemberEvidence::member)
         .toList();
+  }
+
+  /** {@return this observation, with more that is known of each member} */
+  public QuorumObservation with(UnaryOperator<MemberEvidence> more) {
+    return new QuorumObservation(
+        members.stream().map(more).toList(), status, source, highestRevision);
   }
 
   public List<String> names() {

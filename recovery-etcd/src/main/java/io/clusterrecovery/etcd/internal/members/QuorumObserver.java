@@ -8,7 +8,6 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.etcd.internal.Concurrently;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
@@ -21,6 +20,7 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation.Source;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
+import io.clusterrecovery.internal.shared.Concurrently;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,7 +171,8 @@ public record QuorumObserver(
     List<List<Testimony>> said = Concurrently.join(outside);
     List<MemberEvidence> evidence = new ArrayList<>();
     for (int i = 0; i < members.size(); i++) {
-      evidence.add(evidence(members.get(i), answers.get(i), asked, sights.get(i), said.get(i)));
+      evidence.add(
+          evidence(members.get(i), members, answers.get(i), asked, sights.get(i), said.get(i)));
     }
     Optional<EndpointStatus> status = survivorsEtcd.get().map(Survivor::status);
     status.ifPresent(own -> highest.accumulate(own.revision()));
@@ -191,17 +192,25 @@ public record QuorumObserver(
 
   private EtcdOnHost onItsHost(EtcdMember member, List<EtcdMember> all) {
     LostHostObserver lost = new LostHostObserver(method, survivor, all);
-    return given(memberHosts, member)
+    return given(memberHosts, member, all)
         .map(host -> EtcdOnHost.of(method, host, member))
-        .or(() -> given(lostHosts, member).map(host -> lost.observe(host, member)))
+        .or(() -> given(lostHosts, member, all).map(host -> lost.observe(host, member)))
         .orElse(EtcdOnHost.NOT_GIVEN);
   }
 
-  private static <H> Optional<H> given(Map<String, H> hosts, EtcdMember member) {
+  private static <H> Optional<H> given(
+      Map<String, H> hosts, EtcdMember member, List<EtcdMember> all) {
     return hosts.entrySet().stream()
-        .filter(entry -> MemberName.means(entry.getKey(), member))
+        .filter(entry -> means(entry.getKey(), member, all))
         .map(Map.Entry::getValue)
         .findFirst();
+  }
+
+  /** A member that was added again and has never started goes by the name that it had before. */
+  private static boolean means(String name, EtcdMember member, List<EtcdMember> all) {
+    return MemberName.means(name, member)
+        || all.stream()
+            .anyMatch(old -> old.name().equals(name) && StoredMembers.succeeds(member, old));
   }
 
   private List<Testimony> fromOutside(EtcdMember member, List<EtcdMember> all) {
@@ -211,6 +220,7 @@ public record QuorumObserver(
 
   private MemberEvidence evidence(
       EtcdMember member,
+      List<EtcdMember> all,
       ClientAnswer answer,
       Map<URI, PeerPort> ports,
       EtcdOnHost host,
@@ -219,7 +229,7 @@ public record QuorumObserver(
       return new MemberEvidence(member, Standing.SURVIVOR, answer, PeerPort.NOT_ASKED, host);
     }
     Standing standing =
-        vouchedLost.stream().anyMatch(name -> MemberName.means(name, member))
+        vouchedLost.stream().anyMatch(name -> means(name, member, all))
             ? Standing.VOUCHED_LOST
             : Standing.UNMENTIONED;
     return new MemberEvidence(member, standing, answer, PeerPorts.of(member, ports), host, said);

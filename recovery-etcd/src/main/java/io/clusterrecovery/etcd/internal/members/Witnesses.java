@@ -8,10 +8,11 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.Witness;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.internal.Concurrently;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.Concurrently;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,6 +101,11 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
                 addresses(member, resolver).stream()
                     .map(address -> new Master(MemberName.given(member), address))
                     .toList());
+  }
+
+  /** {@return whether a member has an address of a master, as the resolver's host sees it} */
+  public static boolean isAt(EtcdMember member, Master master, RemoteHost resolver) {
+    return !Collections.disjoint(addresses(member, resolver), master.addresses());
   }
 
   private static List<String> addresses(EtcdMember member, RemoteHost resolver) {

@@ -51,7 +51,7 @@ public final class ForceNewCluster {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
           "The SDK could not find out the version of etcd on %s.".formatted(host),
-          "Restore from a snapshot.");
+          "Restore from a copy of the database with fromDatabaseCopy(), or from a snapshot.");
       return;
     }
     Version version = found.get();
@@ -60,7 +60,7 @@ public final class ForceNewCluster {
   }
 
   /** Why it must not be done with that version, if it must not. */
-  static Optional<Refusal> refusal(String host, Version version, boolean learners) {
+  public static Optional<Refusal> refusal(String host, Version version, boolean learners) {
     if (version.major != 3 || version.minor < 4 || version.minor > 7) {
       return refused(host, version, "is not known to work");
     }
@@ -94,6 +94,6 @@ public final class ForceNewCluster {
             Code.ETCD_CONFIG_UNSUPPORTED,
             "etcd on %s has version %s. In that version, --force-new-cluster %s."
                 .formatted(host, version, why),
-            "Restore from a snapshot."));
+            "Restore from a copy of the database with fromDatabaseCopy(), or from a snapshot."));
   }
 }

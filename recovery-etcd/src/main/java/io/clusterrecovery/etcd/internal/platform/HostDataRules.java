@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
@@ -47,6 +48,20 @@ public record HostDataRules(JoiningMember joining, HostData data, boolean runnin
               + unreadable.why());
     }
     return running ? refused("runs etcd already, without data") : new Verdict.Fresh();
+  }
+
+  /**
+   * {@return whose data has to be moved aside; empty if none} Adds a refusal to the plan.
+   *
+   * @param fenced whether a run has fenced the host: then damaged data is that of its old member
+   */
+  public Optional<String> oldData(boolean fenced, Plan.Builder plan) {
+    Verdict verdict =
+        fenced && data instanceof HostData.Unreadable ? new Verdict.Old("damaged data") : verdict();
+    if (verdict instanceof Verdict.Refused refused) {
+      plan.refuse(refused.why());
+    }
+    return verdict instanceof Verdict.Old old ? Optional.of(old.whose()) : Optional.empty();
   }
 
   private Optional<EtcdMember> listed(WalHead owner) {

@@ -18,7 +18,6 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +36,7 @@ public final class SnapshotStaging {
   private final Order order;
   private final RestorePaths paths;
   private final HostFacts facts;
-  private final Optional<UploadedTool> brought;
+  private final Optional<TemporaryTool> brought;
   private final RemoteHost host;
   private final DataSwap swap;
 
@@ -45,13 +44,14 @@ public final class SnapshotStaging {
    * Readies it.
    *
    * @param facts what the host has
-   * @param brought the caller's own {@code etcdutl}, which is used instead
+   * @param brought a tool that is used instead of the host's
    */
-  public SnapshotStaging(Order order, RestorePaths paths, HostFacts facts, Optional<Path> brought) {
+  public SnapshotStaging(
+      Order order, RestorePaths paths, HostFacts facts, Optional<TemporaryTool> brought) {
     this.order = order;
     this.paths = paths;
     this.facts = facts;
-    this.brought = brought.map(file -> new UploadedTool(file, paths.tool()));
+    this.brought = brought;
     this.host = order.host();
     this.swap = new DataSwap(host, paths, facts);
   }
@@ -61,7 +61,7 @@ public final class SnapshotStaging {
     List<Refusal> refusals =
         new ArrayList<>(RestorePrerequisites.refusals(host.name(), facts, order.snapshot()));
     brought
-        .map(UploadedTool::refusals)
+        .map(TemporaryTool::refusals)
         .orElseGet(() -> RestorePrerequisites.toolRefusals(host.name(), facts.tool()))
         .forEach(refusals::add);
     return refusals;
@@ -72,23 +72,18 @@ public final class SnapshotStaging {
     return swap.isDone();
   }
 
-  /**
-   * {@return whether revisions are raised} What a tool that is brought along can do is known only
-   * once it is on the host; until then it counts as one that cannot.
-   */
+  /** {@return whether revisions are known to be raised} */
   public boolean raisesRevisions() {
-    return brought.isEmpty() && facts.tool().raisesRevisions();
+    return brought.map(TemporaryTool::raisesRevisions).orElse(facts.tool().raisesRevisions());
   }
 
   /** What the plan says of it. */
   public void describe(Plan.Builder plan) {
-    plan.fact(
-        "restore tool",
-        brought.map(t -> t.file() + ", uploaded by the SDK").orElse(facts.tool().path()));
+    plan.fact("restore tool", brought.map(TemporaryTool::origin).orElse(facts.tool().path()));
     plan.fact(
         "hash check",
         "the SDK compares the SHA-256 of the copy on the host; the restore tool does not check again");
-    if (brought.isPresent()) {
+    if (brought.isPresent() && !raisesRevisions()) {
       plan.note("The SDK checks on the host whether the uploaded restore tool can bump revisions.");
     }
   }
@@ -120,7 +115,10 @@ public final class SnapshotStaging {
     RestoreTool tool = brought.map(its -> install(its, run)).orElseGet(facts::tool);
     run.change(upload(), () -> upload(order.snapshot(), host, paths.snapshot(), run));
     run.change(restoreAside(), () -> restore(tool, run));
-    brought.ifPresent(its -> its.remove(host));
+    brought.ifPresent(
+        its ->
+            runChecked(
+                host, "removing " + its.path(), Command.of("rm", "-f", "--", its.path()).asRoot()));
   }
 
   /** Moves the old data aside, if there is any, and what was restored to its place. */
@@ -133,7 +131,7 @@ public final class SnapshotStaging {
     return swap.whereDataIs();
   }
 
-  private RestoreTool install(UploadedTool its, RunContext run) {
+  private RestoreTool install(TemporaryTool its, RunContext run) {
     AtomicReference<RestoreTool> installed = new AtomicReference<>();
     run.change(uploadTool(), () -> installed.set(its.install(host, run)));
     return Objects.requireNonNull(installed.get());

@@ -1,9 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
@@ -21,7 +19,7 @@ import java.util.List;
  * @param file where it is on this machine
  * @param path where it goes on the host
  */
-public record UploadedTool(Path file, String path) {
+public record UploadedTool(Path file, String path) implements TemporaryTool {
   private static final String PROBE =
       """
       help=$("$1" snapshot restore --help 2>&1) || { echo "$help" >&2; exit 1; }
@@ -29,7 +27,17 @@ public record UploadedTool(Path file, String path) {
       case $help in *--bump-revision*--mark-compacted*) echo raises ;; esac
       """;
 
-  /** {@return what speaks against it here} */
+  @Override
+  public String origin() {
+    return file + ", uploaded by the SDK";
+  }
+
+  @Override
+  public boolean raisesRevisions() {
+    return false;
+  }
+
+  @Override
   public List<Refusal> refusals() {
     if (Files.isRegularFile(file) && Files.isReadable(file)) {
       return List.of();
@@ -42,21 +50,22 @@ public record UploadedTool(Path file, String path) {
             "Give the path of an etcdutl for the operating system of the host."));
   }
 
-  /** Brings it there and looks at what it can do on that host. */
+  @Override
   public RestoreTool install(RemoteHost host, RunContext run) {
     host.upload(Upload.of(file, path).mode("0700"), run::transferred);
-    CommandResult probed = host.run(HostScripts.sh(PROBE, path).asRoot());
+    return probe(host, path, file.toString(), run);
+  }
+
+  /** {@return what a tool on a host can do} */
+  public static RestoreTool probe(RemoteHost host, String path, String origin, RunContext run) {
+    CommandResult probed = host.run(HostScripts.sh(PROBE, path).asRoot().env("ETCDCTL_API", "3"));
     if (!probed.succeeded() || !probed.wholeOut().contains("restores")) {
       throw run.failure(
           Code.TOOL_MISSING,
-          "%s cannot restore snapshots on %s: %s.".formatted(file, host.name(), probed.summary()),
+          "%s cannot restore snapshots on %s: %s.".formatted(origin, host.name(), probed.summary()),
           "Give an etcdutl for the operating system of that host. etcd and its data are unchanged.",
           null);
     }
     return new RestoreTool(path, probed.wholeOut().contains("raises"));
-  }
-
-  void remove(RemoteHost host) {
-    runChecked(host, "removing " + path, Command.of("rm", "-f", "--", path).asRoot());
   }
 }

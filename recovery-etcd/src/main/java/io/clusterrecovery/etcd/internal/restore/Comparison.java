@@ -2,9 +2,9 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.etcd.internal.Concurrently;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.Concurrently;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -30,7 +30,9 @@ final class Comparison {
     Plan.Builder found = Plan.of("compare with the survivor", settings.survivor().name());
     return new Comparison(
         () -> {
-          if (source instanceof RestoreSource.FromSnapshot from) {
+          if (source instanceof RestoreSource.FromSnapshot from && settings.rewind()) {
+            RewindFit.tell(settings, from.inspected(), now, found);
+          } else if (source instanceof RestoreSource.FromSnapshot from) {
             compare(settings, from.inspected(), Concurrently.join(own), now, found);
           }
           return found.build();
@@ -44,12 +46,12 @@ final class Comparison {
       Instant now,
       Plan.Builder found) {
     Snapshot snapshot = inspected.snapshot();
-    SnapshotFit.otherCluster(inspected, own).ifPresent(found::refuse);
+    SnapshotFit.otherCluster(inspected, own)
+        .filter(other -> SnapshotFit.foundedAnew(inspected, own, settings.peerUrl()).isEmpty())
+        .ifPresent(found::refuse);
     SnapshotFit.tooOld(snapshot, now, settings.acceptedAge()).ifPresent(found::refuse);
     new RestoreLoss(settings, inspected, own).tell(found);
-    if (EncryptionFit.needed(snapshot)) {
-      EncryptionFit.of(snapshot, HostEncryptionLook.of(settings.survivor())).tell(found);
-    }
+    ApiHosts.checkEncryption(settings, snapshot, found);
   }
 
   void begin() {

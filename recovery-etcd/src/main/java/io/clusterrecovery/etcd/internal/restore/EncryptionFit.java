@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.EncryptedBy;
 import io.clusterrecovery.etcd.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Whether the API server on the survivor can read what the snapshot holds encrypted: a pure
@@ -17,14 +18,26 @@ final class EncryptionFit {
   private final List<EncryptedBy> used;
   private final HostEncryption seen;
 
-  private EncryptionFit(List<EncryptedBy> used, HostEncryption seen) {
+  private final Optional<String> apiHost;
+
+  private EncryptionFit(List<EncryptedBy> used, HostEncryption seen, Optional<String> apiHost) {
+    this.apiHost = apiHost;
     this.used = used;
     this.seen = seen;
   }
 
   /** How the snapshot's objects are encrypted, beside what was seen on the host. */
   static EncryptionFit of(Snapshot snapshot, HostEncryption seen) {
-    return new EncryptionFit(used(snapshot), seen);
+    return new EncryptionFit(used(snapshot), seen, Optional.empty());
+  }
+
+  /** {@return this for the host of that name; without a name, for the survivor} */
+  EncryptionFit on(Optional<String> host) {
+    return new EncryptionFit(used, seen, host);
+  }
+
+  private String where() {
+    return apiHost.orElse("the survivor");
   }
 
   /** Whether there is anything to look for. */
@@ -34,10 +47,13 @@ final class EncryptionFit {
 
   void tell(Plan.Builder plan) {
     if (seen instanceof HostEncryption.Read read) {
-      plan.fact("survivor's encryption", read.file() + " lists " + names(read.config()));
+      plan.fact(
+          apiHost.orElse("survivor") + "'s encryption",
+          read.file() + " lists " + names(read.config()));
     } else if (seen instanceof HostEncryption.NoApiServer) {
       plan.warn(
-          "The survivor has no API server, so the SDK did not check whether it has the encryption keys"
+          apiHost.orElse("The survivor")
+              + " has no API server, so the SDK did not check whether it has the encryption keys"
               + " of the snapshot: "
               + used);
     }
@@ -66,18 +82,20 @@ final class EncryptionFit {
         refusals.add(
             new Refusal(
                 Code.KMS_SILENT,
-                "The snapshot has objects encrypted by the KMS plugin '%s', but the plugin does not answer at its socket %s on the survivor."
-                    .formatted(each.key(), read.config().plugins().get(each.key())),
-                "Start the plugin on the survivor, then plan again."));
+                "The snapshot has objects encrypted by the KMS plugin '%s', but the plugin does not answer at its socket %s on %s."
+                    .formatted(each.key(), read.config().plugins().get(each.key()), where()),
+                "Start the plugin on " + where() + ", then plan again."));
       }
     }
   }
 
-  private static Refusal missing(String why, String what) {
+  private Refusal missing(String why, String what) {
     return new Refusal(
         Code.ENCRYPTION_KEY_MISSING,
-        "The snapshot has objects encrypted by %s. On the survivor, %s.".formatted(what, why),
-        "Put an EncryptionConfiguration with that key on the survivor, and name its file in the API server's flag --encryption-provider-config.");
+        "The snapshot has objects encrypted by %s. On %s, %s.".formatted(what, where(), why),
+        "Put an EncryptionConfiguration with that key on "
+            + where()
+            + ", and name its file in the API server's flag --encryption-provider-config.");
   }
 
   private static String names(EncryptionConfig config) {

@@ -43,7 +43,7 @@ public record MemberFence(
   static Set<String> addAll(
       RestoreSettings settings,
       QuorumObservation seen,
-      RestoreGate gate,
+      PlannedGate gate,
       RunContext run,
       Plan.Builder plan) {
     List<String> unreached =

@@ -3,10 +3,12 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Gate;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
+import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import java.util.List;
 
@@ -37,6 +39,16 @@ final class OwnDataTrial {
   static boolean succeeds(RestoreSettings settings, SurvivorData.Read own) {
     boolean corrupt = !new ServingRules("", own.data().serving()).alarms(true).isEmpty();
     if (!settings.method().restoresOwnData() || settings.newPeerUrl() || corrupt) {
+      return false;
+    }
+    RemoteHost host = settings.survivor();
+    if (settings
+        .service()
+        .map(
+            service ->
+                DataCheck.of(host, settings.method(), () -> MemberData.state(service, host).log()))
+        .filter(check -> check.data().isBroken())
+        .isPresent()) {
       return false;
     }
     OwnDataOrder order =

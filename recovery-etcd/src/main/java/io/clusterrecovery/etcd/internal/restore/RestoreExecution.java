@@ -32,7 +32,7 @@ record RestoreExecution(
     RestoreSource source,
     RestoreCheckpoint memory,
     SafetySnapshots safety,
-    RestoreGate gate,
+    PlannedGate gate,
     Restoration restoration,
     RestoreRevisions revisions,
     Consumer<RunContext> restart,
@@ -43,7 +43,8 @@ record RestoreExecution(
 
   RestoreResult execute(RunContext run) {
     memory.keep(run);
-    SafetySnapshot before = safety.before(run);
+    SafetySnapshot before =
+        settings.rewind() ? SafetySnapshots.none("see the earlier attempt") : safety.before(run);
     RestoreMarker.begin(settings.survivor(), run.runId());
     VerifiedEtcd verified = restoreAndVerify(run);
     revisions.resolveIfBumped(verified, run);
@@ -62,7 +63,7 @@ record RestoreExecution(
         verified.revision(),
         verified.at(),
         asking,
-        before,
+        gate.saved().orElse(before),
         after,
         ChangesWithTasks.of(run));
   }

@@ -7,7 +7,6 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
-import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import java.time.Duration;
@@ -21,7 +20,7 @@ import java.util.function.Supplier;
  * The last check before the survivor's etcd is stopped. It keeps no proof for later, because
  * members can return within seconds.
  */
-final class RestoreGate implements RestoreMethod.Gate {
+final class RestoreGate implements PlannedGate {
   /** Its calls have limits of their own; a read without quorum takes all of etcd's. */
   static final Wait LOOK = Wait.named("the state of each etcd member", Duration.ofMinutes(1));
 
@@ -62,13 +61,15 @@ final class RestoreGate implements RestoreMethod.Gate {
     }
   }
 
-  /**
-   * Adds a fence. The method puts its changes into the plan; all else goes to the plan of the whole
-   * restore.
-   */
-  void addFence(Consumer<RunContext> fence, Plan own, Plan.Builder whole) {
+  @Override
+  public void addFence(Consumer<RunContext> fence, Plan own, Plan.Builder whole) {
     fences.add(fence);
     changes.addAll(own.changes());
+    tell(own, whole);
+  }
+
+  /** Adds all but the changes of a fence's plan to that of the whole restore. */
+  static void tell(Plan own, Plan.Builder whole) {
     own.facts().forEach(fact -> whole.fact(fact.name(), fact.value()));
     own.refusals().forEach(whole::refuse);
     own.forced().forEach(whole::forced);
@@ -80,21 +81,13 @@ final class RestoreGate implements RestoreMethod.Gate {
     return List.copyOf(changes);
   }
 
-  /** {@return whether the plan's look has proven quorum lost} */
-  boolean isOpen() {
-    return refusals().isEmpty();
-  }
-
-  /** {@return why the plan's look does not prove quorum lost} */
-  List<Refusal> refusals() {
+  @Override
+  public List<Refusal> refusals() {
     return rules.ofPlan();
   }
 
-  boolean isPassed() {
+  @Override
+  public boolean isPassed() {
     return passed;
   }
-
-  @Override
-  @SuppressWarnings("deprecation")
-  public void approach(RunContext run) {}
 }

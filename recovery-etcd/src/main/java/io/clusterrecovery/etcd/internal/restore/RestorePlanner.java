@@ -5,7 +5,9 @@ import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod.Gate;
@@ -14,7 +16,7 @@ import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.RestoreMethod.Restart;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.etcd.internal.Concurrently;
+import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.hold.EtcdServerList;
 import io.clusterrecovery.etcd.internal.members.LossConfirmation;
@@ -25,12 +27,14 @@ import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
+import io.clusterrecovery.internal.shared.Concurrently;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at snapshot, members and host, and makes the plan of a restore. */
@@ -41,6 +45,7 @@ public final class RestorePlanner {
   private final RunContext run;
   private final Plan.Builder plan;
   private final QuorumObserver observer;
+  private final String operation;
 
   /**
    * Makes a planner.
@@ -57,6 +62,7 @@ public final class RestorePlanner {
     this.holdPolicy = holdPolicy;
     this.inRecovery = inRecovery;
     this.run = run;
+    this.operation = operation;
     this.plan = Plan.of(operation, settings.memberName() + " on " + settings.survivor().name());
     this.observer = settings.observer();
     settings.forced().forEach(plan::forced);
@@ -71,13 +77,20 @@ public final class RestorePlanner {
     source.describe(plan);
     CompletableFuture<SurvivorData> own =
         Concurrently.start(() -> SurvivorData.of(settings.survivor(), settings.method()));
-    List<RestoreRecord> records = RestoreRecord.readAll(settings.survivor());
+    CompletableFuture<List<Refusal>> expired =
+        Concurrently.start(() -> RestoreRefusals.expiredCertificates(settings));
+    // A cluster can be rewound to one snapshot more than once.
+    List<RestoreRecord> records =
+        RestoreRecord.readAll(settings.survivor()).stream()
+            .filter(record -> !settings.rewind() || record.run().equals(run.runId().value()))
+            .toList();
     Comparison comparison = Comparison.of(settings, source, own, run.clock().now());
     if (records.isEmpty()) {
       comparison.begin();
     }
     QuorumObservation seen = observation(source, own);
     if (seen == null) {
+      Concurrently.join(expired).forEach(plan::refuse);
       return refused();
     }
     Optional<EarlierRestore> earlier =
@@ -85,12 +98,20 @@ public final class RestorePlanner {
     if (earlier.isPresent()) {
       return satisfied(earlier.get(), source);
     }
-    return restore(source, seen, Concurrently.join(own), comparison);
+    Optional<RestoreSettings> renamed = MemberAliases.resolved(settings, seen);
+    if (renamed.isPresent()) {
+      return new RestorePlanner(renamed.get(), holdPolicy, inRecovery, operation, run).prepared();
+    }
+    Concurrently.join(expired).forEach(plan::refuse);
+    MemberData data = MemberData.of(settings, seen);
+    return restore(source, data.applyTo(seen), Concurrently.join(own), data, comparison);
   }
 
   private @Nullable RestoreSource source() {
     if (settings.snapshot().isEmpty()) {
-      return new RestoreSource.Survivor();
+      return settings.kind().databaseCopy()
+          ? new RestoreSource.DatabaseCopy()
+          : new RestoreSource.Survivor();
     }
     try {
       InspectedSnapshot inspected = SnapshotInspection.of(settings.snapshot().get(), hashed -> {});
@@ -113,7 +134,8 @@ public final class RestorePlanner {
   }
 
   private QuorumObservation observed(RestoreSource source, CompletableFuture<SurvivorData> own) {
-    return observer.observe(source.members(), remembered(), () -> Concurrently.join(own));
+    return observer.observe(
+        MemberData.members(settings, source, own), remembered(), () -> Concurrently.join(own));
   }
 
   private List<EtcdMember> remembered() {
@@ -121,7 +143,11 @@ public final class RestorePlanner {
   }
 
   private Prepared<RestoreResult> restore(
-      RestoreSource source, QuorumObservation seen, SurvivorData own, Comparison comparison) {
+      RestoreSource source,
+      QuorumObservation seen,
+      SurvivorData own,
+      MemberData data,
+      Comparison comparison) {
 
     boolean votersKnown = RestoreRules.votersKnown(seen, source, own);
     describe(seen, votersKnown);
@@ -138,35 +164,44 @@ public final class RestorePlanner {
     RestoreCheckpoint.of(run)
         .flatMap(begun -> RestoreMarker.rolledBack(settings.survivor(), run.runId()))
         .ifPresent(plan::refuse);
-    RestoreGate gate = gate(seen, own, votersKnown);
+    boolean kubernetes = isKubernetes(source, own);
+    Supplier<QuorumObservation> again = () -> data.applyTo(observer.observeAgain(seen, own));
+    Supplier<RestoreGate> ordinary =
+        () ->
+            new RestoreGate(
+                new GateRules(seen, votersKnown, settings.witnessRequired()),
+                again,
+                observer::survivorStatus);
+    PlannedGate gate =
+        settings.rewind() ? new RewindGate(settings, seen, again, kubernetes) : ordinary.get();
     Set<String> fenced = MemberFence.addAll(settings, seen, gate, run, plan);
-    boolean waiting = isKubernetes(source, own) && isHolding(gate);
+    boolean waiting = kubernetes && isHolding(gate);
+    if (settings.rewind()) {
+      fenceSurvivor(gate);
+    }
     Plan.Builder looked = Plan.of(settings.method().toString(), settings.survivor().name());
-    RestoreRevisions revisions =
-        RestoreRevisions.of(settings, source, seen, own, isKubernetes(source, own), run);
-    Restoration restoration = restoration(source, seen, revisions, gate, looked);
+    RestoreRevisions revisions = RestoreRevisions.of(settings, source, seen, own, kubernetes, run);
+    Restoration restoration = restoration(source, seen, own, revisions, gate, ordinary, looked);
     revisions.describe(restoration, plan);
     Consumer<RunContext> restart =
-        settings
-            .method()
-            .prepareRestart(
-                new Restart(settings.survivor(), restoration.raisesRevisions(), waiting),
-                run,
-                looked);
-    if (!restoration.inPlace() && gate.isOpen()) {
+        restart(new Restart(settings.survivor(), restoration.raisesRevisions(), waiting), looked);
+    if (!restoration.inPlace() && gate.isOpen() && !settings.rewind()) {
+      data.tell(source, seen, own, plan);
       LossConfirmation.tell(seen.members(), fenced, plan);
-      if (isKubernetes(source, own)) {
-        EtcdServerList.judge(settings.survivor(), seen.lost(), plan);
+      if (kubernetes) {
+        settings.apiHosts().forEach(host -> EtcdServerList.judge(host, seen.lost(), plan));
       }
     }
-    new RestoreRefusals(settings, run)
+    new RestoreRefusals(settings, data, run)
         .of(source, seen, own, restoration, gate)
         .forEach(plan::refuse);
     if (!restoration.inPlace()) {
       boolean uploaded = source.size() > 0;
       long size = uploaded ? source.size() : own.size();
       plan.takes(RestoreTime.of(settings.method().usualTime(), size, uploaded));
-      own.tell(plan);
+      if (!settings.rewind()) {
+        own.tell(plan);
+      }
       source
           .serving(own)
           .map(rules -> ServingCheck.refusals(rules, settings))
@@ -185,23 +220,54 @@ public final class RestorePlanner {
     return new Prepared<>(plan.build(), acting -> execution.execute(acting.at("etcd")));
   }
 
+  /** Last of all fences, since the hold must find the controllers where they run. */
+  private void fenceSurvivor(PlannedGate gate) {
+    SurvivorFence fence = SurvivorFence.prepare(settings, run, plan);
+    Plan.Builder own = Plan.of("fence", settings.survivor().name());
+    fence.changes().forEach(own::change);
+    gate.addFence(fence::carryOut, own.build(), plan);
+  }
+
+  private Consumer<RunContext> restart(Restart order, Plan.Builder looked) {
+    Consumer<RunContext> lift =
+        settings.rewind() || settings.kind().databaseCopy()
+            ? SurvivorFence.prepareLift(settings, looked)
+            : nothing -> {};
+    return lift.andThen(settings.method().prepareRestart(order, run, looked))
+        .andThen(ApiHosts.prepareRestart(settings, order, looked));
+  }
+
+  private Order order(Snapshot snapshot, RestoreRevisions revisions, Gate gate) {
+    return new Order(
+        settings.survivor(),
+        snapshot,
+        settings.memberName(),
+        settings.peerUrl(),
+        run.once("token", () -> "recovery-" + UUID.randomUUID()),
+        revisions.bump(),
+        gate);
+  }
+
   private Restoration restoration(
       RestoreSource source,
       QuorumObservation seen,
+      SurvivorData own,
       RestoreRevisions revisions,
       Gate gate,
+      Supplier<RestoreGate> unfenced,
       Plan.Builder looked) {
     if (source instanceof RestoreSource.FromSnapshot from) {
-      Order order =
-          new Order(
-              settings.survivor(),
-              from.snapshot(),
-              settings.memberName(),
-              settings.peerUrl(),
-              run.once("token", () -> "recovery-" + UUID.randomUUID()),
-              revisions.bump(),
-              gate);
-      return settings.method().prepare(order, run, looked);
+      return settings.method().prepare(order(from.snapshot(), revisions, gate), run, looked);
+    }
+    if (source instanceof RestoreSource.DatabaseCopy) {
+      return DatabaseCopyRestoration.prepare(
+          settings,
+          own,
+          (copy, through) -> order(copy, revisions, through),
+          gate,
+          unfenced.get(),
+          run,
+          looked);
     }
     OwnDataOrder order =
         new OwnDataOrder(
@@ -222,14 +288,15 @@ public final class RestorePlanner {
   }
 
   /** The gate stops them, once quorum is proven lost. */
-  private boolean isHolding(RestoreGate gate) {
-    if (!holdPolicy.applies(settings.method(), settings.survivor(), run)) {
+  private boolean isHolding(PlannedGate gate) {
+    if (settings.apiHosts().stream()
+        .noneMatch(host -> holdPolicy.applies(settings.method(), host, run))) {
       ControllerHoldPolicy.warn(settings.method(), plan);
       return false;
     }
-    if (gate.isOpen()) {
-      Plan.Builder held = Plan.of("hold controllers", settings.survivor().name());
-      ControllerHold hold = ControllerHold.of(settings.survivor(), run, this::lost);
+    for (RemoteHost host : gate.isOpen() ? settings.apiHosts() : List.<RemoteHost>of()) {
+      Plan.Builder held = Plan.of("hold controllers", host.name());
+      ControllerHold hold = ControllerHold.of(host, run, this::lost);
       hold.describe(held);
       gate.addFence(hold::carryOut, held.build(), plan);
     }
@@ -248,13 +315,6 @@ public final class RestorePlanner {
     plan.fact("members, as listed by " + seen.source(), String.join(", ", seen.names()));
     seen.members().forEach(m -> plan.fact("member", m.seen()));
     plan.fact("quorum", QuorumDecision.proof(seen.members(), votersKnown));
-  }
-
-  private RestoreGate gate(QuorumObservation seen, SurvivorData own, boolean votersKnown) {
-    return new RestoreGate(
-        new GateRules(seen, votersKnown, settings.witnessRequired()),
-        () -> observer.observeAgain(seen, own),
-        observer::survivorStatus);
   }
 
   private Optional<EarlierRestore> earlierRestore(

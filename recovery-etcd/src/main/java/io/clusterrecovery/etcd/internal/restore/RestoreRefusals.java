@@ -1,12 +1,16 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
+import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.Certificates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +20,7 @@ import java.util.Optional;
  *
  * @param run the run that plans it
  */
-record RestoreRefusals(RestoreSettings settings, RunContext run) {
+record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run) {
 
   /** {@return why the restore is refused; if an unfinished restore is the cause, that alone} */
   List<Refusal> of(
@@ -24,7 +28,7 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
       QuorumObservation seen,
       SurvivorData own,
       Restoration restoration,
-      RestoreGate gate) {
+      PlannedGate gate) {
     List<Refusal> refusals = each(source, seen, own, restoration, gate);
     return unfinished(refusals, seen).map(List::of).orElse(refusals);
   }
@@ -34,7 +38,7 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
       QuorumObservation seen,
       SurvivorData own,
       Restoration restoration,
-      RestoreGate gate) {
+      PlannedGate gate) {
     List<Refusal> refusals = new ArrayList<>();
     if (source instanceof RestoreSource.FromSnapshot from) {
       refusals.addAll(
@@ -47,11 +51,9 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
           .ifPresent(refusals::add);
       return refusals;
     }
-    if (source instanceof RestoreSource.Survivor) {
-      Optional<Refusal> other = runsOnOtherData();
-      if (other.isPresent()) {
-        return List.of(other.get());
-      }
+    Optional<Refusal> first = outweighing(source, seen, own);
+    if (first.isPresent()) {
+      return List.of(first.get());
     }
     if (seen.members().isEmpty()) {
       refusals.add(RestoreRules.membersUnknown(settings.survivor().name(), settings.etcd(), own));
@@ -68,6 +70,9 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
         RestoreRules.unknownNames(seen, settings.memberHosts().keySet(), "memberHost(…)"));
     if (seen.named(settings.memberName()).isPresent()) {
       refusals.addAll(gate.refusals());
+      if (settings.kind().damageRequired() && !settings.rewind() && gate.isOpen()) {
+        QuorumDecision.soundMajority(seen.members()).ifPresent(refusals::add);
+      }
     }
     if (restoration.serving() && seen.status().isEmpty()) {
       refusals.add(RestoreRules.endpointSilent(settings.survivor().name(), settings.etcd()));
@@ -75,6 +80,32 @@ record RestoreRefusals(RestoreSettings settings, RunContext run) {
       refusals.addAll(RestoreRules.sourceRefusals(seen, settings.snapshotsMembers()));
     }
     return refusals;
+  }
+
+  /** {@return a reason that makes the advice of all others wrong} */
+  private Optional<Refusal> outweighing(
+      RestoreSource source, QuorumObservation seen, SurvivorData own) {
+    if (source instanceof RestoreSource.FromSnapshot from) {
+      return SnapshotFit.foundedAnew(from.inspected(), own, settings.peerUrl());
+    }
+    return runsOnOtherData().or(() -> data.refusal(source, seen));
+  }
+
+  /** {@return why the restored etcd could not be reached, or others could not join it} */
+  static List<Refusal> expiredCertificates(RestoreSettings settings) {
+    RemoteHost host = settings.survivor();
+    return settings.service().stream()
+        .map(service -> CertificateDates.ofEtcd(service.settings(host)))
+        .filter(files -> !files.isEmpty())
+        .flatMap(files -> CertificateDates.of(host, files).expired().stream())
+        .map(
+            span ->
+                new Refusal(
+                    Code.CERTIFICATE_EXPIRED,
+                    "%s: the certificate %s (%s) expired at %s."
+                        .formatted(host.name(), span.path(), span.subject(), span.until()),
+                    Certificates.RENEW))
+        .toList();
   }
 
   /** Somebody has changed etcd's settings, and etcd still runs with the old ones. */

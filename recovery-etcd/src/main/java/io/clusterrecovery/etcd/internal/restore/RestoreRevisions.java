@@ -33,6 +33,18 @@ record RestoreRevisions(
       SurvivorData own,
       boolean kubernetes,
       RunContext run) {
+    if (source instanceof RestoreSource.DatabaseCopy) {
+      long revision = kept("ownRevision", own.revision(), run);
+      long known =
+          Math.max(
+              Math.max(seen.highestRevision(), settings.lastKnownRevision()),
+              onRecord(settings, seen, run));
+      return new RestoreRevisions(
+          new RevisionBump(revision, kept("highestRevision", Math.max(revision, known), run)),
+          false,
+          false,
+          kubernetes);
+    }
     if (!(source instanceof RestoreSource.FromSnapshot from)) {
       long revision = kept("ownRevision", own.revision(), run);
       return new RestoreRevisions(new RevisionBump(revision, revision), true, false, kubernetes);

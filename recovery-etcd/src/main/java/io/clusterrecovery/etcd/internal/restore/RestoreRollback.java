@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.RollbackResult;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
@@ -90,7 +91,12 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
           RestoreMarker.undoing(settings.survivor(), undone);
           undo.act().accept(acting);
           unfences.forEach(unfence -> unfence.accept(acting));
-          ControllerRelease.quietly(settings.survivor()).ifPresent(Runnable::run);
+          if (settings.rewind()) {
+            settings.hosts().forEach(ApiServerStop::start);
+          }
+          settings
+              .apiHosts()
+              .forEach(host -> ControllerRelease.quietly(host).ifPresent(Runnable::run));
           RestoreMarker.undone(settings.survivor(), undone);
           return new RollbackResult(undone, ChangesWithTasks.of(acting));
         });
@@ -99,6 +105,9 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
   /** {@return the hosts that this restore may have fenced} */
   private List<RemoteHost> fencedHosts(RunId undone) {
     List<RemoteHost> hosts = new ArrayList<>(settings.memberHosts().values());
+    if (SurvivorFence.isBy(undone, settings.survivor())) {
+      hosts.add(settings.survivor());
+    }
     settings
         .lostHosts()
         .forEach(

@@ -4,12 +4,14 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +40,8 @@ import java.util.stream.Stream;
  * @param safetyFolder where safety snapshots are kept on this machine
  * @param withoutSafetySnapshots whether none are taken
  * @param oldMembersWatch how long the restored etcd's log is watched
+ * @param service what starts etcd, if the SDK knows that of the method
+ * @param apiHosts the hosts of the API servers; the survivor unless others were given
  */
 public record RestoreSettings(
     RemoteHost survivor,
@@ -59,7 +65,10 @@ public record RestoreSettings(
     Duration oldMembersWatch,
     Path safetyFolder,
     boolean withoutSafetySnapshots,
-    Duration healthyLimit) {
+    Duration healthyLimit,
+    RestoreKind kind,
+    Optional<EtcdService> service,
+    List<RemoteHost> apiHosts) {
 
   public RestoreSettings {
     lost = Collections.unmodifiableSet(new LinkedHashSet<>(lost));
@@ -100,7 +109,53 @@ public record RestoreSettings(
 
   /** The hosts to lock. Those of lost members are left out: they may be other machines by now. */
   public List<RemoteHost> hosts() {
-    return Stream.concat(Stream.of(survivor), memberHosts.values().stream()).toList();
+    return Stream.of(List.of(survivor), memberHosts.values(), apiHosts)
+        .flatMap(Collection::stream)
+        .distinct()
+        .toList();
+  }
+
+  boolean rewind() {
+    return kind.rewind();
+  }
+
+  /** {@return these settings with other names for members; one without a new name is left out} */
+  RestoreSettings renamed(Function<String, Optional<String>> rename) {
+    return new RestoreSettings(
+        survivor,
+        etcd,
+        snapshot,
+        memberName,
+        peerUrl,
+        newPeerUrl,
+        method,
+        lost.stream()
+            .flatMap(name -> rename.apply(name).stream())
+            .collect(Collectors.toCollection(LinkedHashSet::new)),
+        renamed(memberHosts, rename),
+        renamed(lostHosts, rename),
+        new Witnesses(witnesses.all(), renamed(witnesses.hosts(), rename)),
+        witnessRequired,
+        withoutChecksum,
+        snapshotsMembers,
+        namingLoss,
+        disarmingNoSpace,
+        acceptedAge,
+        lastKnownRevision,
+        oldMembersWatch,
+        safetyFolder,
+        withoutSafetySnapshots,
+        healthyLimit,
+        kind,
+        service,
+        apiHosts);
+  }
+
+  private static <T> Map<String, T> renamed(
+      Map<String, T> byName, Function<String, Optional<String>> rename) {
+    Map<String, T> renamed = new LinkedHashMap<>();
+    byName.forEach((name, value) -> rename.apply(name).ifPresent(now -> renamed.put(now, value)));
+    return renamed;
   }
 
   /** What the caller forced, by the names of the setters. */
@@ -111,6 +166,7 @@ public record RestoreSettings(
             .map(given -> "acceptUncheckedHost(\"%s\")".formatted(given.getKey()));
     Stream<String> others =
         Stream.of(
+            rewind() ? "rewind()" : "",
             withoutChecksum ? "acceptSnapshotWithoutChecksum()" : "",
             snapshotsMembers ? "acceptMemberListOfSnapshot()" : "",
             disarmingNoSpace ? "disarmNoSpaceAlarm()" : "",

@@ -17,13 +17,19 @@ sealed interface RestoreSource {
   String id();
 
   /** The members it names: those of an earlier time, who may run still. */
-  List<EtcdMember> members();
+  default List<EtcdMember> members() {
+    return List.of();
+  }
 
   /** Whether it tells who of them votes. */
-  boolean tellsVoters();
+  default boolean tellsVoters() {
+    return false;
+  }
 
   /** How large it is, in bytes; 0 if that is not known. */
-  long size();
+  default long size() {
+    return 0;
+  }
 
   void describe(Plan.Builder plan);
 
@@ -32,7 +38,11 @@ sealed interface RestoreSource {
    *
    * @param own the survivor's own data
    */
-  Optional<ServingRules> serving(SurvivorData own);
+  default Optional<ServingRules> serving(SurvivorData own) {
+    return own instanceof SurvivorData.Read read
+        ? Optional.of(new ServingRules("The survivor's own data", read.data().serving()))
+        : Optional.empty();
+  }
 
   /** A snapshot that was inspected. */
   record FromSnapshot(InspectedSnapshot inspected) implements RestoreSource {
@@ -71,6 +81,19 @@ sealed interface RestoreSource {
     }
   }
 
+  /** A copy of the survivor's database, without its log. */
+  record DatabaseCopy() implements RestoreSource {
+    @Override
+    public String id() {
+      return "a copy of the survivor's database";
+    }
+
+    @Override
+    public void describe(Plan.Builder plan) {
+      plan.fact("content", id());
+    }
+  }
+
   /** What the survivor has. */
   record Survivor() implements RestoreSource {
     @Override
@@ -79,30 +102,8 @@ sealed interface RestoreSource {
     }
 
     @Override
-    public List<EtcdMember> members() {
-      return List.of();
-    }
-
-    @Override
-    public boolean tellsVoters() {
-      return false;
-    }
-
-    @Override
-    public long size() {
-      return 0;
-    }
-
-    @Override
     public void describe(Plan.Builder plan) {
       plan.fact("content", id());
-    }
-
-    @Override
-    public Optional<ServingRules> serving(SurvivorData own) {
-      return own instanceof SurvivorData.Read read
-          ? Optional.of(new ServingRules("The survivor's own data", read.data().serving()))
-          : Optional.empty();
     }
   }
 }

@@ -107,6 +107,14 @@ final class SafetySnapshots {
     }
   }
 
+  /** A rewind gives up what a living cluster has, so it does not go on without the snapshot. */
+  SafetySnapshot required(RunContext run) {
+    boolean kept = Files.exists(settings.safetyFolder().resolve(run.runId() + "-before.db"));
+    return (answers || kept) && !settings.withoutSafetySnapshots()
+        ? taken(saved("before", run), "the cluster before the rewind")
+        : before(run);
+  }
+
   /** The restore is good whether or not this succeeds. */
   SafetySnapshot after(RunContext run) {
     if (settings.withoutSafetySnapshots()) {

@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.UnpackedSnapshots;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,10 @@ final class SnapshotFit {
    * Several clusters can share an etcd, and the survivor's data tells one of them.
    */
   static Optional<Refusal> otherCluster(InspectedSnapshot snapshot, SurvivorData own) {
-    Optional<String> wanted = own.identity().map(ClusterIdentity::uid);
+    return otherCluster(snapshot, own.identity().map(ClusterIdentity::uid));
+  }
+
+  static Optional<Refusal> otherCluster(InspectedSnapshot snapshot, Optional<String> wanted) {
     List<String> found = snapshot.clusters().stream().map(ClusterIdentity::uid).toList();
     if (wanted.isEmpty() || found.contains(wanted.get())) {
       return Optional.empty();
@@ -40,6 +44,36 @@ final class SnapshotFit {
             "The snapshot %s %s. In the survivor's own data, that namespace has the uid %s."
                 .formatted(UnpackedSnapshots.name(snapshot.snapshot().file()), what, wanted.get()),
             "Use a snapshot of this cluster."));
+  }
+
+  /**
+   * {@return the way out, if the survivor has founded a new cluster in place of the snapshot's} The
+   * first master does that when it starts without data (Kubernetes issue 88574).
+   */
+  static Optional<Refusal> foundedAnew(InspectedSnapshot snapshot, SurvivorData own, URI peerUrl) {
+    boolean alone = own.members().size() == 1;
+    boolean listed =
+        snapshot.snapshot().members().stream().anyMatch(m -> m.peerUrls().contains(peerUrl));
+    boolean younger =
+        snapshot
+            .snapshot()
+            .contents()
+            .kubernetes()
+            .newest()
+            .flatMap(then -> own.newest().map(now -> !now.isBefore(then)))
+            .orElse(false);
+    return alone
+            && listed
+            && younger
+            && otherCluster(snapshot, own).isPresent()
+            && own instanceof SurvivorData.Read read
+        ? Optional.of(
+            new Refusal(
+                Code.SNAPSHOT_OF_OTHER_CLUSTER,
+                "The survivor is the only member of a cluster that is newer than the snapshot, and the snapshot lists this member. It has probably started without data, and founded an empty cluster.",
+                "If you want the snapshot's cluster back, stop etcd there, move %s/member aside, and plan again with acceptMemberListOfSnapshot(). 'recover diagnose' prints the commands."
+                    .formatted(read.directory())))
+        : Optional.empty();
   }
 
   /**

@@ -25,6 +25,11 @@ public final class WalRecords {
 
   private final ByteBuffer file;
   private long type;
+  private int checksum;
+  private int start;
+  private long end;
+  private int dataStart;
+  private int dataEnd;
   private @Nullable ProtobufFields data;
 
   public WalRecords(ByteBuffer file) {
@@ -45,6 +50,8 @@ public final class WalRecords {
     if (frame == 0) {
       return false;
     }
+    start = file.position();
+    end = start + (frame & LENGTH) + padding(frame);
     int length = length(frame);
     try {
       read(new ProtobufFields(file, file.position(), file.position() + length));
@@ -65,6 +72,28 @@ public final class WalRecords {
     return data;
   }
 
+  int checksum() {
+    return checksum;
+  }
+
+  /** {@return where the record begins in the file, after its length; also if it is damaged} */
+  int start() {
+    return start;
+  }
+
+  /** {@return where the record claims to end} */
+  long end() {
+    return end;
+  }
+
+  int dataStart() {
+    return dataStart;
+  }
+
+  int dataEnd() {
+    return dataEnd;
+  }
+
   private int length(long frame) throws IOException {
     long length = frame & LENGTH;
     if (length <= 0 || length > file.remaining()) {
@@ -82,10 +111,16 @@ public final class WalRecords {
   private void read(ProtobufFields fields) {
     type = 0;
     data = null;
+    checksum = 0;
+    dataEnd = dataStart;
     while (fields.next()) {
       if (fields.isNumber(1)) {
         type = fields.number();
+      } else if (fields.isNumber(2)) {
+        checksum = (int) fields.number();
       } else if (fields.isBytes(3)) {
+        dataStart = fields.start();
+        dataEnd = dataStart + fields.length();
         data = fields.message();
       }
     }

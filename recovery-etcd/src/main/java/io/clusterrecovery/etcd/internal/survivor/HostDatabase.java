@@ -116,6 +116,25 @@ public record HostDatabase(
         });
   }
 
+  /**
+   * Reads every page of every bucket, as bbolt does when etcd starts.
+   *
+   * @throws IOException as {@link #read}
+   */
+  static void checkPages(RemoteHost host, String dataDirectory) throws IOException {
+    RemotePages source = new RemotePages(host, path(dataDirectory));
+    SteadyRead.once(
+        source.blocks(),
+        () -> {
+          BoltFile file = BoltFile.open(source, source.size());
+          BoltPages pages = new BoltPages(file);
+          for (BoltBucket bucket : BoltBucket.all(file, pages)) {
+            bucket.walk(pages, (page, keyAt, keySize, valueSize) -> {});
+          }
+          return file;
+        });
+  }
+
   private static RecentChanges changesSince(BoltSource source, long revision) throws IOException {
     BoltFile file = BoltFile.open(source, source.size());
     List<BoltBucket> buckets = BoltBucket.all(file, new BoltPages(file));

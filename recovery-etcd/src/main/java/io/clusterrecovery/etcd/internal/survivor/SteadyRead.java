@@ -39,12 +39,18 @@ final class SteadyRead {
   static <T> T once(RemoteBlocks file, Reading<T> reading) throws IOException {
     try {
       T read = reading.read();
-      if (!Arrays.equals(file.first(), file.firstAgain())) {
-        throw new IOException("etcd writes to the database at this moment");
-      }
+      requireUnchanged(file);
       return read;
     } catch (BoltFormatException e) {
+      // Pages of two different transactions do not fit together, and prove no damage.
+      requireUnchanged(file);
       throw new IOException(FailureText.of(e), e);
+    }
+  }
+
+  private static void requireUnchanged(RemoteBlocks file) throws IOException {
+    if (!Arrays.equals(file.first(), file.firstAgain())) {
+      throw new IOException("etcd writes to the database at this moment");
     }
   }
 }

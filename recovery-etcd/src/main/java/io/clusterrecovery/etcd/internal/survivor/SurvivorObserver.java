@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.storage.WalCheck;
 import io.clusterrecovery.etcd.internal.storage.WalCommit;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.io.IOException;
@@ -74,6 +75,10 @@ public record SurvivorObserver(
           host,
           newestLog(read.directory()),
           log -> {
+            Optional<String> damage = WalCheck.of(log).damage();
+            if (damage.isPresent()) {
+              return new Unknown(name, "its log is damaged: " + damage.get());
+            }
             ByteBuffer bytes = ByteBuffer.wrap(log);
             WalHead owner = WalHead.of(bytes);
             long commit = Math.max(WalCommit.of(bytes), read.data().consistentIndex());

@@ -117,7 +117,7 @@ public final class SurvivorRules {
         .forEach(
             k ->
                 reasons.add(
-                    "The SDK read the files of %s, because its etcd does not answer. When that etcd starts, it may still apply entries from its log, up to its commit index."
+                    "The SDK read the files of %s. If its etcd is stopped, it may still apply entries from its log, up to its commit index."
                         .formatted(k.name())));
     return reasons;
   }

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.voters;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdMember.Role;
+import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.storage.BoltBucket;
 import io.clusterrecovery.etcd.internal.storage.BoltFile;
 import io.clusterrecovery.etcd.internal.storage.BoltPages;
@@ -165,6 +166,17 @@ public record StoredMembers(
         .filter(s -> !s.peerUrls().isEmpty() || !s.clientUrls().isEmpty())
         .forEach(all::add);
     return all;
+  }
+
+  /**
+   * {@return whether a member that has never started has taken the peer URL of a former one} Of the
+   * former one, {@link #withFormer} has left the client URL, which is at the same host.
+   */
+  public static boolean succeeds(EtcdMember member, EtcdMember former) {
+    List<String> hosts = former.clientUrls().stream().map(Urls::host).toList();
+    return !member.started()
+        && former.peerUrls().isEmpty()
+        && member.peerUrls().stream().map(Urls::host).anyMatch(hosts::contains);
   }
 
   /** A former member: without a vote, and without URLs that others have now. */

@@ -212,6 +212,22 @@ public final class FakeEtcd {
     }
 
     @Override
+    public void disarm(String memberId) {
+      throw new UnsupportedOperationException(
+          "the model of the simulated histories has alarms by member");
+    }
+
+    @Override
+    public Optional<byte[]> value(String key) {
+      return Optional.empty();
+    }
+
+    @Override
+    public KeyHash hash(long revision) {
+      throw new UnsupportedOperationException("this fake has no keys");
+    }
+
+    @Override
     public void disarmNoSpace() {
       events.add("disarmed");
       alarms.removeIf(alarm -> alarm.startsWith("NOSPACE"));

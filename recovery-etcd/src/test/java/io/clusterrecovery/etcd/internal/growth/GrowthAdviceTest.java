@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.AdviceCalls;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdMember.Role;
 import io.clusterrecovery.etcd.FakeStart;
@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Somebody does what a refusal to grow etcd advises, and plans again: nothing is refused. */
 class GrowthAdviceTest {
-  private static final Advice<Caller> ADVICE =
-      new Advice<Caller>()
+  private static final AdviceCalls<Caller> ADVICE =
+      new AdviceCalls<Caller>()
           .on("(?:Voter|:) '?(\\w+)'? .*lost, replace it with replace\\(…\\)", Caller::replace)
           .on("use add\\(…\\) instead", (caller, call) -> caller.replaced = "")
           .on("stop etcd on its host first", (caller, call) -> caller.etcd.silence(caller.replaced))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.AdviceCalls;
 import io.clusterrecovery.etcd.BoltBytes;
 import io.clusterrecovery.etcd.EtcdBytes;
 import io.clusterrecovery.etcd.KubernetesBytes;
@@ -49,7 +49,7 @@ class RestoreAdviceTest {
       {"id":1,"peerURLs":["https://10.0.0.10:2380"],"name":"%s","clientURLs":["http://127.0.0.1:1"]}\
       """;
 
-  private static final Advice<Caller> ADVICE = new Advice<>();
+  private static final AdviceCalls<Caller> ADVICE = new AdviceCalls<>();
 
   static {
     call("acceptSnapshotWithoutChecksum()", QuorumRestorerBuilder::acceptSnapshotWithoutChecksum);

@@ -108,6 +108,9 @@ class SafetySnapshotsTest {
         Duration.ofSeconds(1),
         folder,
         without,
-        Duration.ofSeconds(1));
+        Duration.ofSeconds(1),
+        new RestoreKind(false, false, false),
+        Optional.empty(),
+        List.of());
   }
 }

@@ -161,6 +161,19 @@ public final class KubeApi {
     return status == 200 || (status == 404 && status(asking, "/healthz") == 200);
   }
 
+  /** {@return why the server is not ready; empty if it is} A denial counts as an answer. */
+  public Optional<String> notReady(Duration limit) {
+    Request request = new Request.Builder().url(client.getBasePath() + "/readyz").build();
+    Call call = http.newBuilder().callTimeout(limit).build().newCall(request);
+    try (Response response = InterruptibleCall.run(call, call::execute)) {
+      return response.code() < 500
+          ? Optional.empty()
+          : Optional.of("/readyz answers with " + response.code());
+    } catch (IOException e) {
+      return Optional.of(FailureText.of(e));
+    }
+  }
+
   private int status(OkHttpClient asking, String path) {
     Request request = new Request.Builder().url(client.getBasePath() + path).build();
     Call call = asking.newCall(request);

@@ -40,7 +40,7 @@ final class BlockingWebhooks implements ClusterCheck<BlockingWebhooks.Seen> {
     return new Seen(
         configs,
         services.stream()
-            .filter(s -> UnservedWebhooks.isServed(api, s, Set.of()))
+            .filter(s -> UnservedWebhooks.isServed(api, s, settings.lost().keySet()))
             .collect(Collectors.toSet()));
   }
 
@@ -69,7 +69,7 @@ final class BlockingWebhooks implements ClusterCheck<BlockingWebhooks.Seen> {
     return diagnosis(remedies, waiting);
   }
 
-  private static boolean isBlocking(Webhook webhook, boolean served) {
+  static boolean isBlocking(Webhook webhook, boolean served) {
     return webhook.fails() && !webhook.service().isEmpty() && !served && webhook.concernsRecovery();
   }
 

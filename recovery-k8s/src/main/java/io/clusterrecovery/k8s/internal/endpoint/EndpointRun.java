@@ -49,6 +49,19 @@ public record EndpointRun(
         .anyMatch(endpoint -> answers(endpoint).stream().noneMatch(Answer::works));
   }
 
+  /** {@return the endpoints in the host's kubeconfigs that do not answer} */
+  public List<String> silent() {
+    return observer.onSurvivor().stream()
+        .filter(Endpoint::ofNodes)
+        .filter(
+            endpoint -> {
+              Answer answer = probe.from(hosts.get(0), endpoint);
+              return answer.tried() && !answer.works();
+            })
+        .map(Endpoint::toString)
+        .toList();
+  }
+
   private boolean verify(Endpoint endpoint, RunContext run) {
     Duration end = run.clock().elapsed().plus(LIMIT);
     // The last look ends the wait with advice, before the wait's own limit.

@@ -45,8 +45,7 @@ record KubeadmHost(
 
   static KubeadmHost of(JoiningMember joining, String dataDirectory) {
     RemoteHost host = joining.host();
-    List<String> seen =
-        runScript(host, "the check of kubeadm and the kubelet", LOOK).out().lines().toList();
+    List<String> seen = look(host);
     return new KubeadmHost(
         joining,
         HostData.on(host, dataDirectory),
@@ -68,23 +67,13 @@ record KubeadmHost(
       return refusals;
     }
     if (!hasKubeadm) {
-      refusals.add(
-          new Refusal(
-              Code.TOOL_MISSING,
-              "%s has no kubeadm.".formatted(name()),
-              "Install kubeadm, kubelet and a container runtime there."));
+      refusals.add(noKubeadm(name()));
     }
     if (verdict() instanceof HostDataRules.Verdict.Refused refused) {
       refusals.add(refused.why());
     }
     if (hasJoined && !hasJob) {
-      refusals.add(
-          new Refusal(
-              Code.MEMBER_ALREADY_THERE,
-              "%s cannot become the new member %s, because kubeadm has joined this host to a cluster already."
-                  .formatted(name(), joining.name()),
-              "Check that this is the right host. If its data is old, move etcd's data directory"
-                  + " aside, run 'kubeadm reset' there, and plan again."));
+      refusals.add(joinedBefore(name(), joining.name()));
     }
     return refusals;
   }
@@ -107,6 +96,37 @@ record KubeadmHost(
   /** An etcd that this program has started itself may run still, if it could not be ended. */
   private HostDataRules.Verdict verdict() {
     return new HostDataRules(joining, data, runsEtcd && !hasJob).verdict();
+  }
+
+  private static List<String> look(RemoteHost host) {
+    return runScript(host, "the check of kubeadm and the kubelet", LOOK).out().lines().toList();
+  }
+
+  /** {@return what keeps a host from joining, whatever the state of the cluster} */
+  static List<Refusal> check(String member, RemoteHost host) {
+    List<String> seen = look(host);
+    if (!seen.contains("kubeadm")) {
+      return List.of(noKubeadm(host.name()));
+    }
+    return seen.contains("joined") && !new KubeadmJob(host, member).exists()
+        ? List.of(joinedBefore(host.name(), member))
+        : List.of();
+  }
+
+  private static Refusal noKubeadm(String host) {
+    return new Refusal(
+        Code.TOOL_MISSING,
+        "%s has no kubeadm.".formatted(host),
+        "Install kubeadm, kubelet and a container runtime there.");
+  }
+
+  private static Refusal joinedBefore(String host, String member) {
+    return new Refusal(
+        Code.MEMBER_ALREADY_THERE,
+        "%s cannot become the new member %s, because kubeadm has joined this host to a cluster already."
+            .formatted(host, member),
+        "Check that this is the right host. If its data is old, move etcd's data directory"
+            + " aside, run 'kubeadm reset' there, and plan again.");
   }
 
   private String name() {

@@ -85,6 +85,11 @@ public final class KubeadmStart implements Start {
     return new KubeadmStart(member, source, paths, run, seen.leftover());
   }
 
+  /** {@return what keeps a host from joining, whatever the state of the cluster} */
+  public static List<Refusal> check(String member, RemoteHost host) {
+    return KubeadmHost.check(member, host);
+  }
+
   @Override
   public void awaitReady() {
     new JoinEndpoint(member, source.master()).await(run);
@@ -107,7 +112,7 @@ public final class KubeadmStart implements Start {
             Change.of(
                 "grow/old-data/" + host().name(),
                 "move old etcd data aside, and run kubeadm reset",
-                host().name(),
+                member.name(),
                 what,
                 "none"));
   }

@@ -67,7 +67,7 @@ public final class StaticPodFence {
   }
 
   /** The kubelet runs on: it has other pods, and without manifests it starts none of these. */
-  private void fence(RunContext run) {
+  void fence(RunContext run) {
     runChecked(
         host, "recording the kubelet's state", DataDirectoryScripts.noteUnit("kubelet", record));
     pods.moveAside();
@@ -77,7 +77,7 @@ public final class StaticPodFence {
     }
   }
 
-  private void lift() {
+  void lift() {
     pods.moveAllBack();
     runChecked(
         host, "removing the record of the fence", Command.of("rm", "-f", "--", record).asRoot());

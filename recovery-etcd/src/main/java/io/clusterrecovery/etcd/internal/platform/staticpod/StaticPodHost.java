@@ -85,6 +85,15 @@ public final class StaticPodHost {
         });
   }
 
+  /**
+   * Ends every container of the control plane, and waits until the kubelet has started each again.
+   */
+  public void restart(RunContext run) {
+    stop(run);
+    startKubelet();
+    files.manifests().values().forEach(manifest -> awaitNew(manifest, "", run));
+  }
+
   void startKubelet() {
     runChecked(host, "starting the kubelet", SystemdUnit.start("kubelet"));
   }

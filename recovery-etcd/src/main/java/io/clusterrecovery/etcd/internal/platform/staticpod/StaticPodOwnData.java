@@ -145,6 +145,13 @@ public final class StaticPodOwnData implements Restoration {
     if (!isAside()) {
       return;
     }
+    // An earlier attempt may have left an etcd that the kubelet started from another file.
+    if (StaticPodProcesses.on(host)
+        .running(etcd)
+        .filter(process -> !process.command().contains(FLAG))
+        .isPresent()) {
+      pods.stop(run);
+    }
     pods.place(StaticPodFiles.ETCD, etcd.with(FLAG));
     pods.startKubelet();
     run.await(

@@ -15,6 +15,8 @@ import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.SnapshotStaging;
+import io.clusterrecovery.etcd.internal.platform.TemporaryTool;
+import io.clusterrecovery.etcd.internal.platform.UploadedTool;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +59,14 @@ public final class StaticPodRestore implements Restoration {
     PeerNameRules.listenRefusals(host.name(), facts, StaticPodRules.settings(etcd).listenUrls())
         .forEach(plan::refuse);
     RestorePaths paths = RestorePaths.of(dataDir, runFolder, facts.runFolderOnSameDevice());
-    SnapshotStaging aside = new SnapshotStaging(order, paths, facts, tool);
+    Optional<TemporaryTool> brought =
+        tool.<TemporaryTool>map(file -> new UploadedTool(file, paths.tool()))
+            .or(
+                () ->
+                    facts.tool().path().isEmpty()
+                        ? ImageTool.of(host, etcd, paths.tool())
+                        : Optional.empty());
+    SnapshotStaging aside = new SnapshotStaging(order, paths, facts, brought);
     aside.refusals().forEach(plan::refuse);
     DataMounts.judge(host, dataDir, DataFate.MOVED, plan);
     StaticPodRestore restore = new StaticPodRestore(order, paths, facts, etcd, files, aside);

@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.MemberStarter.Start;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.PeerCertificate;
@@ -26,6 +27,7 @@ import io.clusterrecovery.etcd.internal.platform.HostDataRules;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.setup.StartCommand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -39,6 +41,7 @@ import java.util.OptionalLong;
 public final class SystemdJoin implements Start {
   private final EtcdUnit seen;
   private final String unit;
+  private final String member;
   private final JoinDropIn dropIn;
   private final List<String> users;
   private final RemoteHost host;
@@ -49,15 +52,16 @@ public final class SystemdJoin implements Start {
   private SystemdJoin(
       EtcdUnit seen,
       List<String> users,
-      RemoteHost host,
+      JoiningMember member,
       RestorePaths paths,
       String oldData,
       boolean fenced) {
     this.seen = seen;
     this.unit = seen.name();
+    this.member = member.name();
+    this.host = member.host();
     this.dropIn = new JoinDropIn(host, unit);
     this.users = users;
-    this.host = host;
     this.paths = paths;
     this.oldData = oldData;
     this.fenced = fenced;
@@ -84,11 +88,11 @@ public final class SystemdJoin implements Start {
     certificate(seen, member).ifPresent(plan::refuse);
     RestorePaths paths = RestorePaths.of(dataDir, runFolder, facts.runFolderOnSameDevice());
     boolean fenced = host.read(UnitFence.dropIn(unit)).isPresent();
-    String oldData = oldData(member, seen, plan);
+    String oldData = oldData(member, seen, fenced, plan);
     if (member.stage() == Stage.NEW || member.stage() == Stage.UNSTARTED) {
       DataMounts.judge(host, dataDir, DataFate.MOVED, plan);
     }
-    SystemdJoin join = new SystemdJoin(seen, users, host, paths, oldData, fenced);
+    SystemdJoin join = new SystemdJoin(seen, users, member, paths, oldData, fenced);
     if (member.stage() == Stage.NEW && !join.dropIn.exists()) {
       UnloadedEdit.refusal(host, seen).ifPresent(plan::refuse);
     }
@@ -99,6 +103,14 @@ public final class SystemdJoin implements Start {
               + " from starting. The SDK undoes that.");
     }
     return join;
+  }
+
+  /** {@return what keeps a host from joining, whatever the state of the cluster} */
+  public static List<Refusal> check(String unit, String name, RemoteHost host) {
+    EtcdUnit seen = EtcdUnit.of(host, unit);
+    List<Refusal> refusals = new ArrayList<>(EtcdUnitRules.refusals(host.name(), seen, name));
+    refusals.addAll(EtcdUnitRules.joinRefusals(host.name(), seen));
+    return refusals;
   }
 
   /** What etcd would show at its peer URL; what cannot be read there is for etcd to tell. */
@@ -114,7 +126,8 @@ public final class SystemdJoin implements Start {
   }
 
   /** Whose old data has to go before the member is added; empty if there is none. */
-  private static String oldData(JoiningMember member, EtcdUnit unit, Plan.Builder plan) {
+  private static String oldData(
+      JoiningMember member, EtcdUnit unit, boolean fenced, Plan.Builder plan) {
     if (member.stage() == Stage.LEARNER || member.stage() == Stage.VOTER) {
       return "";
     }
@@ -125,11 +138,7 @@ public final class SystemdJoin implements Start {
       return "";
     }
     boolean running = unit.unit().running() && member.stage() == Stage.NEW;
-    HostDataRules.Verdict verdict = new HostDataRules(member, data, running).verdict();
-    if (verdict instanceof HostDataRules.Verdict.Refused refused) {
-      plan.refuse(refused.why());
-    }
-    return verdict instanceof HostDataRules.Verdict.Old old ? old.whose() : "";
+    return new HostDataRules(member, data, running).oldData(fenced, plan).orElse("");
   }
 
   /** Whether an interrupted run has begun to start it: then its first data may just be coming. */
@@ -162,7 +171,7 @@ public final class SystemdJoin implements Start {
             Change.of(
                 "grow/old-data/" + host.name(),
                 "move old etcd data aside",
-                host.name(),
+                member,
                 oldData,
                 "none"));
   }
@@ -197,6 +206,7 @@ public final class SystemdJoin implements Start {
   public void settled() {
     dropIn.remove();
     users.forEach(user -> UnitFence.liftAndStart(host, user));
+    ApiServerStop.start(host);
   }
 
   @Override

@@ -65,7 +65,7 @@ public final class SystemdOwnData implements Restoration {
     PeerNameRules.listenRefusals(host.name(), facts, seen.settings().listenUrls())
         .forEach(plan::refuse);
     DataMounts.judge(host, dataDir, DataFate.MOVED, plan);
-    UnitFence.refusal(host, unit).ifPresent(plan::refuse);
+    UnitFence.refusal(host, unit, run.runId()).ifPresent(plan::refuse);
     RestorePaths paths = RestorePaths.of(dataDir, runFolder, facts.runFolderOnSameDevice());
     SystemdOwnData restore =
         new SystemdOwnData(

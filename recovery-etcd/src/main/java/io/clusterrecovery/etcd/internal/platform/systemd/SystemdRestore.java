@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.SnapshotStaging;
+import io.clusterrecovery.etcd.internal.platform.UploadedTool;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,10 +58,12 @@ public final class SystemdRestore implements Restoration {
     PeerNameRules.listenRefusals(host.name(), facts, seen.settings().listenUrls())
         .forEach(plan::refuse);
     RestorePaths paths = RestorePaths.of(dataDir, runFolder, facts.runFolderOnSameDevice());
-    SnapshotStaging aside = new SnapshotStaging(order, paths, facts, tool);
+    SnapshotStaging aside =
+        new SnapshotStaging(
+            order, paths, facts, tool.map(file -> new UploadedTool(file, paths.tool())));
     aside.refusals().forEach(plan::refuse);
     DataMounts.judge(host, dataDir, DataFate.MOVED, plan);
-    UnitFence.refusal(host, unit).ifPresent(plan::refuse);
+    UnitFence.refusal(host, unit, run.runId()).ifPresent(plan::refuse);
     if (!aside.inPlace()) {
       UnloadedEdit.refusal(host, seen).ifPresent(plan::refuse);
     }
@@ -104,7 +107,12 @@ public final class SystemdRestore implements Restoration {
       run.change(stopping(), () -> startBlock.stop(paths, run));
       aside.moveIn(run);
     }
-    run.change(starting(), startBlock::start);
+    run.change(
+        starting(),
+        () -> {
+          UnitFence.lift(host, unit);
+          startBlock.start();
+        });
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
@@ -37,9 +38,11 @@ final class UnitFence {
   }
 
   /** {@return why a unit would not start on a survivor: a restore on another host has fenced it} */
-  static Optional<Refusal> refusal(RemoteHost host, String unit) {
+  static Optional<Refusal> refusal(RemoteHost host, String unit, RunId run) {
     String dropIn = dropIn(unit);
-    return host.read(dropIn).isEmpty()
+    return host.read(dropIn)
+            .filter(text -> !new String(text, UTF_8).contains(record(run, unit)))
+            .isEmpty()
         ? Optional.empty()
         : Optional.of(
             new Refusal(

@@ -1,0 +1,191 @@
+package io.clusterrecovery.drill.outages;
+
+import io.clusterrecovery.drill.Tool;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Runs outages one after the other, and tells which have held. */
+public final class OutageDrill {
+  private static final String ALL = "all";
+
+  /** Advice that needs more commands than this leads in a circle. */
+  private static final int MOST_STEPS = 4;
+
+  private static final Duration LIMIT = Duration.ofMinutes(6);
+
+  private final Path reports;
+  private final PrintStream out;
+
+  private OutageDrill(Path reports, PrintStream out) {
+    this.reports = reports;
+    this.out = out;
+  }
+
+  /** {@return the names of all outages} */
+  public static List<String> names() {
+    return Outages.all().stream().map(Outage::name).toList();
+  }
+
+  /** Refuses an unknown name with an {@link IllegalArgumentException}. */
+  public static void require(List<String> names) {
+    for (String name : names) {
+      if (!name.equals(ALL) && !names().contains(name)) {
+        throw new IllegalArgumentException("there is no outage '%s'".formatted(name));
+      }
+    }
+  }
+
+  /**
+   * {@return whether all of these outages have held}
+   *
+   * @param reports where the runs of {@code recover} are kept
+   */
+  public static boolean run(List<String> names, Path reports, PrintStream out) {
+    List<Outage> wanted =
+        Outages.all().stream()
+            .filter(outage -> names.contains(ALL) || names.contains(outage.name()))
+            .toList();
+    Map<String, String> results = new OutageDrill(reports, out).run(wanted);
+    results.forEach((name, result) -> out.printf("%-24s %s%n", name, result));
+    return results.values().stream().allMatch(result -> result.startsWith("held"));
+  }
+
+  /** An outage that has not held leaves a broken lab, so the next one gets a new one. */
+  private Map<String, String> run(List<Outage> outages) {
+    Map<String, String> results = new LinkedHashMap<>();
+    while (results.size() < outages.size()) {
+      Outage.Kind kind = outages.get(results.size()).kind();
+      try (OutageLab lab = new OutageLab(kind, reports, out)) {
+        boolean held = true;
+        while (held
+            && results.size() < outages.size()
+            && outages.get(results.size()).kind() == kind) {
+          held = attempt(outages.get(results.size()), lab, results);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return results;
+  }
+
+  private boolean attempt(Outage outage, OutageLab lab, Map<String, String> results)
+      throws IOException {
+    out.println("\n== " + outage.name());
+    Instant start = Instant.now();
+    try {
+      write(outage, lab);
+      outage.breaking().accept(lab);
+      follow(outage, lab);
+      check(outage, lab);
+      results.put(
+          outage.name(),
+          "held, in %s s".formatted(Duration.between(start, Instant.now()).toSeconds()));
+      return true;
+    } catch (RuntimeException e) {
+      results.put(outage.name(), "FAILED: " + e.getMessage());
+      return false;
+    }
+  }
+
+  /** etcd writes to its database a moment after it has acknowledged a write. */
+  private static void write(Outage outage, OutageLab lab) throws IOException {
+    Tool etcdctl = lab.etcdctl("master-0");
+    Path snapshot = lab.folder().resolve(OutageLab.SNAPSHOT);
+    Files.deleteIfExists(snapshot);
+    lab.await("a write", () -> etcdctl.run("put", "/outage/early", outage.name()));
+    etcdctl.run("snapshot", "save", snapshot.toString());
+    etcdctl.run("put", "/outage/late", "late-value of " + outage.name());
+    lab.awaitOn(
+        "grep -qa 'late-value of %s' /var/lib/etcd/member/snap/db".formatted(outage.name()),
+        lab.members().stream().mapToInt(name -> name.charAt(name.length() - 1) - '0').toArray());
+  }
+
+  private static void follow(Outage outage, OutageLab lab) {
+    String diagnose =
+        "recover diagnose %s --snapshot %s --ssh-config %s"
+            .formatted(outage.host(), OutageLab.SNAPSHOT, lab.lab().sshConfig());
+    OutageLab.Typed found = lab.type(diagnose);
+    if (!Pattern.compile(outage.shows())
+        .matcher(found.screen() + found.screen().replaceAll("\\s*\\\\?\\n\\s*", " "))
+        .find()) {
+      throw new IllegalStateException("the diagnosis does not say '%s'".formatted(outage.shows()));
+    }
+    if (outage.byHand() != null) {
+      outage.byHand().accept(lab);
+      found = lab.type(diagnose);
+    }
+    Instant end = Instant.now().plus(LIMIT);
+    for (int steps = 0; found.status() != 0; found = lab.type(diagnose)) {
+      List<String> commands = firstCommands(found.screen());
+      steps += commands.isEmpty() ? 0 : 1;
+      if (found.status() != 1 || steps > MOST_STEPS || Instant.now().isAfter(end)) {
+        throw new IllegalStateException("the advice does not lead to a healthy cluster");
+      }
+      commands.forEach(command -> OutageLab.require(lab.type(command)));
+    }
+  }
+
+  /**
+   * {@return the commands of the first advice that has any} If the first advice is to wait, there
+   * are none.
+   */
+  static List<String> firstCommands(String screen) {
+    return screen.replace('\n', ' ').matches(".*Give (it|them) a minute.*")
+        ? List.of()
+        : Stream.of(screen.split("\n\n", -1))
+            .map(
+                block ->
+                    Pattern.compile("(?m)^  ((?:recover|ssh) (?:.*\\\\\\n)*.*)")
+                        .matcher(block)
+                        .results()
+                        .map(command -> command.group(1))
+                        .toList())
+            .filter(commands -> !commands.isEmpty())
+            .findFirst()
+            .orElse(List.of());
+  }
+
+  private static void check(Outage outage, OutageLab lab) {
+    for (String host : lab.members()) {
+      Tool etcdctl = lab.etcdctl(host);
+      List<String> voters =
+          etcdctl
+              .run("member", "list")
+              .lines()
+              .map(line -> line.split(", ", -1))
+              .map(row -> row[1].equals("started") && row[5].equals("false") ? row[2] : "no voter")
+              .sorted()
+              .toList();
+      String late = etcdctl.run("get", "/outage/late", "--print-value-only").strip();
+      require(voters.equals(lab.members()), host + " lists " + voters);
+      require(
+          etcdctl.run("get", "/outage/early", "--print-value-only").strip().equals(outage.name()),
+          host + " lacks a write from before the snapshot");
+      require(
+          late.equals("late-value of " + outage.name()) != outage.fromSnapshot(),
+          host + " has '" + late + "' as its last write");
+      etcdctl.run("put", "/outage/after", host);
+      if (outage.kind().hasKubernetes()) {
+        lab.kubectl(host, "create", "configmap", outage.name() + "-" + host);
+        lab.kubectl(host, "wait", "--for=condition=Ready", "--timeout=2m", "node/" + host);
+      }
+    }
+  }
+
+  private static void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw new IllegalStateException(otherwise);
+    }
+  }
+}

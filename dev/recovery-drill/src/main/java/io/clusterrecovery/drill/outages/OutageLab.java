@@ -1,0 +1,185 @@
+package io.clusterrecovery.drill.outages;
+
+import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
+import io.clusterrecovery.drill.LabTools;
+import io.clusterrecovery.drill.Launch;
+import io.clusterrecovery.drill.Tool;
+import io.clusterrecovery.testkit.Lab;
+import io.clusterrecovery.testkit.LabHost;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/** A lab of outages, and a shell on the operator's machine in which {@code recover} is found. */
+final class OutageLab implements AutoCloseable {
+  static final String SNAPSHOT = "snapshot.db";
+
+  private static final Duration COMMAND_LIMIT = Duration.ofMinutes(15);
+  private static final Duration LIMIT = Duration.ofMinutes(4);
+
+  /** Ends all pods as a power cut would. */
+  private static final String END_PODS =
+      "systemctl stop kubelet; pkill -KILL -x 'etcd|kube-apiserver|kube-controller|kube-scheduler'; while pgrep -x etcd; do :; done";
+
+  private static final String END_UNIT =
+      "systemctl stop --no-block etcd; systemctl kill -s KILL etcd; systemctl stop etcd; systemctl reset-failed etcd; true";
+
+  private final Outage.Kind kind;
+  private final Lab lab;
+  private final Path folder;
+  private final PrintStream out;
+  private final List<String> members = new ArrayList<>();
+
+  /** What a command has printed. */
+  record Typed(int status, String screen) {}
+
+  OutageLab(Outage.Kind kind, Path reports, PrintStream out) throws IOException {
+    this.kind = kind;
+    this.out = out;
+    this.lab = kind.boot();
+    this.folder = Files.createDirectories(reports.resolve(lab.id()));
+    lab.hosts().stream().map(LabHost::name).sorted().forEach(members::add);
+    if (kind == Outage.Kind.SYSTEMD) {
+      byte[] kubeconfig = Files.readAllBytes(lab.kubeconfig());
+      lab.hosts().forEach(host -> host.write("/etc/kubernetes/admin.conf", kubeconfig, "0600"));
+    }
+  }
+
+  Lab lab() {
+    return lab;
+  }
+
+  Path folder() {
+    return folder;
+  }
+
+  /** {@return the hosts that must be voters in the end} An outage may change the list. */
+  List<String> members() {
+    return members;
+  }
+
+  static String master(int number) {
+    return "master-" + number;
+  }
+
+  /** Runs a script on some masters, which are given by their numbers. */
+  void on(String script, int... masters) {
+    IntStream.of(masters).forEach(number -> lab.host(master(number)).script(script).orThrow());
+  }
+
+  /** Ends etcd, and with kubeadm the whole control plane, and keeps it stopped. */
+  void stop(int... masters) {
+    on(kind.hasPods() ? END_PODS : END_UNIT, masters);
+  }
+
+  void start(int... masters) {
+    on("systemctl start --no-block " + (kind.hasPods() ? "kubelet" : "etcd"), masters);
+  }
+
+  /** Stops etcd, runs a script, and lets the supervisor start etcd again. */
+  void whileStopped(String script, int... masters) {
+    stop(masters);
+    on(script, masters);
+    start(masters);
+  }
+
+  void awaitOn(String condition, int... masters) {
+    IntStream.of(masters)
+        .forEach(
+            number ->
+                await(
+                    condition + " on " + master(number),
+                    () -> lab.host(master(number)).script(condition).orThrow()));
+  }
+
+  /** Repeats something until it does not throw. */
+  void await(String what, Runnable attempt) {
+    RunContext.builder()
+        .listener(EventListener.NONE)
+        .build()
+        .await(
+            Wait.named(what, LIMIT),
+            () -> {
+              try {
+                attempt.run();
+                return Poll.done(true);
+              } catch (RuntimeException e) {
+                return Poll.notYet(String.valueOf(e.getMessage()));
+              }
+            });
+  }
+
+  Tool etcdctl(String host) {
+    return new LabTools(lab).etcdctl(List.of(lab.host(host)));
+  }
+
+  /** Runs kubectl against the API server of one master. */
+  String kubectl(String host, String... arguments) {
+    return new Tool(
+            lab.bin().resolve("kubectl"),
+            Map.of("KUBECONFIG", lab.kubeconfig(lab.host(host)).toString()))
+        .run(arguments);
+  }
+
+  /** Runs {@code recover}, which must succeed. */
+  void recover(String arguments) {
+    require(type("recover " + arguments + " --ssh-config " + lab.sshConfig()));
+  }
+
+  static void require(Typed typed) {
+    if (typed.status() != 0) {
+      throw new IllegalStateException("the command ended with status " + typed.status());
+    }
+  }
+
+  /** Types a line into a shell, and "yes" to each question. */
+  Typed type(String line) {
+    out.println("$ " + line);
+    Path screen = folder.resolve("screen");
+    ProcessBuilder shell =
+        new ProcessBuilder("sh", "-c", "yes yes | " + line)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(screen.toFile());
+    shell
+        .environment()
+        .merge(
+            "PATH",
+            Launch.ROOT.resolve("extras/recovery-cli/target/cluster-recovery/bin").toString(),
+            (path, own) -> own + ":" + path);
+    shell.environment().put("XDG_STATE_HOME", folder.resolve("state").toString());
+    shell.environment().put("JAVA_TOOL_OPTIONS", "-Drecover.terminal=true -XX:TieredStopAtLevel=1");
+    try {
+      Process process = shell.start();
+      if (!process.waitFor(COMMAND_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        throw new IllegalStateException("the command did not end within " + COMMAND_LIMIT);
+      }
+      String printed =
+          Files.readString(screen).replaceAll("(?md)^Picked up JAVA.*\\n|^.*\u001b\\[K", "");
+      out.println(printed);
+      return new Typed(process.exitValue(), printed);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    lab.close();
+  }
+}

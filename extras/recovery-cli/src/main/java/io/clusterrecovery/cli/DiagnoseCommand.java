@@ -1,0 +1,117 @@
+package io.clusterrecovery.cli;
+
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterDiagnoser;
+import io.clusterrecovery.site.Diagnosis;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "diagnose",
+    sortOptions = false,
+    description = {
+      "Say what is wrong with a control plane, and what to run next. Start here.",
+      "Changes nothing. The exit status is 0 if nothing is wrong, and 1 otherwise."
+    })
+final class DiagnoseCommand implements Callable<Integer> {
+  private static final int FOUND = 1;
+
+  @Parameters(paramLabel = SiteArgument.LABEL, description = SiteArgument.DESCRIPTION)
+  SiteArgument site = new SiteArgument("", Path.of(""));
+
+  @Option(
+      names = "--snapshot",
+      paramLabel = "FILE",
+      description = "Your newest snapshot, so that the advice can compare and use it.")
+  @Nullable Path snapshot;
+
+  @Option(
+      names = "--lost",
+      split = RemedyArguments.COMMA,
+      splitSynopsisLabel = ",",
+      paramLabel = "MASTER",
+      description = "A master that is lost for good.")
+  List<String> lost = List.of();
+
+  @Mixin SshOptions ssh = new SshOptions();
+  @Mixin Output output = new Output();
+
+  @Override
+  public Integer call() {
+    Optional<Path> file = RemedyArguments.snapshot(snapshot);
+    try (ClusterDescription cluster = site.open(ssh, file)) {
+      ClusterDiagnoser.Builder diagnoser =
+          ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new));
+      file.ifPresent(diagnoser::snapshot);
+      Diagnosis found = diagnoser.build().diagnose();
+      output.out().println(output.json ? Facts.json(json(found)) : found);
+      return found.isHealthy() ? 0 : FOUND;
+    }
+  }
+
+  private static Json json(Diagnosis found) {
+    return new Json(
+        found.situation(),
+        found.summary(),
+        found.members().stream()
+            .map(
+                one ->
+                    new Member(
+                        one.name(),
+                        one.host(),
+                        one.etcd(),
+                        one.data(),
+                        one.revision().isPresent() ? one.revision().getAsLong() : null,
+                        one.evidence()))
+            .toList(),
+        found.causes(),
+        found.advice().stream()
+            .map(
+                one ->
+                    new Way(
+                        one.action(),
+                        one.needs(),
+                        one.text(),
+                        one.hosts(),
+                        one.lost(),
+                        found.commands(one)))
+            .toList(),
+        found.notes());
+  }
+
+  /** The output of {@code --json}. */
+  record Json(
+      Situation situation,
+      String summary,
+      List<Member> members,
+      List<Cause> causes,
+      List<Way> advice,
+      List<String> notes) {}
+
+  record Member(
+      String name,
+      MemberHealth.Host host,
+      MemberHealth.Etcd etcd,
+      MemberHealth.Data data,
+      @Nullable Long revision,
+      List<String> evidence) {}
+
+  record Way(
+      Advice.Action action,
+      Advice.Need needs,
+      String text,
+      List<String> hosts,
+      List<String> lost,
+      List<String> commands) {}
+}

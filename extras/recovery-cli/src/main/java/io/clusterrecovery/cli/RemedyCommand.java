@@ -1,0 +1,80 @@
+package io.clusterrecovery.cli;
+
+import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.cli.StoredRun.Asked;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.Remedy;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A command that plans a remedy, asks, and carries it out as a stored run. */
+abstract class RemedyCommand implements Callable<Integer> {
+  @Parameters(index = "0", paramLabel = SiteArgument.LABEL, description = SiteArgument.DESCRIPTION)
+  SiteArgument site = new SiteArgument("", Path.of(""));
+
+  @Mixin RunOptions run = new RunOptions();
+  @Mixin SshOptions ssh = new SshOptions();
+  @Mixin Acceptance acceptance = new Acceptance();
+  @Mixin PlanDetail detail = new PlanDetail();
+  @Mixin Output output = new Output();
+
+  @Option(names = "--plan", description = "Show the plan and its fingerprint, and change nothing.")
+  boolean planOnly;
+
+  /**
+   * {@return the remedy that the arguments ask for}
+   *
+   * @throws IllegalArgumentException if they do not fit the cluster
+   */
+  abstract Remedy remedy(ClusterDescription cluster);
+
+  /** {@return the snapshot that is to be restored, if any} */
+  Optional<Path> snapshot() {
+    return Optional.empty();
+  }
+
+  /** Takes these values in place of those of {@code --new}. */
+  void correctNewMasters(List<String> masters) {
+    if (!masters.isEmpty()) {
+      throw new IllegalArgumentException("this run has no new masters");
+    }
+  }
+
+  /** Makes the command do what it did in the release that began a stored run. */
+  void resumeAs(StoredRun stored) throws IOException {}
+
+  @Override
+  public Integer call() throws Exception {
+    try (ClusterDescription cluster = site.open(ssh, snapshot())) {
+      Remedy remedy = remedy(cluster);
+      if (planOnly) {
+        return detail.show(run.applyTo(remedy.runbook()).build().plan(), output);
+      }
+      Recording recording = new Recording(output, acceptance.interactive());
+      RunbookPlan plan = recording.asking(run.applyTo(remedy.runbook())).build().plan();
+      return recording.decide(
+          plan, detail, acceptance, () -> carryOut(cluster, remedy, recording, plan));
+    }
+  }
+
+  private int carryOut(
+      ClusterDescription cluster, Remedy remedy, Recording recording, RunbookPlan plan)
+      throws IOException {
+    List<String> arguments =
+        output.command.commandLine().getParseResult().originalArgs().stream().toList();
+    Asked asked = new Asked(arguments, Path.of("").toAbsolutePath(), site.path());
+    StoredRun stored = StoredRun.create(StoredRun.home(), asked, cluster.text(), Instant.now());
+    return recording.of(
+        stored,
+        Recording.Part.RECOVERY,
+        run.applyTo(remedy.runbook(stored.journal())),
+        book -> book.run(plan));
+  }
+}

@@ -1,0 +1,34 @@
+package io.clusterrecovery.cli;
+
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The argument that names a cluster: a site file, or a host.
+ *
+ * @param path where the file is, if the argument is one
+ */
+record SiteArgument(String typed, Path path) {
+  static final String LABEL = "HOST|SITE.yaml";
+  static final String DESCRIPTION = "A master, as ssh calls it, or a site file.";
+
+  /** A file that does not exist is still a file if its name says so. */
+  boolean isFile() {
+    return (Files.exists(path) && !Files.isDirectory(path))
+        || typed.matches("(?i).*([/\\\\].*|\\.ya?ml|\\.json)|");
+  }
+
+  /**
+   * {@return the cluster}
+   *
+   * @param snapshot names the members if the host cannot
+   */
+  ClusterDescription open(SshOptions ssh, Optional<Path> snapshot) {
+    ClusterReader reader = ssh.reader();
+    snapshot.ifPresent(reader::snapshot);
+    return isFile() ? reader.read(path) : reader.discover(typed);
+  }
+}

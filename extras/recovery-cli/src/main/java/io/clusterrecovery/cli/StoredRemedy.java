@@ -1,0 +1,107 @@
+package io.clusterrecovery.cli;
+
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.cli.StoredRun.Asked;
+import io.clusterrecovery.etcd.QuorumRestorer;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.InvalidSiteException;
+import io.clusterrecovery.site.Remedy;
+import java.io.IOException;
+import java.util.List;
+
+/** The remedy of a stored run, as it was asked for, with its connections. */
+final class StoredRemedy implements AutoCloseable {
+  private final StoredRun run;
+  private final RemedyCommand command;
+  private final ClusterDescription cluster;
+  private final Remedy remedy;
+
+  private StoredRemedy(
+      StoredRun run, RemedyCommand command, ClusterDescription cluster, Remedy remedy) {
+    this.run = run;
+    this.command = command;
+    this.cluster = cluster;
+    this.remedy = remedy;
+  }
+
+  /**
+   * {@return the remedy, to be resumed}
+   *
+   * @param fresh names and addresses that replace those of the run's new masters; or none
+   */
+  static StoredRemedy open(StoredRun run, SshOptions ssh, List<String> fresh) throws IOException {
+    RemedyCommand command = asked(run, ssh);
+    List<String> corrected = fresh.isEmpty() ? run.correctedNewMasters() : fresh;
+    if (!corrected.isEmpty()) {
+      command.correctNewMasters(corrected);
+    }
+    try {
+      return open(run, command, ssh);
+    } catch (InvalidSiteException e) {
+      throw e;
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "%s. To correct a new master: recover resume %s --new NAME=ADDRESS"
+              .formatted(FailureText.of(e), run.name()),
+          e);
+    }
+  }
+
+  /** {@return the remedy, to be rolled back} A mistake in a new master must not prevent that. */
+  static StoredRemedy openForRollback(StoredRun run, SshOptions ssh) throws IOException {
+    RemedyCommand command = asked(run, ssh);
+    if (!(command instanceof RunCommand || command instanceof RewindCommand)) {
+      throw refused(
+          Code.NOTHING_TO_ROLL_BACK,
+          "Run %s has restored nothing.".formatted(run.name()),
+          "Resume it, or run 'recover diagnose' to see what is left to do.");
+    }
+    command.correctNewMasters(List.of());
+    return open(run, command, ssh);
+  }
+
+  private static StoredRemedy open(StoredRun run, RemedyCommand command, SshOptions ssh)
+      throws IOException {
+    ClusterDescription cluster = ssh.reader().readCopy(run.site(), run.asked().site());
+    try {
+      return new StoredRemedy(run, command, cluster, command.remedy(cluster));
+    } catch (RuntimeException e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  /** Also adds the run's options for SSH to those of now. */
+  private static RemedyCommand asked(StoredRun run, SshOptions ssh) throws IOException {
+    Asked asked = run.asked();
+    RemedyCommand command =
+        Recover.commandLine(asked.folder())
+            .parseArgs(asked.arguments().toArray(String[]::new))
+            .subcommand()
+            .commandSpec()
+            .commandLine()
+            .getCommand();
+    ssh.askSudo |= command.ssh.askSudo;
+    ssh.config = ssh.config == null ? command.ssh.config : ssh.config;
+    command.resumeAs(run);
+    return command;
+  }
+
+  /** {@return a new builder of the runbook, with the run's journal} */
+  Runbook.Builder runbook() {
+    return command.run.applyTo(remedy.runbook(run.journal()));
+  }
+
+  QuorumRestorer restorer() {
+    return remedy.restorer().orElseThrow();
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}

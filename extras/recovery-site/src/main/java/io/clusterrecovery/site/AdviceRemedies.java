@@ -1,0 +1,215 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.etcd.Snapshot;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Makes remedies, and commands for a person, of the advice of one diagnosis.
+ *
+ * @param lost the hosts that the caller has called lost
+ */
+record AdviceRemedies(ClusterDescription cluster, Optional<Path> snapshot, List<String> lost) {
+  private static final Duration USUAL_AGE = Duration.ofHours(23);
+
+  /** What a restore of the snapshot has to accept. */
+  private record Accepted(boolean memberList, boolean withoutChecksum, OptionalLong days) {}
+
+  Optional<Remedy> remedy(Advice advice, EtcdDiagnosis found) {
+    if (advice.needs() == Advice.Need.HOST || advice.needs() == Advice.Need.SNAPSHOT) {
+      return Optional.empty();
+    }
+    return switch (advice.action()) {
+      case RENEW -> Optional.of(Remedy.renewing(cluster, advice.hosts().toArray(String[]::new)));
+      case ADD, REPLACE, REMOVE -> Optional.of(change(advice));
+      case RESTORE_OWN_DATA -> Optional.of(restore(advice, QuorumRestorerBuilder::fromOwnData));
+      case RESTORE_DATABASE_COPY ->
+          Optional.of(restore(advice, QuorumRestorerBuilder::fromDatabaseCopy));
+      case RESTORE_SNAPSHOT ->
+          Optional.of(restore(advice, restorer -> fromSnapshot(restorer, accepted(advice, found))));
+      case CURE, START, WAIT, SWITCH_ON, DISCARD -> Optional.empty();
+    };
+  }
+
+  private Remedy change(Advice advice) {
+    MasterChange change = MasterChange.of(cluster);
+    for (String name : advice.hosts()) {
+      Optional<Master> fresh =
+          Optional.of(cluster.host(name).master())
+              .filter(any -> advice.reinstalled().contains(name));
+      switch (advice.action()) {
+        case ADD -> fresh.ifPresentOrElse(change::add, () -> change.add(name));
+        case REPLACE ->
+            fresh.ifPresentOrElse(
+                master -> change.replace(name, master), () -> change.replace(name));
+        default -> change.remove(name);
+      }
+    }
+    return change.build();
+  }
+
+  private Remedy restore(Advice advice, Consumer<QuorumRestorerBuilder> source) {
+    return ClusterRestore.of(cluster)
+        .survivor(advice.hosts().get(0))
+        .lost(gone(advice).toArray(String[]::new))
+        .masters(
+            advice.reinstalled().stream()
+                .map(name -> cluster.host(name).master())
+                .toArray(Master[]::new))
+        .restoring(source)
+        .restoring(restorer -> restorer.lost(advice.former().toArray(String[]::new)))
+        .build();
+  }
+
+  /** A reinstalled host takes its own place, so it comes first. */
+  private static List<String> gone(Advice advice) {
+    return Stream.concat(advice.reinstalled().stream(), advice.lost().stream()).toList();
+  }
+
+  private void fromSnapshot(QuorumRestorerBuilder restorer, Accepted accepted) {
+    restorer.fromSnapshot(snapshot.orElseThrow());
+    accepted.days().ifPresent(days -> restorer.acceptSnapshotAge(Duration.ofDays(days)));
+    if (accepted.memberList()) {
+      restorer.acceptMemberListOfSnapshot();
+    }
+    if (accepted.withoutChecksum()) {
+      restorer.acceptSnapshotWithoutChecksum();
+    }
+  }
+
+  private Accepted accepted(Advice advice, EtcdDiagnosis found) {
+    Optional<Snapshot> given =
+        found.snapshot().filter(any -> advice.needs() != Advice.Need.SNAPSHOT);
+    Optional<Duration> age =
+        given
+            .flatMap(file -> file.contents().kubernetes().newest())
+            .map(at -> Duration.between(at, Instant.now()))
+            .filter(time -> time.compareTo(USUAL_AGE) > 0);
+    return new Accepted(
+        found.members().stream()
+            .anyMatch(
+                member ->
+                    member.name().equals(advice.hosts().get(0)) && member.revision().isEmpty()),
+        given.filter(file -> file.checksum() == Snapshot.Checksum.ABSENT).isPresent(),
+        age.stream().mapToLong(time -> time.plusHours(1).toDays() + 1).findFirst());
+  }
+
+  /** {@return the commands that follow the advice, each as its words for a shell} */
+  List<List<String>> commands(Advice advice, EtcdDiagnosis found) {
+    String hosts = String.join(",", advice.hosts());
+    boolean needsHost = advice.needs() == Advice.Need.HOST;
+    List<String> fresh =
+        needsHost
+            ? advice.hosts().stream().flatMap(any -> Stream.of("--new", "NAME=ADDRESS")).toList()
+            : fresh(advice);
+    List<String> same =
+        advice.hosts().stream()
+            .filter(name -> !needsHost && !advice.reinstalled().contains(name))
+            .toList();
+    return switch (advice.action()) {
+      case RENEW ->
+          recover(
+              "renew",
+              advice.hosts().size() == cluster.hosts().size() ? List.of() : List.of(hosts),
+              List.of());
+      case ADD ->
+          recover("add", same.isEmpty() ? List.of() : List.of(String.join(",", same)), fresh);
+      case REPLACE -> recover("replace", List.of(hosts), fresh);
+      case REMOVE -> recover("remove", List.of(hosts), List.of());
+      case RESTORE_OWN_DATA -> recover("run", List.of("--own-data"), restoreOptions(advice));
+      case RESTORE_DATABASE_COPY ->
+          recover("run", List.of("--database-copy"), restoreOptions(advice));
+      case RESTORE_SNAPSHOT ->
+          recover("run", snapshotOptions(advice, accepted(advice, found)), restoreOptions(advice));
+      case CURE, START, WAIT, SWITCH_ON, DISCARD ->
+          advice.commands().stream().map(this::onHost).toList();
+    };
+  }
+
+  private List<String> fresh(Advice advice) {
+    return advice.reinstalled().stream()
+        .flatMap(name -> Stream.of("--new", name + "=" + cluster.host(name).master().address()))
+        .toList();
+  }
+
+  private List<String> restoreOptions(Advice advice) {
+    List<String> options = new ArrayList<>();
+    if (cluster.etcdHosts().size() - gone(advice).size() > 1) {
+      options.addAll(List.of("--survivor", advice.hosts().get(0)));
+    }
+    if (!gone(advice).isEmpty()) {
+      options.addAll(List.of("--lost", String.join(",", gone(advice))));
+    }
+    if (!advice.former().isEmpty()) {
+      options.addAll(List.of("--former", String.join(",", advice.former())));
+    }
+    options.addAll(fresh(advice));
+    return options;
+  }
+
+  private List<String> snapshotOptions(Advice advice, Accepted accepted) {
+    List<String> options =
+        new ArrayList<>(
+            List.of(
+                "--snapshot",
+                snapshot
+                    .filter(any -> advice.needs() != Advice.Need.SNAPSHOT)
+                    .map(Path::toString)
+                    .orElse("FILE")));
+    accepted.days().ifPresent(days -> options.addAll(List.of("--accept-snapshot-age", days + "d")));
+    if (accepted.memberList()) {
+      options.add("--accept-member-list-of-snapshot");
+    }
+    if (accepted.withoutChecksum()) {
+      options.add("--accept-snapshot-without-checksum");
+    }
+    return options;
+  }
+
+  private List<List<String>> recover(String command, List<String> first, List<String> more) {
+    List<String> config =
+        cluster
+            .connections()
+            .access()
+            .config()
+            .map(file -> List.of("--ssh-config", file.toString()))
+            .orElse(List.of());
+    return List.of(
+        Stream.of(List.of("recover", command, cluster.source()), first, more, config)
+            .flatMap(List::stream)
+            .map(AdviceRemedies::quoted)
+            .toList());
+  }
+
+  /** ssh joins its arguments, and the host's shell splits them again. */
+  private List<String> onHost(HostCommand command) {
+    ClusterConnections connections = cluster.connections();
+    Stream<String> ssh =
+        connections
+            .access()
+            .command(connections.target(cluster.host(command.host()).master()))
+            .stream();
+    Stream<String> remote =
+        Stream.concat(Stream.of("sudo"), command.words().stream()).map(AdviceRemedies::quoted);
+    return Stream.concat(
+            ssh.map(AdviceRemedies::quoted),
+            remote.map(word -> word.matches("'[^'\"$`\\\\!]*'") ? '"' + word + '"' : quoted(word)))
+        .toList();
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}

@@ -1,0 +1,244 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Command;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.aws.AwsClients;
+import io.clusterrecovery.aws.DnsUpdater;
+import io.clusterrecovery.aws.Ec2Witness;
+import io.clusterrecovery.aws.LoadBalancerUpdater;
+import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
+import io.clusterrecovery.aws.LoadBalancerWitness;
+import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.EtcdSetup;
+import io.clusterrecovery.k8s.ApiTunnel;
+import io.clusterrecovery.k8s.KubeAccess;
+import io.kubernetes.client.openapi.ApiClient;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * The ways to the hosts, to etcd, to the API and to AWS that a description gives. Each is made when
+ * it is first needed. etcd and the API are reached through a master: a load balancer may still send
+ * to lost ones, and their ports may be closed to this machine. Thread-safe.
+ */
+final class ClusterConnections implements AutoCloseable {
+  private static final int ETCD_PORT = 2379;
+  private static final int PEER_PORT = 2380;
+  private static final int API_PORT = 6443;
+
+  private final SiteDocument site;
+  private final HostAccess access;
+  private final Map<String, RemoteHost> hosts = new ConcurrentHashMap<>();
+  private final Map<String, RemoteHost> briefHosts = new ConcurrentHashMap<>();
+  private final Map<RemoteHost, EtcdSetup> setups = new ConcurrentHashMap<>();
+  private final List<Runnable> closing = new CopyOnWriteArrayList<>();
+
+  /**
+   * Connects to nothing yet.
+   *
+   * @param open hosts that are connected already, by what SSH calls them
+   */
+  ClusterConnections(SiteDocument site, HostAccess access, Map<String, RemoteHost> open) {
+    this.site = site;
+    this.access = access.with(site.top().section("ssh"));
+    hosts.putAll(open);
+    open.forEach(this::closeLater);
+  }
+
+  HostAccess access() {
+    return access;
+  }
+
+  RemoteHost host(Master master) {
+    return hosts.computeIfAbsent(
+        target(master), target -> closeLater(target, access.open(target, false)));
+  }
+
+  /** {@return the same for a host that may well be silent} */
+  RemoteHost briefly(Master master) {
+    return briefHosts.computeIfAbsent(
+        target(master), target -> closeLater(target, access.open(target, true)));
+  }
+
+  private RemoteHost closeLater(String target, RemoteHost host) {
+    if (!host.equals(access.own().apply(target))) {
+      closing.add(host::close);
+    }
+    return host;
+  }
+
+  /** A new master may have the name of a described one, and another address. */
+  String target(Master master) {
+    return described(master)
+        .map(ClusterHost::ssh)
+        .orElseGet(() -> access.target(master.name(), master.address()));
+  }
+
+  Optional<ClusterHost> described(Master master) {
+    return site.hosts().stream().filter(host -> host.master().equals(master)).findFirst();
+  }
+
+  EtcdSetup setup(Master master) {
+    RemoteHost host = host(master);
+    EtcdSetup known = setups.get(host);
+    if (known != null) {
+      return known;
+    }
+    EtcdSetup read = EtcdSetup.on(host, site.platform().method(site.platformSettings()));
+    setups.put(host, read);
+    return read;
+  }
+
+  /** {@return the peer URL of a master; a new one takes the place of {@code place}} */
+  URI peerUrl(ClusterHost place, Master now) {
+    // A name in the URL leads to the new master once DNS is corrected; an address does not.
+    return place
+        .peerUrl()
+        .map(
+            url ->
+                URI.create(
+                    url.toString()
+                        .replace(
+                            "//" + bracketed(place.master().address()) + ":",
+                            "//" + bracketed(now.address()) + ":")))
+        .orElseGet(() -> defaultPeerUrl(now));
+  }
+
+  URI defaultPeerUrl(Master master) {
+    boolean plain =
+        site.tls()
+            .map(tls -> !tls)
+            .orElseGet(
+                () ->
+                    site.hosts().stream()
+                        .flatMap(host -> host.peerUrl().stream())
+                        .anyMatch(url -> "http".equals(url.getScheme())));
+    return URI.create(
+        "%s://%s:%s".formatted(plain ? "http" : "https", bracketed(master.address()), PEER_PORT));
+  }
+
+  static String bracketed(String address) {
+    return address.contains(":") ? "[" + address + "]" : address;
+  }
+
+  /** {@return the way to a master's own etcd} */
+  EtcdCluster.Builder etcd(Master master) {
+    SiteSection settings = site.top().section("etcd");
+    RemoteHost host = host(master);
+    String authority = bracketed(master.address()) + ":" + settings.port("port", ETCD_PORT);
+    Optional<List<String>> files =
+        site.tls().orElse(true) ? tls(master, settings) : Optional.empty();
+    EtcdCluster.Builder etcd =
+        EtcdCluster.at(URI.create((files.isPresent() ? "https://" : "http://") + authority))
+            .through(host);
+    files.ifPresent(tls -> etcd.tlsFrom(host, tls.get(0), tls.get(1), tls.get(2)));
+    return etcd;
+  }
+
+  /** The files that the site names, or the platform's, unless this host has others of its own. */
+  private Optional<List<String>> tls(Master master, SiteSection settings) {
+    RemoteHost host = host(master);
+    Optional<PlatformType.ClientCertificate> usual = site.platform().certificate(host);
+    List<String> keys = List.of("ca", "certificate", "key");
+    List<String> defaults =
+        usual
+            .map(files -> List.of(files.ca(), files.certificate(), files.key()))
+            .orElse(List.of("", "", ""));
+    List<String> named =
+        IntStream.range(0, keys.size())
+            .mapToObj(i -> settings.optional(keys.get(i)).orElse(defaults.get(i)))
+            .toList();
+    EtcdSetup setup = setup(master);
+    if (site.tls().isEmpty()
+        && setup.clientUrl().filter(url -> "http".equals(url.getScheme())).isPresent()) {
+      return Optional.empty();
+    }
+    if (!setup.tls().isEmpty()
+        && (named.contains("")
+            || !host.run(Command.of("ls", "--", named.get(0), named.get(1), named.get(2)).asRoot())
+                .succeeded())) {
+      return Optional.of(setup.tls());
+    }
+    return Optional.of(
+        IntStream.range(0, keys.size())
+            .mapToObj(i -> named.get(i).isEmpty() ? settings.text(keys.get(i)) : named.get(i))
+            .toList());
+  }
+
+  /** {@return a client of a master's own API server} */
+  ApiClient kubernetes(Master master) {
+    SiteSection settings = site.top().section("kubernetes");
+    RemoteHost host = host(master);
+    KubeAccess kubeconfig =
+        settings
+            .path("kubeconfig")
+            .map(KubeAccess::kubeconfig)
+            .orElseGet(
+                () ->
+                    KubeAccess.onHost(
+                        host,
+                        settings
+                            .optional("kubeconfigOnMaster")
+                            .orElseGet(site.platform()::kubeconfig)));
+    ApiClient client =
+        settings.optional("context").map(kubeconfig::context).orElse(kubeconfig).client();
+    closing.add(
+        ApiTunnel.open(host, client, master.address(), settings.port("port", API_PORT))::close);
+    return client;
+  }
+
+  /**
+   * Adds DNS and load balancer, if the site has them.
+   *
+   * @param names gives the masters' records, or none to find them by the lost addresses
+   * @param balancing whether the masters that change have API servers
+   */
+  void addCloud(RecoverySiteBuilder recovery, Supplier<String[]> names, boolean balancing) {
+    SiteSection settings = site.top().section("aws");
+    if (settings.keys().isEmpty()) {
+      return;
+    }
+    AwsClients.Builder clients = AwsClients.fromEnvironment();
+    settings.optional("profile").ifPresent(clients::profile);
+    settings.optional("region").ifPresent(clients::region);
+    settings.url("endpoint").ifPresent(clients::endpoint);
+    AwsClients aws = clients.build();
+    closing.add(aws::close);
+    settings
+        .optional("zone")
+        .ifPresent(
+            zone -> recovery.dns(DnsUpdater.on(aws.route53()).zone(zone).asPort(), names.get()));
+    List<String> groups = settings.texts("targetGroups");
+    if (balancing && !groups.isEmpty()) {
+      LoadBalancerUpdaterBuilder balancer = LoadBalancerUpdater.on(aws.loadBalancing());
+      LoadBalancerWitness witness = LoadBalancerWitness.of(aws.loadBalancing());
+      // Only groups of instances need EC2's client, which is large and optional.
+      if (getClass().getResource("/software/amazon/awssdk/services/ec2/Ec2Client.class") != null) {
+        Ec2Witness ec2 = Ec2Witness.from(aws);
+        balancer.instancesFrom(ec2);
+        witness = witness.instancesFrom(ec2);
+      }
+      for (String arn : groups) {
+        balancer.targetGroup(arn);
+        witness = witness.targetGroup(arn);
+      }
+      recovery.balancer(balancer.asPort()).witness(witness);
+    }
+  }
+
+  /** Tunnels are closed before their hosts. */
+  @Override
+  public void close() {
+    for (int i = closing.size() - 1; i >= 0; i--) {
+      closing.get(i).run();
+    }
+    closing.clear();
+  }
+}

@@ -1,0 +1,130 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.EtcdCluster;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A control plane as it stays from one year to the next: its platform, its hosts, and how they are
+ * reached. Which hosts are broken is no part of it.
+ *
+ * <pre>{@code
+ * try (ClusterDescription cluster = ClusterDescription.discover("master-0")) {
+ *   Diagnosis found = ClusterDiagnoser.on(cluster).build().diagnose();
+ *   found.remedy().orElseThrow().runbook().build().plan();
+ * }
+ * }</pre>
+ *
+ * <p>Thread-safe. A host is reached when it is first needed, and stays open until {@link #close()}.
+ */
+public final class ClusterDescription implements AutoCloseable {
+  private final SiteDocument site;
+  private final String source;
+  private final ClusterConnections connections;
+
+  ClusterDescription(SiteDocument site, String source, ClusterConnections connections) {
+    this.site = site;
+    this.source = source;
+    this.connections = connections;
+  }
+
+  /** {@return a reader with settings, such as another SSH configuration} */
+  public static ClusterReader reader() {
+    return new ClusterReader();
+  }
+
+  /** {@return the cluster in a site file} See {@link ClusterReader#read}. */
+  public static ClusterDescription read(Path file) {
+    return reader().read(file);
+  }
+
+  /**
+   * {@return the cluster of a host, as SSH calls it} See {@link ClusterReader#discover(String)}.
+   */
+  public static ClusterDescription discover(String host) {
+    return reader().discover(host);
+  }
+
+  /** {@return the cluster of a host} See {@link ClusterReader#discover(RemoteHost)}. */
+  public static ClusterDescription discover(RemoteHost host) {
+    return reader().discover(host);
+  }
+
+  /** {@return how the hosts run etcd} */
+  public PlatformType platform() {
+    return site.platform();
+  }
+
+  /** {@return all hosts} */
+  public List<ClusterHost> hosts() {
+    return site.hosts();
+  }
+
+  /**
+   * {@return the host of that name}
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  public ClusterHost host(String name) {
+    return hosts().stream()
+        .filter(host -> host.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "the site has no master '%s'. Its masters: %s"
+                        .formatted(
+                            name,
+                            String.join(", ", hosts().stream().map(ClusterHost::name).toList()))));
+  }
+
+  /** {@return the connection to the host of that name} It is closed with this description. */
+  public RemoteHost connect(String name) {
+    return connections.host(host(name).master());
+  }
+
+  /** {@return the way to the etcd of that host, through the host} Connects to the host. */
+  public EtcdCluster etcd(String name) {
+    return connections.etcd(host(name).master()).build();
+  }
+
+  /** {@return all keys, as a site file has them} */
+  public SiteSection settings() {
+    return site.top();
+  }
+
+  /** {@return the text of a site file that describes this cluster} */
+  public String text() {
+    return site.text();
+  }
+
+  SiteDocument site() {
+    return site;
+  }
+
+  /** {@return the host or file that this description is from, as {@code recover} takes it} */
+  String source() {
+    return source;
+  }
+
+  ClusterConnections connections() {
+    return connections;
+  }
+
+  List<ClusterHost> etcdHosts() {
+    return hosts().stream().filter(host -> host.runs(ClusterHost.Role.ETCD)).toList();
+  }
+
+  /** Closes all connections, except those that the caller has given. */
+  @Override
+  public void close() {
+    connections.close();
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line(platform().name() + " on " + hosts());
+  }
+}

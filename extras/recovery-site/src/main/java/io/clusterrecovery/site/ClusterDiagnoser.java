@@ -1,0 +1,139 @@
+package io.clusterrecovery.site;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdDiagnoser;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.k8s.ApiHealth;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says what is wrong with a control plane, and how to get out with the least loss. It looks at all
+ * hosts at the same time, and changes nothing. Immutable and thread-safe.
+ */
+public final class ClusterDiagnoser {
+  /** An etcd that has started without quorum accepts connections, and never answers. */
+  private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
+
+  private final ClusterDescription cluster;
+  private final List<String> lost;
+  private final Optional<Path> snapshot;
+
+  private ClusterDiagnoser(Builder settings) {
+    this.cluster = settings.cluster;
+    this.lost = List.copyOf(settings.lost);
+    this.snapshot = Optional.ofNullable(settings.snapshot);
+  }
+
+  /** {@return a builder} The description stays the caller's. */
+  public static Builder on(ClusterDescription cluster) {
+    return new Builder(requireNonNull(cluster, "cluster"));
+  }
+
+  /**
+   * {@return the diagnosis} A host that does not answer is part of it, and no failure.
+   *
+   * @throws RefusedException if the snapshot cannot be used, or the platform has no diagnosis
+   */
+  public Diagnosis diagnose() {
+    ClusterConnections connections = cluster.connections();
+    Set<String> notes = new ConcurrentSkipListSet<>();
+    EtcdDiagnoser.Builder etcd = EtcdDiagnoser.on(method()).lost(lost.toArray(String[]::new));
+    snapshot.ifPresent(etcd::snapshot);
+    for (ClusterHost host : cluster.hosts()) {
+      Master master = host.master();
+      Supplier<List<Cause>> api = () -> apiCauses(host, notes);
+      if (host.runs(ClusterHost.Role.ETCD)) {
+        etcd.member(
+            host.name(),
+            host.member(),
+            connections.peerUrl(host, master),
+            connections.host(master),
+            () -> connections.etcd(master).callLimit(CALL_LIMIT).build(),
+            api);
+      } else {
+        etcd.apiHost(host.name(), connections.host(master), api);
+      }
+    }
+    return new Diagnosis(
+        new AdviceRemedies(cluster, snapshot, lost), etcd.build().diagnose(), List.copyOf(notes));
+  }
+
+  private RestoreMethod method() {
+    return cluster.platform().method(cluster.site().platformSettings());
+  }
+
+  private List<Cause> apiCauses(ClusterHost host, Set<String> notes) {
+    if (!SiteAssembly.isStacked(cluster, host)) {
+      return List.of();
+    }
+    try {
+      return ApiCauses.of(
+          host.name(),
+          ApiHealth.of(
+              cluster.connections().kubernetes(host.master()),
+              host.master(),
+              cluster.connect(host.name())),
+          cluster);
+    } catch (RecoveryException e) {
+      notes.add("The API of %s was not looked at. %s".formatted(host.name(), e.found()));
+      return List.of();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "ClusterDiagnoser of " + cluster;
+  }
+
+  /** Collects the settings. Not thread-safe. */
+  public static final class Builder {
+    private final ClusterDescription cluster;
+    private final List<String> lost = new ArrayList<>();
+    private @Nullable Path snapshot;
+
+    private Builder(ClusterDescription cluster) {
+      this.cluster = cluster;
+    }
+
+    /** Sets the newest snapshot that you have, so that the advice can compare and use it. */
+    public Builder snapshot(Path file) {
+      snapshot = SetOnce.value("snapshot", snapshot, file);
+      return this;
+    }
+
+    /**
+     * Vouches that these hosts are off for good. A host that answers is judged as it is.
+     *
+     * @throws IllegalArgumentException if the cluster has no such host
+     */
+    public Builder lost(String... names) {
+      Stream.of(names).map(cluster::host).map(ClusterHost::name).forEach(lost::add);
+      return this;
+    }
+
+    /** {@return the diagnoser} Does no I/O. */
+    public ClusterDiagnoser build() {
+      return new ClusterDiagnoser(this);
+    }
+
+    @Override
+    public String toString() {
+      return "ClusterDiagnoser of " + cluster + ", not built yet";
+    }
+  }
+}

@@ -1,0 +1,403 @@
+package io.clusterrecovery.site;
+
+import static io.clusterrecovery.internal.shared.Concurrently.join;
+import static io.clusterrecovery.internal.shared.Concurrently.start;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.EtcdSetup;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.site.ClusterHost.Role;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Finds the hosts of a cluster from one of them. Changes nothing. */
+final class ClusterDiscovery {
+  private static final String NODE = HostScripts.load(ClusterDiscovery.class, "node-name.sh");
+
+  /** Other hosts only add to what the first one says, so none is waited for long. */
+  private static final Duration OTHERS_LIMIT = Duration.ofSeconds(4);
+
+  private final String target;
+  private final String user;
+  private final RemoteHost seed;
+  private final HostAccess access;
+  private final List<PlatformType> platforms;
+  private final Optional<Path> snapshot;
+
+  /**
+   * A host for the site file.
+   *
+   * @param address empty if it was not found
+   */
+  record Found(
+      String name,
+      String address,
+      String member,
+      Set<Role> roles,
+      String ssh,
+      Optional<URI> peerUrl) {}
+
+  /** What a host with etcd says. */
+  private record Told(
+      PlatformType platform, EtcdSetup setup, List<EtcdMember> members, List<String> unitLines) {}
+
+  /** Takes the first host; {@code target} is what SSH calls it, with or without a user. */
+  ClusterDiscovery(
+      String target,
+      RemoteHost seed,
+      HostAccess access,
+      List<PlatformType> platforms,
+      Optional<Path> snapshot) {
+    int at = target.lastIndexOf('@');
+    this.target = target.substring(at + 1);
+    this.user = target.substring(0, at + 1);
+    this.seed = seed;
+    this.access = access;
+    this.platforms = platforms;
+    this.snapshot = snapshot;
+  }
+
+  /** {@return the text of a site file} */
+  String text() {
+    Optional<PlatformType> platform = platform(seed);
+    if (platform.isEmpty()) {
+      return fromApiHost();
+    }
+    CompletableFuture<MasterLook> look = start(() -> MasterLook.at(seed, platform.get()));
+    Told own = told(seed, platform.get());
+    boolean stacked =
+        own.setup().apiServer().isPresent()
+            || !(own.platform() instanceof SystemdType || own.platform() instanceof KubeadmType)
+            || HostTest.holds(seed, "[ -e /etc/kubernetes/admin.conf ]");
+    List<Found> hosts =
+        hosts(own, members(own), stacked ? EnumSet.allOf(Role.class) : EnumSet.of(Role.ETCD), true);
+    return new NewSiteFile(user, own.platform(), own.unitLines(), hosts, own.setup(), join(look))
+        .text();
+  }
+
+  /** The API server names the hosts of its etcd. */
+  private String fromApiHost() {
+    EtcdSetup api = EtcdSetup.on(seed, new SystemdType().method());
+    if (api.etcdServers().isEmpty()
+        || api.etcdServers().stream().allMatch(url -> address(url).isEmpty())) {
+      throw ForeignPlatforms.failure(seed, platforms);
+    }
+    List<String> targets =
+        api.etcdServers().stream()
+            .map(url -> access.target(url.getHost(), address(url).orElse(url.getHost())))
+            .toList();
+    Told etcd =
+        askOthers(targets, host -> platform(host).map(platform -> told(host, platform)))
+            .values()
+            .stream()
+            .max(Comparator.comparing(told -> told.members().size()))
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "%s has no etcd, and the SDK cannot log in to a host of its etcd: %s"
+                            .formatted(target, String.join(", ", targets))));
+    List<Found> hosts =
+        new ArrayList<>(
+            hosts(
+                etcd,
+                etcd.members().isEmpty() ? etcd.setup().founders() : etcd.members(),
+                EnumSet.of(Role.ETCD),
+                false));
+    List<String> node = node(seed);
+    String address =
+        api.apiServer()
+            .map(flags -> flags.get("advertise-address"))
+            .or(() -> node.stream().skip(1).findFirst())
+            .orElse("");
+    hosts.add(
+        new Found(
+            node.get(0), address, node.get(0), EnumSet.of(Role.API), target, Optional.empty()));
+    return new NewSiteFile(
+            user,
+            etcd.platform(),
+            etcd.unitLines(),
+            hosts,
+            etcd.setup(),
+            MasterLook.at(seed, etcd.platform()))
+        .text();
+  }
+
+  private Optional<PlatformType> platform(RemoteHost host) {
+    return platforms.stream().filter(type -> type.runsOn(host)).findFirst();
+  }
+
+  private static Told told(RemoteHost host, PlatformType platform) {
+    CompletableFuture<EtcdSetup> setup = start(() -> EtcdSetup.on(host, platform.method()));
+    CompletableFuture<List<String>> lines = start(() -> platform.describe(host));
+    List<EtcdMember> members = listed(() -> EtcdMember.listedOn(host, platform.method()));
+    EtcdSetup read = join(setup);
+    return new Told(
+        platform, read, members.isEmpty() ? listed(() -> asked(host, read)) : members, join(lines));
+  }
+
+  /** The database of an etcd that writes all the time can rarely be read. */
+  private static List<EtcdMember> asked(RemoteHost host, EtcdSetup setup) {
+    List<String> tls = setup.tls();
+    return setup
+        .clientUrl()
+        .filter(url -> "http".equals(url.getScheme()) || !tls.isEmpty())
+        .map(url -> EtcdCluster.at(url).through(host).callLimit(Duration.ofSeconds(2)))
+        .map(etcd -> tls.isEmpty() ? etcd : etcd.tlsFrom(host, tls.get(0), tls.get(1), tls.get(2)))
+        .map(etcd -> EtcdMember.listedBy(etcd.build()))
+        .orElse(List.of());
+  }
+
+  private static List<EtcdMember> listed(Supplier<List<EtcdMember>> list) {
+    try {
+      return list.get();
+    } catch (RefusedException e) {
+      if (e.code() == Code.INTERRUPTED) {
+        throw e;
+      }
+      return List.of();
+    }
+  }
+
+  /**
+   * A host without a list, or with one of itself alone, may have lost its data. Then the members
+   * that it was founded with, and those of the snapshot, are asked for their lists.
+   */
+  private List<EtcdMember> members(Told own) {
+    if (own.members().size() > 1) {
+      return withItself(own, own.members());
+    }
+    List<EtcdMember> inSnapshot = snapshot.map(ClusterDiscovery::membersOf).orElse(List.of());
+    List<String> others =
+        Stream.concat(own.setup().founders().stream(), inSnapshot.stream())
+            .filter(member -> !isItself(own, member))
+            .flatMap(
+                member ->
+                    address(member)
+                        .map(
+                            address ->
+                                access.target(own.platform().masterName(member.name()), address))
+                        .stream())
+            .distinct()
+            .toList();
+    Optional<List<EtcdMember>> theirs =
+        askOthers(others, host -> Optional.of(told(host, own.platform()).members()))
+            .values()
+            .stream()
+            .filter(list -> list.stream().anyMatch(member -> isItself(own, member)))
+            .max(Comparator.comparing(List::size));
+    List<EtcdMember> otherwise = inSnapshot.isEmpty() ? own.setup().founders() : inSnapshot;
+    List<EtcdMember> members = theirs.orElse(own.members().isEmpty() ? otherwise : own.members());
+    if (members.isEmpty() && own.setup().member().isEmpty()) {
+      throw refused(
+          Code.FILE_UNREADABLE,
+          "Neither etcd's data nor its settings can be read on %s.".formatted(target),
+          "Name another master, or give a snapshot.");
+    }
+    return withItself(own, members);
+  }
+
+  private static List<EtcdMember> membersOf(Path file) {
+    Snapshot inspected = Snapshot.inspect(file);
+    inspected.release();
+    return inspected.members();
+  }
+
+  private static boolean isItself(Told own, EtcdMember member) {
+    return own.setup().member().filter(member.name()::equals).isPresent()
+        || own.setup().peerUrl().filter(member.peerUrls()::contains).isPresent();
+  }
+
+  private static List<EtcdMember> withItself(Told own, List<EtcdMember> members) {
+    List<EtcdMember> all = new ArrayList<>(members);
+    if (own.setup().member().isPresent()
+        && members.stream().noneMatch(member -> isItself(own, member))) {
+      all.add(
+          new EtcdMember(
+              "",
+              own.setup().member().get(),
+              own.setup().peerUrl().stream().toList(),
+              own.setup().clientUrl().stream().toList(),
+              EtcdMember.Role.VOTER));
+    }
+    return all;
+  }
+
+  /**
+   * {@return the hosts of the members}
+   *
+   * @param withSeed whether the first host is one of them
+   */
+  private List<Found> hosts(Told own, List<EtcdMember> members, Set<Role> roles, boolean withSeed) {
+    List<String> node = withSeed ? node(seed) : List.of("");
+    Map<EtcdMember, String> targets = new LinkedHashMap<>();
+    Map<EtcdMember, String> addresses = new HashMap<>();
+    for (EtcdMember member : members) {
+      boolean itself = withSeed && isItself(own, member);
+      String address =
+          address(member)
+              .or(() -> node.stream().skip(1).filter(any -> itself).findFirst())
+              .orElse("");
+      addresses.put(member, address);
+      targets.put(
+          member,
+          itself || address.equals(seed.name())
+              ? target
+              : access.target(own.platform().masterName(member.name()), address));
+    }
+    // Only under systemd can a member have another name than its node, as kubespray's etcd1 has.
+    boolean apart =
+        roles.contains(Role.API)
+            && own.platform() instanceof SystemdType
+            && own.setup().member().filter(node.get(0)::equals).isEmpty();
+    List<String> unnamed =
+        members.stream()
+            .filter(member -> apart || !member.started())
+            .map(targets::get)
+            .filter(ssh -> !ssh.isEmpty())
+            .toList();
+    Map<String, List<String>> names =
+        askOthers(
+            unnamed,
+            host ->
+                Optional.of(
+                    List.of(
+                        node(host).get(0),
+                        EtcdSetup.on(host, own.platform().method()).member().orElse(""))));
+    List<Found> hosts = new ArrayList<>();
+    targets.forEach(
+        (member, ssh) -> {
+          String address = addresses.getOrDefault(member, "");
+          Optional<List<String>> asked = Optional.ofNullable(names.get(ssh));
+          String fallback =
+              member.started() ? own.platform().masterName(member.name()) : "member-" + member.id();
+          String name =
+              asked
+                  .map(both -> both.get(0))
+                  .or(() -> apart || !member.started() ? reverse(address) : Optional.empty())
+                  .orElse(fallback);
+          String called =
+              member.started()
+                  ? own.platform().masterName(member.name())
+                  : asked.map(both -> both.get(1)).filter(text -> !text.isEmpty()).orElse(name);
+          hosts.add(
+              new Found(
+                  name,
+                  address,
+                  called,
+                  roles,
+                  ssh.equals(address) ? access.target(name, address) : ssh,
+                  member.peerUrls().stream().findFirst()));
+        });
+    hosts.sort(Comparator.comparing(Found::name));
+    return hosts;
+  }
+
+  /** {@return the host's name as a node, then its addresses} */
+  private static List<String> node(RemoteHost host) {
+    return runScript(host, "reading the host's name", NODE).text().lines().toList();
+  }
+
+  private Optional<String> address(EtcdMember member) {
+    List<URI> urls =
+        Stream.concat(member.clientUrls().stream(), member.peerUrls().stream()).toList();
+    return urls.stream()
+        .flatMap(url -> literal(url).stream())
+        .findFirst()
+        .or(() -> urls.stream().flatMap(url -> address(url).stream()).findFirst());
+  }
+
+  /** Members reach each other by the resolver of their hosts. */
+  private Optional<String> address(URI url) {
+    return literal(url)
+        .or(
+            () ->
+                lookUp("ahosts", String.valueOf(url.getHost())).stream()
+                    .findFirst()
+                    .filter(ClusterDiscovery::isOfOneHost));
+  }
+
+  private static Optional<String> literal(URI url) {
+    return Optional.ofNullable(url.getHost())
+        .map(host -> host.replaceAll("[\\[\\]]", ""))
+        .filter(ClusterDiscovery::isOfOneHost);
+  }
+
+  private static boolean isOfOneHost(String address) {
+    return Master.isIpAddress(address) && !address.matches("127\\..*|0\\.0\\.0\\.0|::1?");
+  }
+
+  private Optional<String> reverse(String address) {
+    return lookUp("hosts", address).stream()
+        .skip(1)
+        .filter(name -> !name.contains("."))
+        .findFirst();
+  }
+
+  /** {@return the words of the resolver's first answer} */
+  private List<String> lookUp(String database, String key) {
+    String printed = seed.run(Command.of("timeout", "2", "getent", database, "--", key)).text();
+    return printed.lines().limit(1).flatMap(line -> Stream.of(line.split("\\s+", -1))).toList();
+  }
+
+  /** {@return the answers of the hosts that give one in time, by their targets} */
+  private <T> Map<String, T> askOthers(
+      List<String> targets, Function<RemoteHost, Optional<T>> question) {
+    Map<String, CompletableFuture<Optional<T>>> asked = new LinkedHashMap<>();
+    for (String other : targets) {
+      CompletableFuture<Boolean> answers =
+          new CompletableFuture<Boolean>()
+              .completeOnTimeout(false, OTHERS_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      CompletableFuture<Optional<T>> answer = start(() -> ask(other, answers, question));
+      asked.put(
+          other,
+          answers.thenCompose(
+              inTime -> inTime ? answer : CompletableFuture.completedFuture(Optional.empty())));
+    }
+    Map<String, T> answers = new LinkedHashMap<>();
+    asked.forEach((other, answer) -> join(answer).ifPresent(value -> answers.put(other, value)));
+    return answers;
+  }
+
+  private <T> Optional<T> ask(
+      String other,
+      CompletableFuture<Boolean> answers,
+      Function<RemoteHost, Optional<T>> question) {
+    RemoteHost host = other.equals(target) ? seed : access.open(user + other, true);
+    try {
+      return answers.complete(HostAccess.answers(host)) && join(answers)
+          ? question.apply(host)
+          : Optional.empty();
+    } catch (RecoveryException e) {
+      return Optional.empty();
+    } finally {
+      if (!host.equals(seed) && !host.equals(access.own().apply(user + other))) {
+        host.close();
+      }
+    }
+  }
+}

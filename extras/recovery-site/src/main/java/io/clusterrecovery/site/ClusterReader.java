@@ -1,0 +1,198 @@
+package io.clusterrecovery.site;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.SetOnce;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a {@link ClusterDescription} from a site file or from a host. Not thread-safe. */
+public final class ClusterReader {
+  private final List<PlatformType> own = new ArrayList<>();
+  private @Nullable Path config;
+  private @Nullable Secret sudo;
+  private @Nullable Path snapshot;
+  private Function<String, @Nullable RemoteHost> hosts = target -> null;
+
+  ClusterReader() {}
+
+  /** Sets the SSH configuration, in place of the user's and of the site file's. */
+  public ClusterReader sshConfig(Path file) {
+    config = SetOnce.value("sshConfig", config, file);
+    return this;
+  }
+
+  /** Sets the password that sudo wants on the hosts. */
+  public ClusterReader sudoPassword(Secret password) {
+    sudo = SetOnce.value("sudoPassword", sudo, password);
+    return this;
+  }
+
+  /**
+   * Gives hosts that the caller has opened and closes. Others are opened by SSH.
+   *
+   * @param byTarget by a host's {@link ClusterHost#ssh}
+   */
+  public ClusterReader hosts(Map<String, ? extends RemoteHost> byTarget) {
+    hosts = new HashMap<String, RemoteHost>(byTarget)::get;
+    return this;
+  }
+
+  /** Sets a snapshot whose members are tried, if the host's own data does not list them. */
+  public ClusterReader snapshot(Path file) {
+    snapshot = SetOnce.value("snapshot", snapshot, file);
+    return this;
+  }
+
+  /** Adds a platform, which comes before the built-in ones. */
+  public ClusterReader platform(PlatformType type) {
+    own.add(requireNonNull(type, "type"));
+    return this;
+  }
+
+  /** {@return all platforms, in the order in which a host is tried for them} */
+  public List<PlatformType> platforms() {
+    List<PlatformType> all = new ArrayList<>(own);
+    ServiceLoader.load(PlatformType.class).forEach(all::add);
+    all.addAll(
+        List.of(new KubeadmType(), new OpenShift4Type(), new OpenShift41Type(), new SystemdType()));
+    return List.copyOf(all);
+  }
+
+  /**
+   * {@return the platform of a master} Changes nothing.
+   *
+   * @throws RefusedException if the host does not answer, or runs a platform such as k3s
+   * @throws IllegalArgumentException if it is no master
+   */
+  public PlatformType platformOf(RemoteHost master) {
+    return platforms().stream()
+        .filter(type -> type.runsOn(master))
+        .findFirst()
+        .orElseThrow(() -> ForeignPlatforms.failure(master, platforms()));
+  }
+
+  /**
+   * {@return the cluster in a site file} Connects to nothing.
+   *
+   * @throws InvalidSiteException if the file cannot be read, or has something that it must not have
+   */
+  public ClusterDescription read(Path file) {
+    return described(
+        SiteDocument.parse(TextFile.read(file), file, file, platforms(), Master::isIpAddress),
+        file.toString(),
+        access(),
+        Map.of());
+  }
+
+  /**
+   * {@return the cluster in a run's copy of a site file} Its addresses are not checked again: a run
+   * that an earlier release has begun with a wrong one can still be rolled back.
+   *
+   * @param origin the original, from where relative paths are seen
+   * @throws InvalidSiteException as {@link #read}
+   */
+  public ClusterDescription readCopy(Path copy, Path origin) {
+    return described(
+        SiteDocument.parse(TextFile.read(copy), copy, origin, platforms(), address -> true),
+        origin.toString(),
+        access(),
+        Map.of());
+  }
+
+  /**
+   * {@return the cluster that a host belongs to} Changes nothing. etcd need not run, and the host's
+   * data may be damaged. The host may also have only an API server.
+   *
+   * @param host as SSH calls it, such as {@code core@master-0}
+   * @throws RefusedException if the host does not answer, or runs a platform such as k3s
+   * @throws IllegalArgumentException if it is no master, or the address of a member is not found
+   */
+  public ClusterDescription discover(String host) {
+    return discover(host, access());
+  }
+
+  /**
+   * {@return the cluster that a host belongs to} As {@link #discover(String)}.
+   *
+   * @param host the caller closes it
+   */
+  public ClusterDescription discover(RemoteHost host) {
+    Function<String, @Nullable RemoteHost> others = hosts;
+    return discover(
+        host.name(),
+        new HostAccess(
+            Optional.ofNullable(config),
+            Optional.ofNullable(sudo),
+            Optional.empty(),
+            target -> target.equals(host.name()) ? host : others.apply(target)));
+  }
+
+  /**
+   * {@return the text of a site file for the cluster of a host} As {@link #discover(String)}, but a
+   * value that is not found is left empty, with a comment.
+   */
+  public String siteFile(String host) {
+    try (RemoteHost seed = access().open(host, false)) {
+      return new ClusterDiscovery(host, seed, access(), platforms(), Optional.ofNullable(snapshot))
+          .text();
+    }
+  }
+
+  private ClusterDescription discover(String target, HostAccess access) {
+    RemoteHost seed = access.open(target, false);
+    try {
+      String text =
+          new ClusterDiscovery(target, seed, access, platforms(), Optional.ofNullable(snapshot))
+              .text();
+      return described(
+          parse(text, target),
+          target,
+          access,
+          Map.of(target.substring(target.lastIndexOf('@') + 1), seed));
+    } catch (RuntimeException e) {
+      if (!seed.equals(access.own().apply(target))) {
+        seed.close();
+      }
+      throw e;
+    }
+  }
+
+  private SiteDocument parse(String text, String target) {
+    Path name = Path.of("site.yaml");
+    try {
+      return SiteDocument.parse(text, name, name, platforms(), Master::isIpAddress);
+    } catch (InvalidSiteException e) {
+      throw new IllegalArgumentException(
+          "%s does not show the address of each member. Write a site file with 'recover init %s -o site.yaml', and fill in what it lacks."
+              .formatted(target, target),
+          e);
+    }
+  }
+
+  private HostAccess access() {
+    return new HostAccess(
+        Optional.ofNullable(config), Optional.ofNullable(sudo), Optional.empty(), hosts);
+  }
+
+  private static ClusterDescription described(
+      SiteDocument site, String source, HostAccess access, Map<String, RemoteHost> open) {
+    return new ClusterDescription(site, source, new ClusterConnections(site, access, open));
+  }
+
+  @Override
+  public String toString() {
+    return "reader of a cluster's description";
+  }
+}

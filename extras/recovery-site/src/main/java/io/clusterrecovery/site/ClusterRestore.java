@@ -1,0 +1,224 @@
+package io.clusterrecovery.site;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.internal.shared.SetOnce;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes a restore of a cluster: of lost quorum, or a rewind. The hosts that are neither lost
+ * nor the survivor are fenced. Under systemd and with kubeadm, they then join again with empty
+ * data.
+ *
+ * <pre>{@code
+ * ClusterRestore.of(cluster).survivor("master-0").lost("master-2")
+ *     .restoring(QuorumRestorerBuilder::fromOwnData)
+ *     .build().runbook(Path.of("journal")).build().run().orThrow();
+ * }</pre>
+ *
+ * <p>Not thread-safe.
+ */
+public final class ClusterRestore {
+  private final ClusterDescription cluster;
+  private final List<ClusterHost> lost = new ArrayList<>();
+  private final List<Master> fresh = new ArrayList<>();
+  private final List<ClusterHost> unchecked = new ArrayList<>();
+  private @Nullable ClusterHost survivor;
+  private @Nullable Path staticResources;
+  private Consumer<QuorumRestorerBuilder> restoring = restorer -> {};
+  private boolean replacingMachines;
+  private boolean witnessRequired;
+  private boolean rejoining = true;
+
+  private ClusterRestore(ClusterDescription cluster) {
+    this.cluster = cluster;
+  }
+
+  /** {@return a restore of that cluster} */
+  public static ClusterRestore of(ClusterDescription cluster) {
+    return new ClusterRestore(requireNonNull(cluster, "cluster"));
+  }
+
+  /** Sets the master to restore on; needed if several are left. */
+  public ClusterRestore survivor(String name) {
+    survivor = SetOnce.value("survivor", survivor, cluster.host(name));
+    return this;
+  }
+
+  /**
+   * Adds masters that are gone for good: you vouch that they are off. Without any, the restore
+   * refuses while a majority has sound data.
+   */
+  public ClusterRestore lost(String... names) {
+    Stream.of(names).map(cluster::host).filter(host -> !lost.contains(host)).forEach(lost::add);
+    return this;
+  }
+
+  /** Adds new masters. Each takes the DNS record of a lost one, in the same order. */
+  public ClusterRestore masters(Master... masters) {
+    Stream.of(masters).map(master -> SiteAssembly.asDescribed(cluster, master)).forEach(fresh::add);
+    return this;
+  }
+
+  /** Lets OpenShift's Machine API make the new masters. */
+  public ClusterRestore replacingMachines() {
+    replacingMachines = true;
+    return this;
+  }
+
+  /**
+   * Adds settings of the restore: its source, such as {@link QuorumRestorerBuilder#fromOwnData},
+   * and any others, such as {@link QuorumRestorerBuilder#rewind}.
+   */
+  public ClusterRestore restoring(Consumer<QuorumRestorerBuilder> settings) {
+    restoring = restoring.andThen(settings);
+    return this;
+  }
+
+  /** Sets the second file of a backup of OpenShift 4, if it is not beside the snapshot. */
+  public ClusterRestore staticResources(Path file) {
+    staticResources = SetOnce.value("staticResources", staticResources, file);
+    return this;
+  }
+
+  /** Refuses if only your word says that a lost master is off. */
+  public ClusterRestore requireWitness() {
+    witnessRequired = true;
+    return this;
+  }
+
+  /** Lets your word count for a lost master at whose address another machine answers SSH. */
+  public ClusterRestore acceptUncheckedHost(String name) {
+    unchecked.add(cluster.host(name));
+    return this;
+  }
+
+  /** Leaves the other hosts fenced. {@link MasterChange#add(String)} lets them join later. */
+  public ClusterRestore withoutRejoin() {
+    rejoining = false;
+    return this;
+  }
+
+  /**
+   * {@return the remedy} Connects to the survivor.
+   *
+   * @throws IllegalArgumentException if the settings do not fit the cluster
+   */
+  public Remedy build() {
+    ClusterHost on = chosen();
+    List<ClusterHost> remaining =
+        cluster.etcdHosts().stream()
+            .filter(host -> !host.equals(on) && !lost.contains(host))
+            .toList();
+    SitePlatform platform = platform(on);
+    requireNewMasters(Stream.concat(Stream.of(on), remaining.stream()).toList());
+    List<ClusterHost> places =
+        lost.stream()
+            .filter(host -> host.runs(ClusterHost.Role.ETCD))
+            .limit(replacingMachines ? lost.size() : fresh.size())
+            .toList();
+    List<String> members =
+        unchecked.stream()
+            .map(
+                host ->
+                    host.member().equals(host.name())
+                        ? platform.memberName(host.name())
+                        : host.member())
+            .toList();
+    boolean rejoins = rejoining && platform.rejoining().isPresent();
+    RecoverySiteBuilder site =
+        new SiteAssembly(
+                cluster,
+                on,
+                List.copyOf(lost),
+                List.of(),
+                rejoins ? remaining : List.of(),
+                List.of(),
+                List.copyOf(fresh),
+                places)
+            .builder(platform)
+            .remaining(SiteAssembly.masters(remaining).toArray(Master[]::new))
+            .restoring(
+                restoring.andThen(restorer -> members.forEach(restorer::acceptUncheckedHost)));
+    if (replacingMachines) {
+      site.replacingMachines();
+    } else if (fresh.isEmpty()) {
+      site.withoutNewMasters();
+    } else {
+      site.masters(fresh.toArray(Master[]::new));
+    }
+    if (witnessRequired) {
+      site.requireWitness();
+    }
+    RecoverySite built = site.build();
+    return new Remedy(
+        "recover " + on.name(),
+        built::runbook,
+        cluster.connect(on.name()),
+        Optional.of(built::restorer));
+  }
+
+  private ClusterHost chosen() {
+    ClusterHost given = survivor;
+    if (given != null) {
+      if (lost.contains(given) || !given.runs(ClusterHost.Role.ETCD)) {
+        throw new IllegalArgumentException(
+            given.name()
+                + (lost.contains(given)
+                    ? " cannot be lost and the survivor"
+                    : " has no etcd to restore"));
+      }
+      return given;
+    }
+    List<ClusterHost> left =
+        cluster.etcdHosts().stream().filter(host -> !lost.contains(host)).toList();
+    if (left.size() != 1) {
+      throw new IllegalArgumentException(
+          left.isEmpty()
+              ? "all masters of the site are lost, so there is none to restore on"
+              : "these masters are left: %s. Choose one with survivor(…); 'recover diagnose' tells which"
+                  .formatted(String.join(", ", left.stream().map(ClusterHost::name).toList())));
+    }
+    return left.get(0);
+  }
+
+  private SitePlatform platform(ClusterHost on) {
+    SiteSection settings = cluster.site().platformSettings();
+    Path second = staticResources;
+    return second == null
+        ? cluster.platform().onSite(settings, on.master())
+        : cluster
+            .platform()
+            .onSite(settings, on.master(), second)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "a backup of the platform '%s' has one file. Leave out staticResources(…)"
+                            .formatted(cluster.platform().name())));
+  }
+
+  private void requireNewMasters(List<ClusterHost> staying) {
+    if (replacingMachines && !fresh.isEmpty()) {
+      throw new IllegalArgumentException("give masters(…) or replacingMachines(), not both");
+    }
+    if (replacingMachines && !cluster.platform().hasMachines()) {
+      throw new IllegalArgumentException(
+          "masters of the platform '%s' have no Machines to replace. Give new masters with masters(…)"
+              .formatted(cluster.platform().name()));
+    }
+    SiteAssembly.requireDistinct(fresh, staying);
+  }
+
+  @Override
+  public String toString() {
+    return "restore of " + cluster + ", not built yet";
+  }
+}

@@ -1,0 +1,90 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.Situation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What is wrong with a control plane, and the ways out. {@link #toString()} is the screen of {@code
+ * recover diagnose}. A diagnosis is advice, never permission: each remedy checks for itself.
+ */
+public final class Diagnosis {
+  private final AdviceRemedies remedies;
+  private final EtcdDiagnosis found;
+  private final List<String> notes;
+
+  Diagnosis(AdviceRemedies remedies, EtcdDiagnosis found, List<String> notes) {
+    this.remedies = remedies;
+    this.found = found;
+    this.notes = notes;
+  }
+
+  /** {@return the state of etcd as a whole} */
+  public Situation situation() {
+    return found.situation();
+  }
+
+  /** {@return the situation in words} */
+  public String summary() {
+    return found.summary();
+  }
+
+  /** {@return one entry for each host with a member} */
+  public List<MemberHealth> members() {
+    return found.members();
+  }
+
+  /** {@return the causes that no restore cures} */
+  public List<Cause> causes() {
+    return found.causes();
+  }
+
+  /** {@return alternatives, the one that loses least first; empty if nothing is wrong} */
+  public List<Advice> advice() {
+    return found.advice();
+  }
+
+  /** {@return what the diagnosis has left out, and why} */
+  public List<String> notes() {
+    return notes;
+  }
+
+  /** {@return whether etcd is healthy, and no cause was found} */
+  public boolean isHealthy() {
+    return situation() == Situation.HEALTHY && advice().isEmpty();
+  }
+
+  /**
+   * {@return the remedy of the first advice; empty if that needs something from a person, or is a
+   * command on a host} The description must still be open.
+   */
+  public Optional<Remedy> remedy() {
+    return advice().stream()
+        .limit(1)
+        .filter(first -> first.needs() == Advice.Need.NOTHING)
+        .findFirst()
+        .flatMap(this::remedy);
+  }
+
+  /**
+   * {@return the remedy of an advice; empty if it needs a host or a snapshot, or is a command on a
+   * host} By choosing it, you give the word or make the choice that it needs.
+   */
+  public Optional<Remedy> remedy(Advice chosen) {
+    return remedies.remedy(chosen, found);
+  }
+
+  /** {@return the command lines that follow an advice, for a POSIX shell on this machine} */
+  public List<String> commands(Advice advice) {
+    return remedies.commands(advice, found).stream().map(words -> String.join(" ", words)).toList();
+  }
+
+  @Override
+  public String toString() {
+    return new DiagnosisText(found, notes, advice -> remedies.commands(advice, found)).text();
+  }
+}

@@ -1,0 +1,48 @@
+package io.clusterrecovery.site;
+
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Distributions whose etcd the SDK does not restore, and their own procedures. */
+final class ForeignPlatforms {
+  private static final String SCRIPT =
+      HostScripts.load(ForeignPlatforms.class, "foreign-platform.sh");
+
+  private static final Map<String, String> PROCEDURES =
+      Map.of(
+          "k3s",
+              "'k3s server --cluster-reset', with --cluster-reset-restore-path for a snapshot: docs.k3s.io/datastore/backup-restore",
+          "RKE2",
+              "'rke2 server --cluster-reset', with --cluster-reset-restore-path for a snapshot: docs.rke2.io/datastore/backup_restore",
+          "RKE", "'rke etcd snapshot-restore': rke.docs.rancher.com/etcd-snapshots",
+          "k0s", "'k0s restore': docs.k0sproject.io/stable/backup",
+          "MicroK8s", "the recovery of its dqlite: microk8s.io/docs/restore-quorum");
+
+  private ForeignPlatforms() {}
+
+  /** {@return why a host on which no known platform was found cannot be described} */
+  static RuntimeException failure(RemoteHost host, List<PlatformType> known) {
+    String name = host.run(HostScripts.sh(SCRIPT).asRoot()).text();
+    String procedure = PROCEDURES.get(name);
+    return procedure == null
+        ? new IllegalArgumentException(
+            "%s is no master of a known platform (%s)"
+                .formatted(
+                    host.name(),
+                    known.stream()
+                        .map(PlatformType::name)
+                        .distinct()
+                        .collect(Collectors.joining(", "))))
+        : refused(
+            Code.PLATFORM_UNSUPPORTED,
+            "%s runs %s, which the SDK can neither diagnose nor restore."
+                .formatted(host.name(), name),
+            "Use its own procedure, %s.".formatted(procedure));
+  }
+}

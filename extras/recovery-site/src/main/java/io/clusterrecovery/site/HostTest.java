@@ -1,0 +1,14 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
+
+/** Short questions to a host. */
+final class HostTest {
+  private HostTest() {}
+
+  /** {@return whether a line of the shell succeeds there, run as root} */
+  static boolean holds(RemoteHost host, String line) {
+    return host.run(HostScripts.sh(line).asRoot()).succeeded();
+  }
+}

@@ -1,0 +1,66 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.KubeadmStaticPods;
+import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.etcd.RestoreMethod;
+import java.util.List;
+import java.util.Optional;
+
+/** Masters that kubeadm has made. */
+final class KubeadmType implements PlatformType {
+  private static final String PKI = "/etc/kubernetes/pki/";
+
+  @Override
+  public String name() {
+    return "kubeadm";
+  }
+
+  @Override
+  public List<String> settings() {
+    return List.of("etcdutl", "join");
+  }
+
+  /** In the settings for a join, {@code {name}} and {@code {address}} are those of the master. */
+  @Override
+  public SitePlatform onSite(SiteSection settings, Master survivor) {
+    String more = settings.yaml("join");
+    KubeadmPlatform platform = KubeadmPlatform.joiningBySurvivor(member -> filled(more, member));
+    return settings.path("etcdutl").map(platform::tools).orElse(platform);
+  }
+
+  private static String filled(String text, JoiningMember member) {
+    String host = member.peerUrl().getHost();
+    return text.replace("{name}", member.name())
+        .replace("{address}", host.replaceAll("[\\[\\]]", ""));
+  }
+
+  @Override
+  public RestoreMethod method() {
+    return KubeadmStaticPods.ofHost();
+  }
+
+  /** A recovery or a person may have moved the manifest aside. */
+  @Override
+  public boolean runsOn(RemoteHost host) {
+    return HostTest.holds(
+        host,
+        "ls /etc/kubernetes/manifests/etcd.yaml /var/lib/cluster-recovery/*/manifests/etcd.yaml 2>/dev/null | grep -q ."
+            + " || { [ -e /etc/kubernetes/pki/etcd/server.crt ] && ! systemctl cat etcd.service > /dev/null 2>&1; }");
+  }
+
+  @Override
+  public Optional<ClientCertificate> certificate() {
+    return Optional.of(
+        new ClientCertificate(
+            PKI + "etcd/ca.crt",
+            PKI + "apiserver-etcd-client.crt",
+            PKI + "apiserver-etcd-client.key"));
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+}

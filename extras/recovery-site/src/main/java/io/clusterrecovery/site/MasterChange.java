@@ -1,0 +1,226 @@
+package io.clusterrecovery.site;
+
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberRetirer;
+import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.Concurrently;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Describes a change of the masters while etcd has quorum, under systemd or with kubeadm. Nothing
+ * is restored.
+ *
+ * <ol>
+ *   <li>Removes the members that leave, and fences their hosts where these answer.
+ *   <li>Lets described hosts join again with empty data. Their nodes and certificates stay.
+ *   <li>Lets new masters join, with their certificate requests, DNS records and load balancer
+ *       targets, and cleans up after those that have left.
+ * </ol>
+ *
+ * <p>Not thread-safe.
+ */
+public final class MasterChange {
+  private final ClusterDescription cluster;
+  private final List<ClusterHost> leaving = new ArrayList<>();
+  private final List<ClusterHost> rejoining = new ArrayList<>();
+  private final Map<ClusterHost, Master> successors = new LinkedHashMap<>();
+  private final List<Master> added = new ArrayList<>();
+  private final List<String> words = new ArrayList<>();
+
+  private MasterChange(ClusterDescription cluster) {
+    this.cluster = cluster;
+  }
+
+  /** {@return a change of that cluster's masters} */
+  public static MasterChange of(ClusterDescription cluster) {
+    return new MasterChange(requireNonNull(cluster, "cluster"));
+  }
+
+  /** Removes a master's member, and lets the same host join again with empty data. */
+  public MasterChange replace(String name) {
+    ClusterHost host = host("replace", name);
+    leaving.add(host);
+    rejoining.add(host);
+    return this;
+  }
+
+  /**
+   * Removes a master, and lets a new one take its place.
+   *
+   * @param successor a newly installed host; it may have the same name and address
+   */
+  public MasterChange replace(String name, Master successor) {
+    ClusterHost host = host("replace", name);
+    leaving.add(host);
+    successors.put(host, SiteAssembly.asDescribed(cluster, successor));
+    return this;
+  }
+
+  /** Lets a described host join that has etcd set up, and is no voter. */
+  public MasterChange add(String name) {
+    rejoining.add(host("add", name));
+    return this;
+  }
+
+  /** Lets a newly installed host join. */
+  public MasterChange add(Master master) {
+    Optional<ClusterHost> described = cluster.connections().described(master);
+    if (described.isPresent()) {
+      successors.put(host("add", master.name()), SiteAssembly.asDescribed(cluster, master));
+    } else {
+      words.add("add " + master.name());
+      added.add(master);
+    }
+    return this;
+  }
+
+  /** Removes a master, whether it works or not. */
+  public MasterChange remove(String name) {
+    leaving.add(host("remove", name));
+    return this;
+  }
+
+  private ClusterHost host(String verb, String name) {
+    ClusterHost host = cluster.host(name);
+    if (!host.runs(ClusterHost.Role.ETCD)) {
+      throw new IllegalArgumentException(
+          name + " has no etcd member, so the SDK cannot " + verb + " it");
+    }
+    if (changes(host)) {
+      throw new IllegalArgumentException(name + " is named twice");
+    }
+    words.add(verb + " " + name);
+    return host;
+  }
+
+  private boolean changes(ClusterHost host) {
+    return leaving.contains(host) || rejoining.contains(host) || successors.containsKey(host);
+  }
+
+  /**
+   * {@return the remedy} Connects to the masters, to find one whose etcd answers.
+   *
+   * @throws IllegalArgumentException if the settings do not fit the cluster
+   * @throws RefusedException if no etcd that stays answers, or the platform has no such remedy
+   */
+  public Remedy build() {
+    List<ClusterHost> others = cluster.etcdHosts().stream().filter(host -> !changes(host)).toList();
+    if (words.isEmpty() || others.isEmpty()) {
+      throw new IllegalArgumentException(
+          words.isEmpty()
+              ? "name a master to replace, add or remove"
+              : "at least one master has to stay as it is");
+    }
+    List<Master> fresh = Stream.concat(successors.values().stream(), added.stream()).toList();
+    SiteAssembly.requireDistinct(
+        fresh, Stream.concat(others.stream(), rejoining.stream()).toList());
+    SitePlatform platform =
+        cluster.platform().onSite(cluster.site().platformSettings(), others.get(0).master());
+    if (platform.rejoining().isEmpty()) {
+      throw refused(
+          Code.PLATFORM_UNSUPPORTED,
+          "The SDK cannot change the masters of the platform '%s' in this way."
+              .formatted(cluster.platform().name()),
+          "On OpenShift 4.12 and later, use FailedMaster in Java. Otherwise follow the platform's own procedure.");
+    }
+    List<ClusterHost> answering = answering(fresh);
+    List<ClusterHost> staying = others.stream().filter(answering::contains).toList();
+    ClusterHost working = working(staying);
+    requireAnswering(answering);
+    List<ClusterHost> gone = leaving.stream().filter(host -> !rejoining.contains(host)).toList();
+    RecoverySiteBuilder site =
+        new SiteAssembly(
+                cluster,
+                working,
+                gone.stream().filter(host -> !answering.contains(host)).toList(),
+                staying.stream().filter(host -> !host.equals(working)).toList(),
+                List.copyOf(rejoining),
+                gone.stream().filter(answering::contains).toList(),
+                fresh,
+                List.copyOf(successors.keySet()))
+            .builder(platform);
+    RecoverySite built =
+        (fresh.isEmpty() ? site.withoutNewMasters() : site.masters(fresh.toArray(Master[]::new)))
+            .build();
+    RecoveryStep<RestoreResult> first = new MasterRemoval(retirer(built, platform, answering));
+    return new Remedy(
+        String.join(", ", words),
+        name -> built.parts().startingWith(first).build().runbook(name),
+        cluster.connect(working.name()),
+        Optional.empty());
+  }
+
+  /** A host with the address of a new master is that master, and no longer the described one. */
+  private List<ClusterHost> answering(List<Master> fresh) {
+    List<ClusterHost> asked =
+        cluster.etcdHosts().stream()
+            .filter(
+                host ->
+                    fresh.stream()
+                        .noneMatch(master -> master.address().equals(host.master().address())))
+            .toList();
+    List<Boolean> answers =
+        Concurrently.map(
+            asked, host -> HostAccess.answers(cluster.connections().briefly(host.master())));
+    return asked.stream().filter(host -> answers.get(asked.indexOf(host))).toList();
+  }
+
+  private void requireAnswering(List<ClusterHost> answering) {
+    for (ClusterHost host : rejoining) {
+      if (!answering.contains(host)) {
+        throw refused(
+            Code.HOST_UNREACHABLE,
+            "The SDK cannot log in to %s, so that host cannot join again.".formatted(host.name()),
+            "Make it reachable with plain ssh, or name a new host in its place.");
+      }
+    }
+  }
+
+  private ClusterHost working(List<ClusterHost> staying) {
+    List<String> failures = new ArrayList<>();
+    for (ClusterHost host : staying) {
+      try {
+        EtcdMember.listedBy(cluster.etcd(host.name()));
+        return host;
+      } catch (RefusedException e) {
+        failures.add(" " + e.found());
+      }
+    }
+    throw refused(
+        Code.ETCD_UNREACHABLE,
+        "The etcd of no master that stays answers." + String.join("", failures),
+        "A change of masters needs quorum. 'recover diagnose' shows how to get it back.");
+  }
+
+  private MemberRetirer retirer(
+      RecoverySite site, SitePlatform platform, List<ClusterHost> answering) {
+    MemberRetirer.Builder retirer = MemberRetirer.on(site.etcd(), platform.restoreMethod(site));
+    for (ClusterHost host : leaving) {
+      URI peerUrl = cluster.connections().peerUrl(host, host.master());
+      if (answering.contains(host)) {
+        retirer.remove(host.member(), peerUrl, cluster.connect(host.name()));
+      } else {
+        retirer.remove(host.member(), peerUrl);
+      }
+    }
+    return retirer.build();
+  }
+
+  @Override
+  public String toString() {
+    return "change of masters " + words + ", not built yet";
+  }
+}

@@ -1,0 +1,54 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.MemberRetirer;
+import io.clusterrecovery.etcd.Membership;
+import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.etcd.SafetySnapshot;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The first step of a {@link MasterChange}. The steps of a platform tell old objects from new ones
+ * by the time of a restore, so the time of the removal takes its place.
+ */
+record MasterRemoval(MemberRetirer retirer) implements RecoveryStep<RestoreResult> {
+  private static final SafetySnapshot NONE =
+      new SafetySnapshot(Optional.empty(), 0, "nothing is restored");
+
+  @Override
+  public String operation() {
+    return retirer.operation();
+  }
+
+  @Override
+  public List<RemoteHost> hosts() {
+    return retirer.hosts();
+  }
+
+  @Override
+  public Prepared<RestoreResult> prepare(RunContext run) {
+    Prepared<Membership> removal = retirer.prepare(run);
+    return new Prepared<>(
+        removal.plan(),
+        acting -> {
+          Membership left = removal.act().apply(acting);
+          Instant at =
+              Instant.parse(acting.once("removedAt", () -> acting.clock().now().toString()));
+          return new RestoreResult(
+              acting.runId(),
+              left.clusterId(),
+              left.members().get(0),
+              0,
+              at,
+              List.of(),
+              NONE,
+              NONE,
+              left.changed());
+        });
+  }
+}

@@ -1,0 +1,186 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.etcd.EtcdSetup;
+import io.clusterrecovery.site.ClusterHost.Role;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The text of a site file, from what one master shows. */
+final class NewSiteFile {
+  private static final String HEAD =
+      """
+      # Describes this site for 'recover'. The manual has all keys: docs/recover.md
+      # Which masters are lost is no part of it: give that as an option of each run.
+      platform: %s
+      """;
+
+  private static final String TAIL =
+      """
+
+      # How hosts are reached. What is missing here comes from your SSH configuration.
+      %s
+      #  identity: ~/.ssh/id_ed25519
+
+      # Only in AWS: the Route 53 zone with the masters' records, and the target groups of the
+      # API's load balancers.
+      #aws:
+      #  zone: Z0123456789
+      #  targetGroups: [arn:aws:elasticloadbalancing:...]
+
+      # Where snapshots of the time before and after a restore are kept.
+      #backups: ~/cluster-recovery
+      """;
+
+  private final String user;
+  private final PlatformType platform;
+  private final List<ClusterDiscovery.Found> hosts;
+  private final EtcdSetup etcd;
+  private final MasterLook look;
+  private final List<String> lines = new ArrayList<>();
+
+  /**
+   * Takes what was found.
+   *
+   * @param user the user for SSH with an {@code @} at its end; empty if none was given
+   * @param settings the lines of the platform's section
+   * @param etcd the set-up of a host with etcd
+   * @param look at a host with an API server
+   */
+  NewSiteFile(
+      String user,
+      PlatformType platform,
+      List<String> settings,
+      List<ClusterDiscovery.Found> hosts,
+      EtcdSetup etcd,
+      MasterLook look) {
+    this.user = user;
+    this.platform = platform;
+    this.hosts = hosts;
+    this.etcd = etcd;
+    this.look = look;
+    if (!settings.isEmpty()) {
+      lines.add(platform.name() + ":");
+      lines.addAll(settings);
+    }
+  }
+
+  String text() {
+    lines.add("");
+    lines.add("# Each master with its IP address.");
+    if (hosts.stream().anyMatch(host -> host.roles().size() == 1)) {
+      lines.add(
+          "# etcd has hosts of its own. Add each host of an API server that is missing here:");
+      lines.add("#   NAME: {address: ADDRESS, roles: [api]}");
+    }
+    lines.add("masters:");
+    hosts.forEach(this::addMaster);
+    addEtcd();
+    if (hosts.stream().anyMatch(host -> host.roles().contains(Role.API))) {
+      addKubernetes();
+    }
+    String nl = System.lineSeparator();
+    return HEAD.formatted(platform.name())
+        + String.join(nl, lines)
+        + nl
+        + TAIL.formatted(sshUser());
+  }
+
+  private String sshUser() {
+    return user.isEmpty()
+        ? "#ssh:\n#  user: core"
+        : "ssh:\n  user: " + quoted(user.substring(0, user.length() - 1));
+  }
+
+  private boolean isPlain() {
+    return etcd.clientUrl().filter(url -> "http".equals(url.getScheme())).isPresent();
+  }
+
+  private void addMaster(ClusterDiscovery.Found host) {
+    if (host.address().isEmpty()) {
+      lines.add("  # Its IP address was not found.");
+    }
+    List<String> more = new ArrayList<>();
+    if (!host.member().equals(host.name())) {
+      more.add("member: " + plain(host.member()));
+    }
+    if (host.roles().size() == 1) {
+      more.add("roles: " + host.roles().toString().toLowerCase(Locale.ROOT));
+    }
+    if (!host.ssh().equals(host.address())) {
+      more.add("ssh: " + plain(host.ssh()));
+    }
+    String usual = "https://%s:2380".formatted(ClusterConnections.bracketed(host.address()));
+    host.peerUrl()
+        .map(URI::toString)
+        .filter(url -> isPlain() || !url.equals(usual))
+        .ifPresent(url -> more.add("peerUrl: " + quoted(url)));
+    lines.add(
+        more.isEmpty()
+            ? "  %s: %s".formatted(plain(host.name()), quoted(host.address()))
+            : "  %s: {address: %s, %s}"
+                .formatted(plain(host.name()), quoted(host.address()), String.join(", ", more)));
+  }
+
+  /** A host's words stay text. */
+  private static String plain(String text) {
+    return text.matches("[A-Za-z0-9/][A-Za-z0-9/._-]*") && !text.equalsIgnoreCase("null")
+        ? text
+        : quoted(text);
+  }
+
+  private static String quoted(String text) {
+    return "'" + Printable.line(text).replace("'", "''") + "'";
+  }
+
+  private void addEtcd() {
+    List<String> keys = new ArrayList<>();
+    etcd.clientUrl()
+        .map(URI::getPort)
+        .filter(port -> port != 2379)
+        .ifPresent(port -> keys.add("  port: " + port));
+    lines.add("");
+    if (isPlain()) {
+      keys.add("  tls: false");
+    } else {
+      lines.add("# Files on the masters by which a client reaches etcd.");
+      boolean stacked = hosts.stream().allMatch(host -> host.roles().size() > 1);
+      if (stacked && look.get("etcd-certfile").isPresent()) {
+        keys.add("  ca: " + plain(look.get("etcd-cafile").orElse("")));
+        keys.add("  certificate: " + plain(look.get("etcd-certfile").orElse("")));
+        keys.add("  key: " + plain(look.get("etcd-keyfile").orElse("")));
+      } else if (!etcd.tls().isEmpty() || look.hasUsualCertificate()) {
+        lines.add("# The usual ones of each master are used.");
+      } else {
+        lines.add("# They were not found. Fill in the three paths.");
+        keys.addAll(List.of("  ca: ''", "  certificate: ''", "  key: ''"));
+      }
+    }
+    if (!keys.isEmpty()) {
+      lines.add("etcd:");
+      lines.addAll(keys);
+    }
+  }
+
+  private void addKubernetes() {
+    lines.add("");
+    lines.add("kubernetes:");
+    look.get("secure-port").ifPresent(port -> lines.add("  port: " + port));
+    if (look.get("kubeconfig").filter(platform.kubeconfig()::equals).isPresent()) {
+      lines.add("  # The usual kubeconfig on the masters is used.");
+      return;
+    }
+    if (look.get("kubeconfig").isPresent()) {
+      lines.add("  # A kubeconfig of an administrator on the masters.");
+      lines.add("  kubeconfigOnMaster: " + look.get("kubeconfig").get());
+      return;
+    }
+    Path own = Path.of(System.getProperty("user.home"), ".kube", "config");
+    lines.add("  # The master has no kubeconfig. This one has to be for this cluster.");
+    lines.add("  kubeconfig: " + (Files.exists(own) ? own : "''"));
+  }
+}

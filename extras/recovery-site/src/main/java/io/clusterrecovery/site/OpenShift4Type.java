@@ -1,0 +1,108 @@
+package io.clusterrecovery.site;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.OpenShift4;
+import io.clusterrecovery.etcd.RestoreMethod;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Masters of OpenShift 4.12 and later. */
+final class OpenShift4Type implements PlatformType {
+  private static final String RESOURCES = "/etc/kubernetes/static-pod-resources/";
+  private static final String CERTIFICATES = RESOURCES + "etcd-certs/";
+
+  /** Where etcd's pod sees the certificates. */
+  private static final String IN_POD = "/etc/kubernetes/static-pod-certs/";
+
+  /** What the release's own scripts reach etcd by; it names the node and the release's files. */
+  private static final String SETTINGS = CERTIFICATES + "configmaps/etcd-scripts/etcd.env";
+
+  @Override
+  public String name() {
+    return "openshift4";
+  }
+
+  /** All that this platform needs is on the masters. */
+  @Override
+  public List<String> settings() {
+    return List.of();
+  }
+
+  @Override
+  public SitePlatform onSite(SiteSection settings, Master survivor) {
+    return OpenShift4Platform.scripts();
+  }
+
+  @Override
+  public Optional<SitePlatform> onSite(SiteSection settings, Master survivor, Path second) {
+    return Optional.of(OpenShift4Platform.restoring(OpenShift4.scripts().staticResources(second)));
+  }
+
+  @Override
+  public RestoreMethod method() {
+    return OpenShift4.scripts();
+  }
+
+  @Override
+  public boolean runsOn(RemoteHost host) {
+    return HostTest.holds(host, "[ -e " + SETTINGS + " ]");
+  }
+
+  @Override
+  public Optional<ClientCertificate> certificate(RemoteHost master) {
+    String text =
+        master
+            .read(SETTINGS)
+            .map(bytes -> new String(bytes, UTF_8))
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "%s is no master of OpenShift 4.12 or later: it has no %s"
+                            .formatted(master.name(), SETTINGS)));
+    return certificate(text);
+  }
+
+  /** {@return the files that an {@code etcd.env} names, as the host has them} */
+  static Optional<ClientCertificate> certificate(String settings) {
+    return file(settings, "CACERT")
+        .flatMap(
+            ca ->
+                file(settings, "CERT")
+                    .flatMap(
+                        own ->
+                            file(settings, "KEY").map(key -> new ClientCertificate(ca, own, key))));
+  }
+
+  private static Optional<String> file(String settings, String name) {
+    return settings
+        .lines()
+        .filter(line -> line.startsWith("export ETCDCTL_" + name + "="))
+        .map(line -> line.replaceFirst("^[^=]*=", "").replace("\"", ""))
+        .map(path -> path.replace(IN_POD, CERTIFICATES))
+        .findFirst();
+  }
+
+  /**
+   * The API server's certificate for this one does not expire while a cluster is off for long
+   * (github.com/openshift/cluster-kube-apiserver-operator, {@code localhost-recovery-serving}).
+   */
+  @Override
+  public String kubeconfig() {
+    return RESOURCES
+        + "kube-apiserver-certs/secrets/node-kubeconfigs/localhost-recovery.kubeconfig";
+  }
+
+  @Override
+  public boolean hasMachines() {
+    return true;
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+}

@@ -1,0 +1,102 @@
+package io.clusterrecovery.site;
+
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.etcd.KubeadmCertificates;
+import io.clusterrecovery.etcd.QuorumRestorer;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A way out of an outage, ready to be planned and run: a {@link ClusterRestore}, a {@link
+ * MasterChange}, or the renewal of certificates. It checks the cluster for itself, whatever a
+ * diagnosis has said. It uses the connections of its {@link ClusterDescription}. Thread-safe.
+ */
+public final class Remedy {
+  private final String name;
+  private final Function<String, Runbook.Builder> runbook;
+  private final RemoteHost host;
+  private final Optional<Supplier<QuorumRestorer>> restorer;
+
+  Remedy(
+      String name,
+      Function<String, Runbook.Builder> runbook,
+      RemoteHost host,
+      Optional<Supplier<QuorumRestorer>> restorer) {
+    this.name = name;
+    this.runbook = runbook;
+    this.host = host;
+    this.restorer = restorer;
+  }
+
+  /**
+   * {@return the renewal of certificates, as {@link KubeadmCertificates} does it, on one host after
+   * the other}
+   *
+   * @param names the hosts; without any, all hosts
+   * @throws RefusedException if kubeadm has not made the cluster
+   */
+  public static Remedy renewing(ClusterDescription cluster, String... names) {
+    if (!(cluster.platform() instanceof KubeadmType)) {
+      throw refused(
+          Code.PLATFORM_UNSUPPORTED,
+          "The SDK renews only certificates that kubeadm has made.",
+          "Renew them in the way that they were made, and restart the programs that use them.");
+    }
+    List<ClusterHost> hosts =
+        names.length == 0
+            ? cluster.hosts()
+            : Stream.of(names).distinct().map(cluster::host).toList();
+    Map<String, KubeadmCertificates> steps = new LinkedHashMap<>();
+    for (ClusterHost each : hosts) {
+      RemoteHost host = cluster.connect(each.name());
+      steps.put(
+          "renew certificates: " + each.name(),
+          each.runs(ClusterHost.Role.ETCD)
+              ? KubeadmCertificates.on(host, cluster.etcd(each.name()))
+              : KubeadmCertificates.on(host));
+    }
+    return new Remedy(
+        "renew certificates",
+        name -> {
+          Runbook.Builder book = Runbook.named(name);
+          steps.forEach(book::step);
+          return book;
+        },
+        cluster.connect(hosts.get(0).name()),
+        Optional.empty());
+  }
+
+  /** {@return a new builder of the runbook} Journal, listener and confirmation are set there. */
+  public Runbook.Builder runbook() {
+    return runbook.apply(name);
+  }
+
+  /** {@return the same with a journal, of which a master keeps a copy} */
+  public Runbook.Builder runbook(Path journal) {
+    return runbook().journal(journal).journalCopyOn(host);
+  }
+
+  /**
+   * {@return the restore alone, which can be rolled back; empty if this remedy restores nothing}
+   */
+  public Optional<QuorumRestorer> restorer() {
+    return restorer.map(Supplier::get);
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line(name);
+  }
+}

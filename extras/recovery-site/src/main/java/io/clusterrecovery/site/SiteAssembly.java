@@ -1,0 +1,165 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.site.ClusterHost.Role;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Puts a {@link RecoverySite} together from a description and the part that each host has in one
+ * remedy.
+ *
+ * @param survivor the master on which etcd is restored, or through which it is reached
+ * @param lost masters that are gone
+ * @param fresh the new masters
+ * @param places the masters whose records and peer URLs new masters take, in the same order
+ */
+record SiteAssembly(
+    ClusterDescription cluster,
+    ClusterHost survivor,
+    List<ClusterHost> lost,
+    List<ClusterHost> staying,
+    List<ClusterHost> rejoining,
+    List<ClusterHost> retired,
+    List<Master> fresh,
+    List<ClusterHost> places) {
+
+  /**
+   * {@return the site, without its new masters and the source of a restore} Connects to the
+   * survivor.
+   */
+  RecoverySiteBuilder builder(SitePlatform platform) {
+    ClusterConnections connections = cluster.connections();
+    SiteLayout layout =
+        new SiteLayout(
+            this::memberName,
+            peerUrls(),
+            masters(staying),
+            masters(rejoining),
+            masters(retired),
+            masters(
+                cluster.hosts().stream()
+                    .filter(host -> !host.runs(Role.ETCD) && !lost.contains(host))
+                    .toList()),
+            isStacked(cluster, survivor));
+    RecoverySiteBuilder site =
+        RecoverySite.on(platform)
+            .layout(layout)
+            .survivor(survivor.master())
+            .hosts(this::host)
+            .etcd(connections.etcd(survivor.master()).build());
+    if (!lost.isEmpty()) {
+      site.lost(masters(lost).toArray(Master[]::new));
+    }
+    if (layout.hasKubernetes()) {
+      site.kubernetes(
+          connections.kubernetes(layout.stacked() ? survivor.master() : layout.apiHosts().get(0)));
+    }
+    cluster.settings().path("backups").ifPresent(site::backupsIn);
+    connections.addCloud(site, this::records, layout.stacked());
+    return site;
+  }
+
+  /** A site file without roles may be of hosts that run etcd alone, so the host is asked. */
+  static boolean isStacked(ClusterDescription cluster, ClusterHost host) {
+    SiteDocument site = cluster.site();
+    boolean unsure =
+        !site.rolesGiven()
+            && site.platform() instanceof SystemdType
+            && site.platformSettings().texts("restarting").isEmpty();
+    return unsure
+        ? cluster.connections().setup(host.master()).apiServer().isPresent()
+        : host.runs(Role.API);
+  }
+
+  /** A new master may have the name and the address of a lost one. */
+  private RemoteHost host(Master master) {
+    boolean silent = masters(lost).contains(master) && !fresh.contains(master);
+    return silent ? cluster.connections().briefly(master) : cluster.connections().host(master);
+  }
+
+  /** Where members have names of their own, a new host says what its member is called. */
+  private Optional<String> memberName(Master master) {
+    Optional<ClusterHost> described = cluster.connections().described(master);
+    boolean apart = cluster.hosts().stream().anyMatch(host -> !host.member().equals(host.name()));
+    return described
+        .map(ClusterHost::member)
+        .or(() -> apart ? cluster.connections().setup(master).member() : Optional.empty())
+        .filter(member -> !member.equals(master.name()));
+  }
+
+  private Map<Master, URI> peerUrls() {
+    ClusterConnections connections = cluster.connections();
+    Map<Master, URI> urls = new HashMap<>();
+    cluster
+        .hosts()
+        .forEach(host -> urls.put(host.master(), connections.peerUrl(host, host.master())));
+    for (int i = 0; i < fresh.size(); i++) {
+      Master master = fresh.get(i);
+      urls.put(
+          master,
+          i < places.size()
+              ? connections.peerUrl(places.get(i), master)
+              : urls.getOrDefault(master, connections.defaultPeerUrl(master)));
+    }
+    return urls;
+  }
+
+  /** If the site names no record, the records are found by the lost masters' addresses. */
+  private String[] records() {
+    if (cluster.hosts().stream().allMatch(host -> host.dns().isEmpty())) {
+      return new String[0];
+    }
+    if (fresh.size() > places.size()) {
+      throw new IllegalArgumentException(
+          "the site has no 'dns' for the new master %s. Describe it in the site file"
+              .formatted(fresh.get(places.size()).name()));
+    }
+    return Stream.of(List.of(survivor), staying, rejoining, places)
+        .flatMap(List::stream)
+        .map(
+            place ->
+                place
+                    .dns()
+                    .orElseThrow(
+                        () ->
+                            new IllegalArgumentException(
+                                "the site file has a zone, but no 'dns' for master "
+                                    + place.name()
+                                    + ". Give it for all masters, or for none")))
+        .toArray(String[]::new);
+  }
+
+  /** Refuses new masters that have the name or the address of another master that takes part. */
+  static void requireDistinct(List<Master> fresh, List<ClusterHost> others) {
+    List<Master> known = new ArrayList<>(masters(others));
+    for (Master master : fresh) {
+      for (Master other : known) {
+        if (master.name().equals(other.name()) || master.address().equals(other.address())) {
+          throw new IllegalArgumentException(
+              "the new master %s has the name or the address of %s".formatted(master, other));
+        }
+      }
+      known.add(master);
+    }
+  }
+
+  /** {@return the master, with the further addresses that the site has for it} */
+  static Master asDescribed(ClusterDescription cluster, Master master) {
+    return cluster
+        .connections()
+        .described(master)
+        .map(host -> host.master().alsoAt(master.addresses().toArray(String[]::new)))
+        .orElse(master);
+  }
+
+  static List<Master> masters(List<ClusterHost> hosts) {
+    return hosts.stream().map(ClusterHost::master).toList();
+  }
+}

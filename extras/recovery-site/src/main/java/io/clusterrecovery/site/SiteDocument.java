@@ -1,0 +1,182 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.site.ClusterHost.Role;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The content of a site file, checked.
+ *
+ * @param top all of its keys
+ * @param rolesGiven whether it says of any host what that runs
+ */
+record SiteDocument(
+    String text,
+    SiteSection top,
+    PlatformType platform,
+    List<ClusterHost> hosts,
+    boolean rolesGiven) {
+
+  /** Everything that can be in a file, but for the sections of platforms. */
+  static final List<String> KEYS =
+      List.of("platform", "masters", "ssh", "etcd", "kubernetes", "aws", "backups");
+
+  static final List<String> MASTER =
+      List.of("address", "alsoAt", "member", "roles", "ssh", "peerUrl", "dns");
+  static final List<String> SSH = List.of("user", "port", "identity", "knownHosts", "config");
+  static final List<String> ETCD = List.of("port", "tls", "ca", "certificate", "key");
+  static final List<String> KUBERNETES =
+      List.of("port", "kubeconfig", "context", "kubeconfigOnMaster");
+  static final List<String> AWS = List.of("profile", "region", "endpoint", "zone", "targetGroups");
+
+  /** What a person has to say anew for each run, with the option that says so. */
+  private static final List<String> PER_RUN =
+      List.of("lost", "survivor", "new", "snapshot", "force", "accept");
+
+  /**
+   * Parses and checks a text.
+   *
+   * @param file what messages call it
+   * @param origin from where relative paths are seen
+   */
+  static SiteDocument parse(
+      String text,
+      Path file,
+      Path origin,
+      List<PlatformType> platforms,
+      Predicate<String> validAddress) {
+    SiteSection top = SiteSection.parse(text, file, origin);
+    for (String key : PER_RUN) {
+      if (top.keys().contains(key)) {
+        throw top.wrong(
+            key,
+            "'%s' cannot be in a site file, since it changes from one night to the next. Give it as an option: see 'recover run --help'"
+                .formatted(key));
+      }
+    }
+    List<String> names = platforms.stream().map(PlatformType::name).distinct().toList();
+    top.only(Stream.concat(KEYS.stream(), names.stream()).toList());
+    String name = top.text("platform");
+    PlatformType platform =
+        platforms.stream()
+            .filter(type -> type.name().equals(name))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    top.wrong(
+                        "platform",
+                        "the platform '%s' is unknown. Valid: %s"
+                            .formatted(name, String.join(", ", names))));
+    top.section(name).only(platform.settings());
+    SiteSection masters = top.section("masters");
+    if (masters.keys().isEmpty()) {
+      throw top.wrong("masters", "'masters' needs each master with its address");
+    }
+    List<ClusterHost> hosts =
+        masters.keys().stream().map(key -> host(masters, key, validAddress)).toList();
+    if (hosts.stream().noneMatch(host -> host.runs(Role.ETCD))) {
+      throw top.wrong("masters", "no master has the role etcd");
+    }
+    top.section("ssh").only(SSH);
+    top.section("etcd").only(ETCD);
+    top.section("kubernetes").only(KUBERNETES);
+    top.section("aws").only(AWS);
+    top.path("backups");
+    SiteDocument document =
+        new SiteDocument(
+            text,
+            top,
+            platform,
+            hosts,
+            masters.keys().stream()
+                .anyMatch(
+                    key ->
+                        masters.isSection(key) && masters.section(key).keys().contains("roles")));
+    document.tls();
+    return document;
+  }
+
+  /** Reads {@code NAME: ADDRESS}, or a map with more about it. */
+  private static ClusterHost host(SiteSection masters, String name, Predicate<String> valid) {
+    if (!masters.isSection(name)) {
+      String address = address(masters, name, valid);
+      return new ClusterHost(
+          new Master(name, address),
+          name,
+          EnumSet.allOf(Role.class),
+          address,
+          Optional.empty(),
+          Optional.empty());
+    }
+    SiteSection more = masters.section(name).only(MASTER);
+    String address = address(more, "address", valid);
+    return new ClusterHost(
+        withFurther(new Master(name, address), more),
+        more.optional("member").orElse(name),
+        roles(more),
+        more.optional("ssh").orElse(address),
+        more.url("peerUrl"),
+        more.optional("dns"));
+  }
+
+  private static String address(SiteSection section, String key, Predicate<String> valid) {
+    String address = section.text(key);
+    if (!valid.test(address)) {
+      throw section.wrong(key, "'%s' is not an IP address".formatted(address));
+    }
+    return address;
+  }
+
+  private static Master withFurther(Master master, SiteSection settings) {
+    String[] more = settings.texts("alsoAt").toArray(String[]::new);
+    try {
+      return master.alsoAt(more);
+    } catch (IllegalArgumentException e) {
+      throw settings.wrong("alsoAt", FailureText.of(e));
+    }
+  }
+
+  private static Set<Role> roles(SiteSection settings) {
+    Set<Role> roles = EnumSet.noneOf(Role.class);
+    for (String text : settings.texts("roles")) {
+      roles.add(
+          Stream.of(Role.values())
+              .filter(role -> role.name().equalsIgnoreCase(text))
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      settings.wrong(
+                          "roles", "the role '%s' is unknown. Valid: etcd, api".formatted(text))));
+    }
+    return roles.isEmpty() ? EnumSet.allOf(Role.class) : roles;
+  }
+
+  /** {@return whether etcd uses TLS, if the file says so} */
+  Optional<Boolean> tls() {
+    SiteSection etcd = top.section("etcd");
+    return etcd.optional("tls")
+        .map(
+            text -> {
+              if (!text.matches("(?i)true|yes|on|false|no|off")) {
+                throw etcd.wrong("tls", "'%s' is neither true nor false".formatted(text));
+              }
+              return text.matches("(?i)true|yes|on");
+            });
+  }
+
+  SiteSection platformSettings() {
+    return top.section(platform.name());
+  }
+
+  @Override
+  public String toString() {
+    return top.toString();
+  }
+}

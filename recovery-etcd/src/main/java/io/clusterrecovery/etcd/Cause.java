@@ -1,0 +1,65 @@
+package io.clusterrecovery.etcd;
+
+import io.clusterrecovery.Printable;
+import java.util.List;
+
+/**
+ * A cause of an outage that no restore cures.
+ *
+ * @param host where it was found
+ * @param evidence what was seen, as a sentence
+ * @param cure what a person does about it, as a sentence
+ * @param commands the cure as commands, if it has any
+ */
+public record Cause(
+    Kind kind, String host, String evidence, String cure, List<HostCommand> commands) {
+
+  /** Copies the list. */
+  public Cause {
+    commands = List.copyOf(commands);
+  }
+
+  /** The kinds of causes. */
+  public enum Kind {
+    /** The SDK cannot look at a host that is on. */
+    NO_ACCESS,
+    /** The cluster has a member that the description lacks. */
+    UNDESCRIBED_MEMBER,
+    /** A run of this SDK has not finished. */
+    UNFINISHED_RUN,
+    /** The clocks of the hosts differ. */
+    CLOCK_SKEW,
+    /** The file system of etcd's data is full or read-only. */
+    DISK_FULL,
+    /** A certificate in use has expired. */
+    CERTIFICATE_EXPIRED,
+    /** A repair by hand has left a flag, a copy or an edit. */
+    LEFTOVER,
+    /** The container runtime does not run. */
+    RUNTIME_DOWN,
+    /** The kubelet refuses to run with swap. */
+    SWAP,
+    /** The kubelet does not run. */
+    KUBELET_DOWN,
+    /** Another program listens on a port of etcd. */
+    PORT_TAKEN,
+    /** A member runs, and another one does not reach its peer port. */
+    PEER_PORT_BLOCKED,
+
+    /** etcd's alarm NOSPACE is active. */
+    NOSPACE,
+    /** etcd logs slow writes to its disk. */
+    SLOW_DISK,
+    /** An API server is not ready. */
+    API_DOWN,
+    /** The address that nodes and users have for the API does not answer. */
+    DEAD_ENDPOINT,
+    /** An admission webhook fails closed, and nothing serves it. */
+    BLOCKING_WEBHOOK
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line(host + ": " + evidence);
+  }
+}

@@ -1,0 +1,160 @@
+package io.clusterrecovery.etcd;
+
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.diagnosis.ClusterObserver;
+import io.clusterrecovery.etcd.internal.diagnosis.DiagnosisRules;
+import io.clusterrecovery.etcd.internal.diagnosis.HostToObserve;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
+import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
+import io.clusterrecovery.internal.shared.SetOnce;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out what is wrong with an etcd cluster, and the way out that loses least. It looks at all
+ * hosts at the same time, and changes nothing. {@code ClusterDiagnoser} in {@code recovery-site}
+ * sets one up from a description of the cluster, and makes runbooks of the advice.
+ *
+ * <p>Immutable and thread-safe.
+ */
+public final class EtcdDiagnoser {
+  private final RestoreMethod method;
+  private final List<HostToObserve> hosts;
+  private final Set<String> lost;
+  private final Optional<Path> snapshot;
+
+  private EtcdDiagnoser(Builder settings) {
+    this.method = settings.method;
+    this.hosts = List.copyOf(settings.hosts);
+    this.lost = Set.copyOf(settings.lost);
+    this.snapshot = Optional.ofNullable(settings.snapshot);
+  }
+
+  /**
+   * {@return a builder}
+   *
+   * @param method {@link SystemdEtcd} or {@link KubeadmStaticPods}
+   */
+  public static Builder on(RestoreMethod method) {
+    return new Builder(requireNonNull(method, "method"));
+  }
+
+  /**
+   * {@return the diagnosis} A host that does not answer is part of it, and no failure.
+   *
+   * @throws RefusedException if the snapshot cannot be used, or the SDK does not know how the
+   *     method runs etcd
+   */
+  public EtcdDiagnosis diagnose() {
+    EtcdService service =
+        SupervisedEtcd.serviceOf(method)
+            .orElseThrow(
+                () ->
+                    refused(
+                        Code.PLATFORM_UNSUPPORTED,
+                        "The SDK has no diagnosis for %s.".formatted(method),
+                        "Compare the masters with 'recover survivors', and restore on one of them with 'recover run'."));
+    Optional<InspectedSnapshot> inspected =
+        snapshot.map(file -> SnapshotInspection.of(file, hashed -> {}));
+    inspected.ifPresent(read -> read.snapshot().release());
+    return DiagnosisRules.decide(
+        new ClusterObserver(method, service, hosts).observe(lost, inspected));
+  }
+
+  @Override
+  public String toString() {
+    return "EtcdDiagnoser" + hosts.stream().map(HostToObserve::name).toList();
+  }
+
+  /** Collects the hosts; the caller closes them. Not thread-safe. */
+  public static final class Builder {
+    private final RestoreMethod method;
+    private final List<HostToObserve> hosts = new ArrayList<>();
+    private final Set<String> lost = new HashSet<>();
+    private @Nullable Path snapshot;
+
+    private Builder(RestoreMethod method) {
+      this.method = method;
+    }
+
+    /**
+     * Adds a host that should run a member.
+     *
+     * @param name what the diagnosis calls the host
+     * @param member the name of its member
+     * @param etcd gives the way to that member's own etcd; called only if the host answers
+     * @param more finds further causes on that host; likewise
+     */
+    public Builder member(
+        String name,
+        String member,
+        URI peerUrl,
+        RemoteHost host,
+        Supplier<EtcdCluster> etcd,
+        Supplier<List<Cause>> more) {
+      return add(
+          new HostToObserve(
+              name,
+              Optional.of(new HostToObserve.Member(member, Urls.requireWithPort(peerUrl), etcd)),
+              host,
+              more));
+    }
+
+    /** Adds a host that has an API server and no member, as {@link #member} does. */
+    public Builder apiHost(String name, RemoteHost host, Supplier<List<Cause>> more) {
+      return add(new HostToObserve(name, Optional.empty(), host, more));
+    }
+
+    private Builder add(HostToObserve host) {
+      if (hosts.stream().anyMatch(other -> other.name().equals(host.name()))) {
+        throw new IllegalArgumentException(
+            "the host '%s' was given already".formatted(host.name()));
+      }
+      hosts.add(host);
+      return this;
+    }
+
+    /** Vouches that these hosts are off for good. A host that answers is judged as it is. */
+    public Builder lost(String... names) {
+      lost.addAll(List.of(names));
+      return this;
+    }
+
+    /** Sets the newest snapshot that you have, so that the advice can compare and use it. */
+    public Builder snapshot(Path file) {
+      this.snapshot = SetOnce.value("snapshot", this.snapshot, file);
+      return this;
+    }
+
+    /**
+     * {@return the diagnoser} Does no I/O.
+     *
+     * @throws IllegalStateException if no member was given
+     */
+    public EtcdDiagnoser build() {
+      if (hosts.stream().allMatch(host -> host.member().isEmpty())) {
+        throw new IllegalStateException("no member was given: name one with member(…)");
+      }
+      return new EtcdDiagnoser(this);
+    }
+
+    @Override
+    public String toString() {
+      return "EtcdDiagnoser for " + method + ", not built yet";
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.clusterrecovery.etcd;
+
+import io.clusterrecovery.Printable;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What is wrong with an etcd cluster, and the ways out.
+ *
+ * @param summary the situation in a sentence or a few
+ * @param members one entry for each host
+ * @param causes the causes that no restore cures
+ * @param advice alternatives, the one that loses least first; empty if nothing is wrong
+ * @param snapshot the snapshot that was given, as it was inspected; an unpacked copy is gone by now
+ */
+public record EtcdDiagnosis(
+    Situation situation,
+    String summary,
+    List<MemberHealth> members,
+    List<Cause> causes,
+    List<Advice> advice,
+    Optional<Snapshot> snapshot) {
+
+  /** Copies the lists. */
+  public EtcdDiagnosis {
+    members = List.copyOf(members);
+    causes = List.copyOf(causes);
+    advice = List.copyOf(advice);
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line(summary);
+  }
+}

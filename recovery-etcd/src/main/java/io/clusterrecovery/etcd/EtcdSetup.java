@@ -1,0 +1,105 @@
+package io.clusterrecovery.etcd;
+
+import io.clusterrecovery.Command;
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.health.LocalClient;
+import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
+import io.clusterrecovery.internal.shared.Concurrently;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * How etcd and the API server are set up on one host. It is read from units and manifests, so
+ * neither needs to run.
+ *
+ * @param member the name of its member; empty if etcd is not set up there
+ * @param peerUrl the peer URL that its settings name
+ * @param clientUrl the URL of its etcd for clients
+ * @param tls the files of authority, certificate and key by which a client there reaches etcd: the
+ *     API server's, or else etcd's own; empty without TLS
+ * @param founders the members in its setting {@code initial-cluster}, without ids
+ * @param apiServer the flags of its API server, by their names without dashes; empty without one
+ */
+public record EtcdSetup(
+    Optional<String> member,
+    Optional<URI> peerUrl,
+    Optional<URI> clientUrl,
+    List<String> tls,
+    List<EtcdMember> founders,
+    Optional<Map<String, String>> apiServer) {
+
+  /** Copies the lists. */
+  public EtcdSetup {
+    tls = List.copyOf(tls);
+    founders = List.copyOf(founders);
+  }
+
+  /** {@return the set-up of a host} Changes nothing. Of other methods' etcd, nothing is known. */
+  public static EtcdSetup on(RemoteHost host, RestoreMethod method) {
+    CompletableFuture<ApiServerFlags> api = Concurrently.start(() -> ApiServerFlags.on(host));
+    Map<String, String> settings =
+        SupervisedEtcd.serviceOf(method).map(service -> service.settings(host)).orElse(Map.of());
+    LocalClient client = new LocalClient(settings);
+    Optional<Map<String, String>> flags = Concurrently.join(api).servers().stream().findFirst();
+    // A pod can have paths that its host does not have.
+    List<String> ofApi =
+        flags.stream()
+            .flatMap(
+                all ->
+                    Stream.of("etcd-cafile", "etcd-certfile", "etcd-keyfile")
+                        .flatMap(flag -> Stream.ofNullable(all.get(flag))))
+            .toList();
+    boolean usable =
+        ofApi.size() == 3
+            && host.run(Command.of("ls", "--", ofApi.get(0), ofApi.get(1), ofApi.get(2)).asRoot())
+                .succeeded();
+    return new EtcdSetup(
+        settings.isEmpty()
+            ? Optional.empty()
+            : Optional.of(settings.getOrDefault("name", "default")),
+        client.urls("initial-advertise-peer-urls").stream().findFirst(),
+        client.url(),
+        usable ? ofApi : client.tls(),
+        founders(settings.getOrDefault("initial-cluster", "")),
+        flags);
+  }
+
+  private static List<EtcdMember> founders(String initialCluster) {
+    Map<String, List<URI>> urls = new LinkedHashMap<>();
+    Stream.of(initialCluster.split(",", -1))
+        .map(entry -> entry.split("=", 2))
+        .filter(parts -> parts.length == 2)
+        .forEach(
+            parts ->
+                urls.computeIfAbsent(parts[0].strip(), name -> new ArrayList<>())
+                    .addAll(LocalClient.parse(parts[1])));
+    return urls.entrySet().stream()
+        .filter(entry -> !entry.getValue().isEmpty())
+        .map(
+            entry ->
+                new EtcdMember(
+                    "", entry.getKey(), entry.getValue(), List.of(), EtcdMember.Role.VOTER))
+        .toList();
+  }
+
+  /** {@return the URLs at which its API server reaches etcd} */
+  public List<URI> etcdServers() {
+    return LocalClient.parse(
+        apiServer.map(flags -> flags.getOrDefault("etcd-servers", "")).orElse(""));
+  }
+
+  /** Leaves out the API server's flags, which may hold secrets. */
+  @Override
+  public String toString() {
+    return Printable.line(
+        member.map(name -> "etcd member " + name).orElse("no etcd")
+            + (apiServer.isPresent() ? ", API server" : ""));
+  }
+}

@@ -1,0 +1,73 @@
+package io.clusterrecovery.etcd;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.internal.platform.kubeadm.CertificateRenewal;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Renews the certificates of a master that kubeadm has made, if one in use has expired or ends
+ * within 30 days. Needs neither etcd nor an API.
+ *
+ * <ol>
+ *   <li>Refuses if an authority has expired, or its key is not on the host.
+ *   <li>Copies the old files to {@code /var/lib/cluster-recovery/RUN/old-certificates}.
+ *   <li>Runs {@code kubeadm certs renew all}, and renews the kubelet's client certificate, which
+ *       that command leaves out.
+ *   <li>Restarts the kubelet and the static pods of the control plane. If the master's etcd served
+ *       before, waits until it serves again.
+ * </ol>
+ *
+ * <p>The result tells whether anything was renewed. Immutable and thread-safe; safe to run again.
+ */
+public final class KubeadmCertificates implements RecoveryStep<Boolean> {
+  private static final String OPERATION = "renew certificates";
+
+  private final CertificateRenewal renewal;
+
+  private KubeadmCertificates(CertificateRenewal renewal) {
+    this.renewal = renewal;
+  }
+
+  /**
+   * {@return the renewal on a master}
+   *
+   * @param master the caller closes it
+   * @param etcd the endpoint of the master's own etcd
+   */
+  public static KubeadmCertificates on(RemoteHost master, EtcdCluster etcd) {
+    return new KubeadmCertificates(
+        new CertificateRenewal(requireNonNull(master, "master"), Optional.of(etcd), OPERATION));
+  }
+
+  /** {@return the renewal on a master without an etcd member} */
+  public static KubeadmCertificates on(RemoteHost master) {
+    return new KubeadmCertificates(
+        new CertificateRenewal(requireNonNull(master, "master"), Optional.empty(), OPERATION));
+  }
+
+  @Override
+  public String operation() {
+    return OPERATION;
+  }
+
+  @Override
+  public List<RemoteHost> hosts() {
+    return List.of(renewal.host());
+  }
+
+  @Override
+  public Prepared<Boolean> prepare(RunContext run) {
+    return renewal.prepared(run);
+  }
+
+  @Override
+  public String toString() {
+    return OPERATION + " on " + renewal.host().name();
+  }
+}

@@ -1,0 +1,128 @@
+package io.clusterrecovery.etcd;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.growth.MemberRetirement;
+import io.clusterrecovery.etcd.internal.growth.MemberRetirement.Leaving;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes members out of a cluster that has quorum, whether they work or not.
+ *
+ * <ol>
+ *   <li>Refuses unless the healthy voters that stay are a majority of the voters that stay.
+ *   <li>Removes each member, dead ones first, and disarms its alarms.
+ *   <li>Fences its host, if that was given and answers. The data stays there.
+ * </ol>
+ *
+ * <p>{@link MemberExpander} can then let the same host join again. Immutable and thread-safe. A
+ * resumed run leaves such a successor alone; a new run would remove it too.
+ */
+public final class MemberRetirer implements RecoveryStep<Membership> {
+  private static final String OPERATION = "remove members";
+
+  private final MemberRetirement retirement;
+
+  private MemberRetirer(MemberRetirement retirement) {
+    this.retirement = retirement;
+  }
+
+  /**
+   * {@return a builder}
+   *
+   * @param cluster endpoints of members that stay
+   * @param method how etcd runs on the hosts
+   */
+  public static Builder on(EtcdCluster cluster, RestoreMethod method) {
+    return new Builder(requireNonNull(cluster, "cluster"), requireNonNull(method, "method"));
+  }
+
+  /**
+   * Removes the members now, without a journal.
+   *
+   * @return the members that are left
+   * @throws RecoveryException if the plan refuses, or if etcd does not remove a member
+   */
+  public Membership retire() {
+    return RunContext.standalone().carryOut(this);
+  }
+
+  @Override
+  public String operation() {
+    return OPERATION;
+  }
+
+  @Override
+  public List<RemoteHost> hosts() {
+    return retirement.leaving().stream().flatMap(each -> each.host().stream()).toList();
+  }
+
+  @Override
+  public Prepared<Membership> prepare(RunContext run) {
+    return retirement.prepared(run);
+  }
+
+  @Override
+  public String toString() {
+    return OPERATION
+        + ": "
+        + retirement.leaving().stream().map(Leaving::name).toList()
+        + " of "
+        + retirement.cluster();
+  }
+
+  /** Collects the members. A member is found by its name or by its peer URL. Not thread-safe. */
+  public static final class Builder {
+    private final EtcdCluster cluster;
+    private final RestoreMethod method;
+    private final List<Leaving> leaving = new ArrayList<>();
+
+    private Builder(EtcdCluster cluster, RestoreMethod method) {
+      this.cluster = cluster;
+      this.method = method;
+    }
+
+    /** Removes a member, and leaves its host untouched. */
+    public Builder remove(String name, URI peerUrl) {
+      return add(name, peerUrl, Optional.empty(), true);
+    }
+
+    /** Removes a member, and fences its host if that answers. The caller closes the host. */
+    public Builder remove(String name, URI peerUrl, RemoteHost host) {
+      return add(name, peerUrl, Optional.of(host), true);
+    }
+
+    /** Fences a host, unless the cluster lists its member. The caller closes the host. */
+    public Builder fenceIfUnlisted(String name, URI peerUrl, RemoteHost host) {
+      return add(name, peerUrl, Optional.of(host), false);
+    }
+
+    private Builder add(String name, URI peerUrl, Optional<RemoteHost> host, boolean removing) {
+      leaving.add(
+          new Leaving(MemberName.require(name), Urls.requireWithPort(peerUrl), host, removing));
+      return this;
+    }
+
+    /** {@return the operation} Does no I/O. */
+    public MemberRetirer build() {
+      return new MemberRetirer(
+          new MemberRetirement(EtcdEndpoints.of(cluster), method, List.copyOf(leaving), OPERATION));
+    }
+
+    @Override
+    public String toString() {
+      return "MemberRetirer of " + cluster + ", not built yet";
+    }
+  }
+}

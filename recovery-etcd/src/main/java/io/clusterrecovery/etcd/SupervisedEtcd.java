@@ -1,0 +1,14 @@
+package io.clusterrecovery.etcd;
+
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import java.util.Optional;
+
+/** A platform on which the SDK knows what starts etcd: the base of its diagnosis and remedies. */
+abstract class SupervisedEtcd {
+  abstract EtcdService service();
+
+  /** {@return how etcd is supervised on the hosts of a method, if the SDK knows that} */
+  static Optional<EtcdService> serviceOf(RestoreMethod method) {
+    return method instanceof SupervisedEtcd known ? Optional.of(known.service()) : Optional.empty();
+  }
+}

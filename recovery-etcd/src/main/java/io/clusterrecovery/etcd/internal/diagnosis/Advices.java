@@ -1,0 +1,60 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
+
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Advice.Action;
+import io.clusterrecovery.etcd.Advice.Need;
+import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
+import java.util.List;
+import java.util.Set;
+
+/** Makes the usual shapes of {@link Advice}. */
+final class Advices {
+  private Advices() {}
+
+  static Advice of(Action action, String text, List<String> hosts, Need needs) {
+    return onHosts(action, text, hosts, List.of(), needs);
+  }
+
+  static Advice onHosts(
+      Action action, String text, List<String> hosts, List<HostCommand> commands, Need needs) {
+    return new Advice(action, text, hosts, List.of(), List.of(), List.of(), commands, needs);
+  }
+
+  static Advice joining(Action action, String text, List<MemberLook> hosts) {
+    return new Advice(
+        action,
+        text,
+        Roster.names(hosts),
+        List.of(),
+        reinstalled(hosts),
+        List.of(),
+        List.of(),
+        Need.NOTHING);
+  }
+
+  static List<String> reinstalled(List<MemberLook> hosts) {
+    return Roster.names(hosts.stream().filter(look -> look.run() == Run.NOT_INSTALLED).toList());
+  }
+
+  /** {@return the advice to switch silent hosts on, unless the caller has called them all lost} */
+  static List<Advice> switchOn(List<MemberLook> silent, Set<String> off) {
+    List<MemberLook> open = silent.stream().filter(look -> !off.contains(look.name())).toList();
+    return open.isEmpty()
+        ? List.of()
+        : List.of(
+            of(
+                Action.SWITCH_ON,
+                "If you can switch %s on, do that first. It loses least.".formatted(words(open)),
+                Roster.names(open),
+                Need.HOST));
+  }
+
+  /** {@return the beginning of a sentence, up to its verb} */
+  static String ifGone(List<MemberLook> silent, boolean vouched) {
+    String are = words(silent) + (silent.size() == 1 ? " is" : " are");
+    return (vouched ? "Since %s lost, " : "If %s gone for good, ").formatted(are);
+  }
+}

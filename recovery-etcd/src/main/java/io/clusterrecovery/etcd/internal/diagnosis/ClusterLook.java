@@ -1,0 +1,28 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.Snapshot;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * All that a diagnosis goes by.
+ *
+ * @param causes those that belong to no member, such as on a host with only an API server
+ * @param off the hosts that the caller vouches are off
+ * @param renewable whether the SDK can renew the certificates
+ */
+public record ClusterLook(
+    List<MemberLook> members,
+    List<Cause> causes,
+    Set<String> off,
+    Optional<Snapshot> snapshot,
+    boolean renewable) {
+
+  /** {@return the UID of {@code kube-system} in a snapshot} */
+  static Optional<String> identity(Snapshot snapshot) {
+    return snapshot.contents().kubernetes().identity().map(ClusterIdentity::uid);
+  }
+}

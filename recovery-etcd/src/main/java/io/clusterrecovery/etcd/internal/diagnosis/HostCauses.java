@@ -1,0 +1,109 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.HostState;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.Cause.Kind;
+import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.internal.health.CertificateDates;
+import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The causes that any platform can have on one host: pure functions of what was seen there.
+ *
+ * @param state what {@code host-state.sh} has printed
+ */
+record HostCauses(String host, HostAnswers state, ServiceState service) {
+  /**
+   * etcd allocates each file of its log with 64 MB (SegmentSizeBytes, server/storage/wal/wal.go).
+   */
+  private static final long NEEDED_KIB = 64 << 10;
+
+  private static final int NAMED = 3;
+
+  Instant now() {
+    return Instant.ofEpochSecond(Long.parseLong(state.text("now")));
+  }
+
+  Optional<Cause> disk() {
+    String mount = state.text("mount");
+    if (state.is("read_only")) {
+      return Optional.of(
+          cause(
+              Kind.DISK_FULL,
+              "The file system %s with etcd's data is read-only.".formatted(mount),
+              "Look for disk errors with 'dmesg', and repair the file system.",
+              List.of()));
+    }
+    String free = state.text("free");
+    boolean full = free.matches("\\d{1,18}") && Long.parseLong(free) < NEEDED_KIB;
+    String lack =
+        full ? "has %s MiB free".formatted(Long.parseLong(free) >> 10) : "has no free inodes";
+    return full || state.is("no_inodes")
+        ? Optional.of(
+            cause(
+                Kind.DISK_FULL,
+                "The file system %s with etcd's data %s.".formatted(mount, lack),
+                "Free some space there. Delete nothing in etcd's folder 'member'.",
+                List.of()))
+        : Optional.empty();
+  }
+
+  /** An etcd on the port may be the member itself, in one of its starts. */
+  Optional<Cause> takenPort() {
+    return state.all("listener").stream()
+        .map(line -> line.split(" ", 3))
+        .filter(words -> words.length == 3 && !words[2].equals("etcd"))
+        .findFirst()
+        .map(
+            words ->
+                cause(
+                    Kind.PORT_TAKEN,
+                    "%s (process %s) listens on etcd's port %s."
+                        .formatted(words[2], words[1], words[0]),
+                    "Stop that program, and keep it from starting again.",
+                    List.of(new HostCommand(host, List.of("kill", words[1])))));
+  }
+
+  Optional<Cause> slowDisk() {
+    long slow = service.log().slowWrites(now());
+    return slow == 0
+        ? Optional.empty()
+        : Optional.of(
+            cause(
+                Kind.SLOW_DISK,
+                "etcd has logged 'slow fdatasync' %s times in the last five minutes."
+                    .formatted(slow),
+                "Stop other load on that disk, or give etcd a faster one.",
+                List.of()));
+  }
+
+  static Optional<Cause> certificates(String host, CertificateDates dates) {
+    List<HostState.CertificateSpan> expired = dates.expired();
+    if (expired.isEmpty()) {
+      return Optional.empty();
+    }
+    String named =
+        expired.stream()
+            .limit(NAMED)
+            .map(HostState.CertificateSpan::path)
+            .collect(Collectors.joining(", "));
+    String more = expired.size() > NAMED ? " and %s more".formatted(expired.size() - NAMED) : "";
+    return Optional.of(
+        new Cause(
+            Kind.CERTIFICATE_EXPIRED,
+            host,
+            "Certificates have expired, one of them at %s: %s%s."
+                .formatted(expired.get(0).until(), named, more),
+            "Renew them, and restart the programs that use them.",
+            List.of()));
+  }
+
+  private Cause cause(Kind kind, String evidence, String cure, List<HostCommand> commands) {
+    return new Cause(kind, host, evidence, cure, commands);
+  }
+}

@@ -1,0 +1,22 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdCluster;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A host to look at.
+ *
+ * @param member its member; empty for a host that has only an API server
+ * @param more finds further causes; called when the host has answered
+ */
+public record HostToObserve(
+    String name, Optional<Member> member, RemoteHost host, Supplier<List<Cause>> more) {
+
+  /** The member that a host should run. */
+  public record Member(String name, URI peerUrl, Supplier<EtcdCluster> etcd) {}
+}

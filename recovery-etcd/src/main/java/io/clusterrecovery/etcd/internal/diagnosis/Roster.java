@@ -1,0 +1,156 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.MemberHealth.Data;
+import io.clusterrecovery.etcd.MemberHealth.Etcd;
+import io.clusterrecovery.etcd.MemberHealth.Host;
+import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
+import io.clusterrecovery.etcd.internal.members.Quorum;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The hosts against the member list of the cluster: pure functions of what was seen.
+ *
+ * @param reference the host whose list counts; empty if no list can be read
+ * @param listed that list; without one, a voter for each host
+ */
+record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdMember> listed) {
+
+  /** A list with quorum counts most, then that of a member that no other has removed. */
+  static Roster of(List<MemberLook> looks) {
+    Set<String> removed =
+        looks.stream()
+            .flatMap(look -> look.view().stream())
+            .flatMap(view -> view.removed().stream())
+            .collect(Collectors.toSet());
+    Optional<MemberLook> reference =
+        looks.stream()
+            .filter(look -> !look.members().isEmpty())
+            .max(
+                Comparator.comparing(MemberLook::quorum)
+                    .thenComparing(look -> look.id().filter(removed::contains).isEmpty())
+                    .thenComparing(look -> look.run() != Run.FENCED)
+                    .thenComparingLong(MemberLook::index));
+    return new Roster(
+        looks,
+        reference,
+        reference
+            .map(MemberLook::members)
+            .orElseGet(() -> looks.stream().map(Roster::assumed).toList()));
+  }
+
+  private static EtcdMember assumed(MemberLook look) {
+    return new EtcdMember(
+        look.id().orElse(look.name()),
+        look.member(),
+        List.of(look.peerUrl()),
+        List.of(),
+        EtcdMember.Role.VOTER);
+  }
+
+  boolean hasQuorum() {
+    return reference.filter(MemberLook::quorum).isPresent();
+  }
+
+  int voters() {
+    return (int) listed.stream().filter(EtcdMember::votes).count();
+  }
+
+  int needed() {
+    return new Quorum(voters()).needed();
+  }
+
+  Optional<EtcdMember> entry(MemberLook look) {
+    return listed.stream()
+        .filter(entry -> look.id().filter(entry.id()::equals).isPresent())
+        .findFirst()
+        .or(() -> listed.stream().filter(look::isMeantBy).findFirst());
+  }
+
+  boolean isListed(MemberLook look) {
+    return entry(look).isPresent();
+  }
+
+  boolean votes(MemberLook look) {
+    return entry(look).filter(EtcdMember::votes).isPresent();
+  }
+
+  /** {@return whether the host has sound data of the member that the list has for it} */
+  boolean isSound(MemberLook look) {
+    return look.data() == Data.SOUND && hasOwnData(look);
+  }
+
+  boolean hasOwnData(MemberLook look) {
+    return entry(look).filter(entry -> look.id().map(entry.id()::equals).orElse(true)).isPresent()
+        && reference.filter(other -> Sides.areApart(look, other)).isEmpty();
+  }
+
+  /** {@return whether a host that answers can only come back by joining with empty data} */
+  boolean mustJoin(MemberLook look) {
+    return look.host() == Host.ANSWERS
+        && (look.run() == Run.NOT_INSTALLED || look.data().isBroken() || !hasOwnData(look));
+  }
+
+  List<EtcdMember> undescribed() {
+    return listed.stream()
+        .filter(
+            entry ->
+                looks.stream().noneMatch(look -> entry(look).filter(entry::equals).isPresent()))
+        .toList();
+  }
+
+  List<MemberLook> those(Predicate<MemberLook> which) {
+    return looks.stream().filter(which).toList();
+  }
+
+  MemberHealth health(MemberLook look) {
+    return new MemberHealth(
+        look.name(),
+        look.host(),
+        state(look),
+        look.data(),
+        look.members().isEmpty() ? OptionalLong.empty() : OptionalLong.of(look.revision()),
+        look.evidence());
+  }
+
+  private Etcd state(MemberLook look) {
+    Optional<EtcdMember> entry = entry(look);
+    if (look.quorum() || look.run() == Run.NOT_INSTALLED) {
+      return look.quorum() ? Etcd.SERVING : Etcd.NOT_INSTALLED;
+    }
+    if (entry.isEmpty()
+        && reference
+            .filter(other -> Sides.areApart(look, other) && look.run() != Run.FENCED)
+            .isEmpty()) {
+      return Etcd.REMOVED;
+    }
+    if (entry.filter(member -> !member.started()).isPresent() && !isSound(look)) {
+      return Etcd.NEVER_STARTED;
+    }
+    return switch (look.run()) {
+      case ANSWERS, RUNS ->
+          entry.filter(member -> !member.votes()).isPresent() ? Etcd.LEARNER : Etcd.RUNNING;
+      case STARTING -> Etcd.STARTING;
+      case CRASHES -> Etcd.CRASHING;
+      case STOPPED -> Etcd.STOPPED;
+      case FENCED -> Etcd.FENCED;
+      case NOT_INSTALLED, UNKNOWN -> Etcd.UNKNOWN;
+    };
+  }
+
+  static List<String> names(List<MemberLook> looks) {
+    return looks.stream().map(MemberLook::name).toList();
+  }
+
+  /** {@return the names as a sentence has them: "a, b and c"} */
+  static String words(List<MemberLook> looks) {
+    return String.join(", ", names(looks)).replaceFirst(", ([^,]*)$", " and $1");
+  }
+}

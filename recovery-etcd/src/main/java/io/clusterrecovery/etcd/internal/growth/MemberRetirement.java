@@ -1,0 +1,140 @@
+package io.clusterrecovery.etcd.internal.growth;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.Membership;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.members.ClusterCalls;
+import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Takes members off the list of a cluster that has quorum, and fences their hosts.
+ *
+ * @param method fences the hosts
+ */
+public record MemberRetirement(
+    EtcdEndpoints cluster, RestoreMethod method, List<Leaving> leaving, String operation) {
+
+  /**
+   * A member that leaves.
+   *
+   * @param host its host, if the SDK may change it
+   * @param removing whether the member is removed; otherwise only a host without one is fenced
+   */
+  public record Leaving(String name, URI peerUrl, Optional<RemoteHost> host, boolean removing) {
+    boolean is(EtcdMember member) {
+      return member.name().equals(name) || member.peerUrls().contains(peerUrl);
+    }
+  }
+
+  public Prepared<Membership> prepared(RunContext run) {
+    Plan.Builder plan = Plan.of(operation, cluster.toString());
+    List<EtcdMember> members = new MembershipObserver(cluster).members();
+    List<EtcdMember> removed = new ArrayList<>();
+    List<Leaving> fenced = new ArrayList<>();
+    for (Leaving each : leaving) {
+      Optional<EtcdMember> listed = members.stream().filter(each::is).findFirst();
+      // A resumed run must not take the successor, which may have the same name, for the member.
+      String id =
+          each.removing()
+              ? run.once("id/" + each.name(), () -> listed.map(EtcdMember::id).orElse("none"))
+              : "none";
+      if (listed.isEmpty() || listed.get().id().equals(id)) {
+        listed.ifPresent(removed::add);
+        fenced.add(each);
+      }
+    }
+    List<VoterReport> reports =
+        removed.isEmpty() ? List.of() : new MembershipObserver(cluster).reports();
+    RetirementRules rules = new RetirementRules(reports, removed);
+    rules.tell(plan);
+    List<Consumer<RunContext>> fences =
+        fenced.stream()
+            .flatMap(each -> each.host().stream())
+            .map(host -> fence(host, run, plan))
+            .toList();
+    return new Prepared<>(
+        plan.build(),
+        acting -> {
+          rules.inOrder().forEach(member -> remove(member, rules, acting.at("etcd")));
+          fences.forEach(fence -> fence.accept(acting));
+          return membership(rules, acting);
+        });
+  }
+
+  /** etcd turns a removed member away, so a host that does not answer is no danger. */
+  private Consumer<RunContext> fence(RemoteHost host, RunContext run, Plan.Builder plan) {
+    try {
+      return method.prepareFence(host, run, plan);
+    } catch (RecoveryException e) {
+      if (e.code() != Code.HOST_UNREACHABLE) {
+        throw e;
+      }
+      plan.remains(
+          "If %s comes back, stop etcd and the API server there for good.".formatted(host.name()));
+      return nothing -> {};
+    }
+  }
+
+  /** A member that is gone cannot clear its alarm, and the alarm would stop all writes. */
+  private void remove(EtcdMember member, RetirementRules planned, RunContext run) {
+    EtcdEndpoints staying = planned.staying(cluster);
+    run.await(
+        Wait.named("the voters that stay are a majority", Duration.ofSeconds(30)),
+        () -> {
+          List<Refusal> against =
+              new RetirementRules(new MembershipObserver(staying).reports(), planned.removed())
+                  .refusals();
+          return against.isEmpty() ? Poll.done(true) : Poll.notYet(against.get(0).found());
+        });
+    try (ClusterCalls calls = new ClusterCalls(staying)) {
+      run.change(
+          RetirementRules.change(member),
+          () -> {
+            new DeadMember(calls, member, run).remove();
+            run.await(
+                Wait.named(
+                    "the alarms of " + MemberName.given(member) + " disarmed",
+                    Duration.ofMinutes(1)),
+                () ->
+                    calls.ask(
+                        client -> {
+                          client.disarm(member.id());
+                          return Poll.done(true);
+                        }));
+          });
+    }
+  }
+
+  private Membership membership(RetirementRules rules, RunContext run) {
+    try (ClusterCalls calls = new ClusterCalls(rules.staying(cluster))) {
+      return run.await(
+          Wait.named("etcd lists its members", Duration.ofMinutes(1)),
+          () ->
+              calls.ask(
+                  client ->
+                      Poll.done(
+                          new Membership(
+                              client.status().clusterId(),
+                              client.members(),
+                              ChangesWithTasks.of(run)))));
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.clusterrecovery.etcd.internal.growth;
+
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.members.Quorum;
+import io.clusterrecovery.etcd.internal.members.VoterReport;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Whether members may be removed, and in which order: pure functions of what the voters report.
+ *
+ * @param removed the members to remove; those that are gone already do not count
+ */
+record RetirementRules(List<VoterReport> reports, List<EtcdMember> removed) {
+
+  /** Dead members go first: each removal of one leaves a larger share of the voters healthy. */
+  List<EtcdMember> inOrder() {
+    return removed.stream().sorted(Comparator.comparing(this::isHealthy)).toList();
+  }
+
+  private boolean isHealthy(EtcdMember member) {
+    return reports.stream()
+        .anyMatch(report -> report.isHealthy() && report.voter().id().equals(member.id()));
+  }
+
+  private List<VoterReport> staying() {
+    return reports.stream()
+        .filter(report -> removed.stream().noneMatch(m -> m.id().equals(report.voter().id())))
+        .toList();
+  }
+
+  /** {@return the cluster, with the endpoints of the healthy voters that stay first} */
+  EtcdEndpoints staying(EtcdEndpoints cluster) {
+    return cluster.preferring(
+        staying().stream()
+            .filter(VoterReport::isHealthy)
+            .flatMap(report -> report.voter().clientUrls().stream())
+            .toList());
+  }
+
+  List<Refusal> refusals() {
+    if (removed.isEmpty()) {
+      return List.of();
+    }
+    if (reports.stream().filter(VoterReport::isHealthy).count()
+        < new Quorum(reports.size()).needed()) {
+      return List.of(MembershipRefusals.tooFewHealthy(reports));
+    }
+    long healthy = staying().stream().filter(VoterReport::isHealthy).count();
+    if (healthy < new Quorum(staying().size()).needed()) {
+      return List.of(
+          new Refusal(
+              Code.MEMBERSHIP_UNHEALTHY,
+              "Without %s, etcd would have no quorum: %s of the %s voters that stay are healthy."
+                  .formatted(MemberName.labels(removed), healthy, staying().size()),
+              "Mend or remove the broken members first, and keep at least one healthy voter."));
+    }
+    return new MembershipAgreement(staying()).refusals();
+  }
+
+  void tell(Plan.Builder plan) {
+    refusals().forEach(plan::refuse);
+    for (EtcdMember member : inOrder()) {
+      plan.change(change(member));
+      if (isHealthy(member)) {
+        plan.warn(
+            "%s is a healthy voter. Without it, etcd has %s."
+                .formatted(MemberName.label(member), new Quorum(staying().size())));
+      }
+    }
+  }
+
+  static Change change(EtcdMember member) {
+    return Change.of(
+            "remove/" + member.id(),
+            "remove the member " + MemberName.given(member),
+            MemberName.given(member),
+            "member " + member.id(),
+            "no member")
+        .withoutUndo();
+  }
+}

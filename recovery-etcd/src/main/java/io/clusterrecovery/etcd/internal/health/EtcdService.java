@@ -1,0 +1,55 @@
+package io.clusterrecovery.etcd.internal.health;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * What starts etcd on the hosts of a platform. All methods only read.
+ *
+ * <p>A platform that has one also promises this of its restore: it starts etcd on a survivor that
+ * the same run has fenced.
+ */
+public interface EtcdService {
+  /** The settings that name a certificate of etcd. */
+  List<String> CERTIFICATES =
+      List.of("cert-file", "trusted-ca-file", "peer-cert-file", "peer-trusted-ca-file");
+
+  /** {@return etcd's settings by the names of their flags, with paths as the host has them} */
+  Map<String, String> settings(RemoteHost host);
+
+  /** {@return what the supervisor and etcd's log say} */
+  ServiceState state(RemoteHost host);
+
+  /** {@return a key that the platform's installer writes into each cluster, if there is one} */
+  default Optional<String> landmark() {
+    return Optional.empty();
+  }
+
+  /** {@return whether the SDK can renew the platform's certificates} */
+  default boolean renewsCertificates() {
+    return false;
+  }
+
+  /** {@return the settings that a diagnosis needs, as far as they are set} */
+  static Map<String, String> select(EtcdSettings settings, UnaryOperator<String> onHost) {
+    Map<String, String> selected = new HashMap<>();
+    Stream.of(
+            "name",
+            "initial-cluster",
+            "initial-advertise-peer-urls",
+            "listen-peer-urls",
+            "listen-client-urls",
+            "advertise-client-urls")
+        .forEach(flag -> settings.value(flag).ifPresent(value -> selected.put(flag, value)));
+    Stream.concat(CERTIFICATES.stream(), Stream.of("key-file", "peer-key-file"))
+        .forEach(
+            flag -> settings.value(flag).map(onHost).ifPresent(path -> selected.put(flag, path)));
+    return selected;
+  }
+}

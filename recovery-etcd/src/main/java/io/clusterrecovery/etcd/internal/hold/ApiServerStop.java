@@ -1,0 +1,59 @@
+package io.clusterrecovery.etcd.internal.hold;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.Change;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
+import io.clusterrecovery.etcd.internal.caches.CachingProgram;
+import io.clusterrecovery.etcd.internal.caches.HostCaches;
+import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Stops the API servers of a host, so that nothing more is written to etcd through them. For one in
+ * a pod, the kubelet is stopped too. A reboot starts them again: a fence follows where that
+ * matters.
+ */
+public final class ApiServerStop {
+  private static final String SCRIPT = HostScripts.load(ApiServerStop.class, "api-servers.sh");
+
+  private ApiServerStop() {}
+
+  public static Change change(RemoteHost host) {
+    return Change.of(
+        "rewind/stop-api@" + host.name(),
+        "stop the API server",
+        host.name(),
+        "takes writes",
+        "stopped");
+  }
+
+  public static void stop(RemoteHost host, RunContext run) {
+    List<String> units =
+        HostCaches.on(host).holders().stream()
+            .filter(holder -> holder.runs(CachingProgram.API_SERVER))
+            .map(holder -> holder.isPod() ? "kubelet" : holder.unitName())
+            .distinct()
+            .toList();
+    if (!units.isEmpty()) {
+      List<String> arguments =
+          new ArrayList<>(List.of("stop", RunFolder.of(run.runId()) + "/stopped-api-servers"));
+      arguments.addAll(units);
+      runScript(host, "stopping the API server", SCRIPT, arguments.toArray(String[]::new));
+    }
+    CachingProcesses.end(
+        host,
+        CachingProcesses.on(host).all().stream()
+            .filter(process -> process.program() == CachingProgram.API_SERVER)
+            .toList());
+  }
+
+  /** Starts what {@link #stop} has stopped; does nothing on other hosts. */
+  public static void start(RemoteHost host) {
+    runScript(host, "starting the API server", SCRIPT, "start");
+  }
+}

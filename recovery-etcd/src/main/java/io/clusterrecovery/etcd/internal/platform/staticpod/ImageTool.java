@@ -1,0 +1,71 @@
+package io.clusterrecovery.etcd.internal.platform.staticpod;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.internal.host.PodManifest;
+import io.clusterrecovery.etcd.internal.host.RestoreTool;
+import io.clusterrecovery.etcd.internal.host.ToolFolders;
+import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
+import io.clusterrecovery.etcd.internal.platform.TemporaryTool;
+import io.clusterrecovery.etcd.internal.platform.UploadedTool;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The restore tool in etcd's own image: kubeadm installs none on the host. containerd gives it from
+ * its store; with another runtime, etcd's container must run.
+ *
+ * @param pid the process of etcd's container; empty if none runs
+ */
+record ImageTool(String image, String pid, Optional<Version> version, String path)
+    implements TemporaryTool {
+  private static final String SCRIPT =
+      ToolFolders.IN_PATH + HostScripts.load(ImageTool.class, "image-tool.sh");
+
+  /** {@return the tool, if the host has a way to it} */
+  static Optional<TemporaryTool> of(RemoteHost host, PodManifest etcd, String path) {
+    String pid =
+        StaticPodProcesses.on(host).running(etcd).map(process -> "" + process.pid()).orElse("");
+    return host.run(HostScripts.sh(SCRIPT, "find", etcd.image(), pid, path).asRoot()).succeeded()
+        ? Optional.of(new ImageTool(etcd.image(), pid, StaticPodVersion.of(host, etcd), path))
+        : Optional.empty();
+  }
+
+  @Override
+  public String origin() {
+    return "from the image " + image;
+  }
+
+  @Override
+  public List<Refusal> refusals() {
+    return List.of();
+  }
+
+  /** {@code --bump-revision} came with 3.5.10 (etcd's CHANGELOG-3.5). */
+  @Override
+  public boolean raisesRevisions() {
+    return version
+        .filter(v -> v.major() > 3 || v.minor() > 5 || (v.minor() == 5 && v.patch() >= 10))
+        .isPresent();
+  }
+
+  @Override
+  public RestoreTool install(RemoteHost host, RunContext run) {
+    runScript(host, "copying the restore tool from etcd's image", SCRIPT, "copy", image, pid, path);
+    RestoreTool tool = UploadedTool.probe(host, path, "The tool " + origin(), run);
+    if (raisesRevisions() && !tool.raisesRevisions()) {
+      throw run.failure(
+          Code.TOOL_MISSING,
+          "The tool %s cannot bump revisions, although that version of etcd can."
+              .formatted(origin()),
+          "Give an etcdutl of the same version as etcd with tools(…). etcd and its data are unchanged.",
+          null);
+    }
+    return tool;
+  }
+}

@@ -1,0 +1,124 @@
+package io.clusterrecovery.etcd.internal.platform.staticpod;
+
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.Cause.Kind;
+import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What keeps a kubelet from running etcd: pure functions of what {@code kubelet-state.sh} printed.
+ *
+ * @param runs whether etcd's container runs
+ */
+record KubeletRules(String host, HostAnswers seen, StaticPodFiles files, boolean runs) {
+
+  Supervision supervision() {
+    if (files.etcd().isEmpty()) {
+      return seen.is("joined") ? Supervision.STOPPED : Supervision.NOT_INSTALLED;
+    }
+    if (isStopped()) {
+      return Supervision.STOPPED;
+    }
+    return seen.is("young") ? Supervision.STARTING : Supervision.STARTED;
+  }
+
+  private boolean isStopped() {
+    return seen.text("kubelet").equals("inactive");
+  }
+
+  List<Cause> causes() {
+    if (files.etcd().isEmpty()) {
+      return seen.is("joined") ? List.of(missingManifest()) : List.of();
+    }
+    return Stream.of(forced(), runtime().or(this::kubelet)).flatMap(Optional::stream).toList();
+  }
+
+  private Cause missingManifest() {
+    String path = files.folder() + "/" + StaticPodFiles.ETCD;
+    List<String> moved = seen.all("moved");
+    return moved.size() == 1
+        ? cause(
+            Kind.LEFTOVER,
+            "%s is missing, and %s looks like it.".formatted(path, moved.get(0)),
+            "Check that this is etcd's manifest, and move it back.",
+            "mv",
+            moved.get(0),
+            path)
+        : cause(
+            Kind.LEFTOVER,
+            path + " is missing.",
+            "Put etcd's manifest back, or write it again with 'kubeadm init phase etcd local'.");
+  }
+
+  private Optional<Cause> forced() {
+    return files
+        .etcd()
+        .filter(etcd -> StaticPodRules.settings(etcd).isGiven("force-new-cluster"))
+        .map(
+            etcd ->
+                cause(
+                    Kind.LEFTOVER,
+                    "etcd's manifest has --force-new-cluster. At each start, etcd drops all other members.",
+                    "Remove that flag from %s/%s.".formatted(files.folder(), StaticPodFiles.ETCD)));
+  }
+
+  private Optional<Cause> runtime() {
+    String runtime = seen.text("runtime");
+    return seen.is("runtime_runs") || runtime.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            cause(
+                Kind.RUNTIME_DOWN,
+                "The container runtime %s does not run.".formatted(runtime),
+                "Start the runtime.",
+                "systemctl",
+                "start",
+                runtime));
+  }
+
+  private Optional<Cause> kubelet() {
+    if (seen.text("kubelet").equals("active") || (isStopped() && !runs)) {
+      return Optional.empty();
+    }
+    if (isStopped()) {
+      return Optional.of(
+          cause(
+              Kind.KUBELET_DOWN,
+              "The kubelet is stopped, so nothing restarts the control plane's pods.",
+              "Start the kubelet.",
+              "systemctl",
+              "start",
+              "kubelet"));
+    }
+    String error = seen.text("error");
+    // "running with swap on is not supported" (pkg/kubelet/cm/container_manager_linux.go)
+    if (seen.is("swap") && error.contains("swap")) {
+      return Optional.of(
+          cause(
+              Kind.SWAP,
+              "The kubelet refuses to run, because swap is on.",
+              "Turn swap off, and remove it from /etc/fstab.",
+              "swapoff",
+              "-a"));
+    }
+    return Optional.of(
+        cause(
+            Kind.KUBELET_DOWN,
+            "The kubelet fails at each start%s.".formatted(error.isEmpty() ? "" : ": " + error),
+            "Read 'journalctl -u kubelet', mend the cause, and restart the kubelet."));
+  }
+
+  private Cause cause(Kind kind, String evidence, String cure, String... command) {
+    return new Cause(
+        kind,
+        host,
+        evidence,
+        cure,
+        command.length == 0 ? List.of() : List.of(new HostCommand(host, List.of(command))));
+  }
+}

@@ -1,0 +1,95 @@
+package io.clusterrecovery.etcd.internal.platform.staticpod;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.host.PodManifest;
+import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** etcd as a static pod that kubeadm has set up. */
+public record StaticPodService() implements EtcdService {
+  private static final String STATE =
+      EtcdLog.FILTER + HostScripts.load(StaticPodService.class, "kubelet-state.sh");
+
+  /** {@return the manifests of a host, also if a run has fenced it} */
+  public static StaticPodFiles files(RemoteHost host) {
+    StaticPodFiles inPlace = StaticPodFiles.of(host, "/nonexistent");
+    return inPlace.etcd().isPresent() ? inPlace : StaticPodFence.fenced(host).orElse(inPlace);
+  }
+
+  @Override
+  public Map<String, String> settings(RemoteHost host) {
+    return files(host)
+        .etcd()
+        .map(
+            etcd ->
+                EtcdService.select(
+                    StaticPodRules.settings(etcd), path -> etcd.fileOnHost(path).orElse(path)))
+        .orElse(Map.of());
+  }
+
+  /** {@code kubeadm init} stores its configuration there (app/phases/uploadconfig). */
+  @Override
+  public Optional<String> landmark() {
+    return Optional.of("/configmaps/kube-system/kubeadm-config");
+  }
+
+  @Override
+  public boolean renewsCertificates() {
+    return true;
+  }
+
+  @Override
+  public ServiceState state(RemoteHost host) {
+    CompletableFuture<HostAnswers> asked =
+        Concurrently.start(
+            () -> new HostAnswers(runScript(host, "reading the kubelet's state", STATE).out()));
+    StaticPodFiles files = files(host);
+    boolean fenced = files.isAnyAside(host);
+    Optional<PodManifest> etcd = files.etcd();
+    Optional<Long> pid =
+        etcd.flatMap(StaticPodProcesses.on(host)::running).map(process -> process.pid());
+    List<Cause> causes = new ArrayList<>(ManifestCopies.on(host, files.folder()));
+    HostAnswers answers = Concurrently.join(asked);
+    KubeletRules rules = new KubeletRules(host.name(), answers, files, pid.isPresent());
+    causes.addAll(rules.causes());
+    List<String> restarts = answers.all("restarts");
+    return new ServiceState(
+        fenced ? Supervision.FENCED : rules.supervision(),
+        etcd.flatMap(manifest -> StaticPodVersion.of(host, manifest))
+            .map(Object::toString)
+            .orElse(""),
+        restarts.stream()
+            .filter(count -> count.matches("\\d{1,9}"))
+            .mapToInt(Integer::parseInt)
+            .reduce(0, (older, newer) -> newer),
+        EtcdLog.parse(answers.all("log")),
+        new ServiceState.Controls(
+            List.of(new HostCommand(host.name(), List.of("systemctl", "restart", "kubelet"))),
+            // A kubelet that has not reached an API server does not end a pod whose manifest is
+            // gone.
+            Stream.concat(
+                    Stream.of(List.of("systemctl", "stop", "kubelet")),
+                    pid.stream().map(id -> List.of("kill", "-KILL", id.toString())))
+                .map(words -> new HostCommand(host.name(), words))
+                .toList(),
+            "in /var/log/pods/kube-system_etcd-*",
+            pid.map(id -> "/proc/" + id + "/root/usr/local/bin/etcdctl").orElse("etcdctl")),
+        causes);
+  }
+}

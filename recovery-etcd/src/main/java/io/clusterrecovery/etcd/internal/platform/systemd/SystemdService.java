@@ -1,0 +1,99 @@
+package io.clusterrecovery.etcd.internal.platform.systemd;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** etcd as a unit of systemd. */
+public record SystemdService(String unit) implements EtcdService {
+  private static final String STATE =
+      EtcdLog.FILTER + HostScripts.load(SystemdService.class, "unit-state.sh");
+
+  @Override
+  public Map<String, String> settings(RemoteHost host) {
+    return EtcdService.select(EtcdUnit.of(host, unit).settings(), path -> path);
+  }
+
+  @Override
+  public ServiceState state(RemoteHost host) {
+    CompletableFuture<HostAnswers> asked =
+        Concurrently.start(
+            () -> new HostAnswers(runScript(host, "reading etcd's log", STATE, unit).out()));
+    EtcdUnit seen = EtcdUnit.of(host, unit);
+    String version = EtcdProgram.of(host, seen).version().map(Object::toString).orElse("");
+    HostAnswers answers = Concurrently.join(asked);
+    EtcdLog log = EtcdLog.parse(answers.all("log"));
+    String restarts = answers.text("NRestarts");
+    return new ServiceState(
+        supervision(host, seen, log),
+        version,
+        restarts.matches("\\d{1,9}") ? Integer.parseInt(restarts) : 0,
+        log,
+        new ServiceState.Controls(
+            List.of(
+                    systemctl(host, "reset-failed", unit),
+                    systemctl(host, "restart", "--no-block", unit))
+                .subList(seen.unit().activeState().equals("failed") ? 0 : 1, 2),
+            List.of(systemctl(host, "stop", unit)),
+            "with 'journalctl -u %s'".formatted(unit),
+            "etcdctl"),
+        leftovers(host, seen));
+  }
+
+  /** A unit that was killed has failed too, and a start is all that it needs. */
+  private Supervision supervision(RemoteHost host, EtcdUnit seen, EtcdLog log) {
+    if (!seen.exists()) {
+      return Supervision.NOT_INSTALLED;
+    }
+    if (host.read(UnitFence.dropIn(unit)).isPresent()) {
+      return Supervision.FENCED;
+    }
+    boolean gaveUp = seen.unit().activeState().equals("failed") && log.fatal().isPresent();
+    return seen.unit().running() || gaveUp ? Supervision.STARTED : Supervision.STOPPED;
+  }
+
+  private List<Cause> leftovers(RemoteHost host, EtcdUnit seen) {
+    List<Cause> causes = new ArrayList<>();
+    if (seen.settings().isOn("force-new-cluster")) {
+      causes.add(
+          new Cause(
+              Cause.Kind.LEFTOVER,
+              host.name(),
+              "The unit %s has the setting force-new-cluster. At each start, etcd drops all other members."
+                  .formatted(unit),
+              "Remove that setting, and run 'systemctl daemon-reload'.",
+              List.of()));
+    }
+    if (UnloadedEdit.refusal(host, seen).isPresent()) {
+      causes.add(
+          new Cause(
+              Cause.Kind.LEFTOVER,
+              host.name(),
+              "The unit %s has changed on disk, and systemd has not loaded the change."
+                  .formatted(unit),
+              "Undo any edit that you do not want, above all of the data directory. Then run 'systemctl daemon-reload'.",
+              List.of()));
+    }
+    return causes;
+  }
+
+  private static HostCommand systemctl(RemoteHost host, String... arguments) {
+    return new HostCommand(
+        host.name(), Stream.concat(Stream.of("systemctl"), Stream.of(arguments)).toList());
+  }
+}

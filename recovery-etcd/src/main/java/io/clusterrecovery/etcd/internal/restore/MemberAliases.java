@@ -1,0 +1,56 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
+import io.clusterrecovery.etcd.internal.members.PeerPorts;
+import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.members.Witnesses;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the members of masters that were given by name and address, where the cluster does not know
+ * the name: a member that has never started has none, and a removed one is not listed.
+ */
+final class MemberAliases {
+  private MemberAliases() {}
+
+  /**
+   * {@return the settings with ids for members without a name, and without hosts that have none}
+   */
+  static Optional<RestoreSettings> resolved(RestoreSettings settings, QuorumObservation seen) {
+    Map<String, Optional<String>> meant = new HashMap<>();
+    settings
+        .witnesses()
+        .hosts()
+        .forEach(
+            (name, master) -> {
+              if (seen.named(name).isEmpty() && !seen.members().isEmpty()) {
+                Optional<EtcdMember> there =
+                    seen.members().stream()
+                        .map(MemberEvidence::member)
+                        .filter(member -> Witnesses.isAt(member, master, settings.survivor()))
+                        .findFirst();
+                if (there.isPresent() ? !there.get().started() : !hasPeerPort(settings, master)) {
+                  meant.put(name, there.map(EtcdMember::id));
+                }
+              }
+            });
+    return meant.isEmpty()
+        ? Optional.empty()
+        : Optional.of(settings.renamed(name -> meant.getOrDefault(name, Optional.of(name))));
+  }
+
+  /** An etcd that runs there may be of a cluster that the survivor does not know of. */
+  private static boolean hasPeerPort(RestoreSettings settings, Master master) {
+    String host = master.address().contains(":") ? "[" + master.address() + "]" : master.address();
+    URI url = URI.create("https://" + host + ":" + Urls.port(settings.peerUrl()));
+    return PeerPorts.askAt(settings.survivor(), List.of(url)).containsValue(PeerPort.OPEN);
+  }
+}

@@ -1,0 +1,224 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberHealth.Data;
+import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
+import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.survivor.DataCheck;
+import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
+import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.etcd.internal.voters.StoredMembers;
+import io.clusterrecovery.internal.shared.Concurrently;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+
+/**
+ * The data on the hosts of a restore. A member that crashes on damaged data looks alive for a
+ * moment at each start; this tells it from one that can come back.
+ *
+ * @param checks by the members' names
+ */
+record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<String> crashes) {
+
+  /** Looks at the survivor unless its etcd answers, and at each other host that has a member. */
+  static MemberData of(RestoreSettings settings, QuorumObservation seen) {
+    if (settings.service().isEmpty()
+        || seen.members().stream().anyMatch(m -> m.client() == ClientAnswer.READ_SUCCEEDED)) {
+      return new MemberData(settings, Map.of(), List.of());
+    }
+    Map<String, RemoteHost> hosts = new TreeMap<>(settings.otherHosts());
+    hosts.keySet().removeIf(name -> seen.named(name).filter(m -> m.host().hasMember()).isEmpty());
+    if (seen.status().isEmpty()) {
+      hosts.put(settings.memberName(), settings.survivor());
+    }
+    Map<String, DataCheck> checks = new ConcurrentSkipListMap<>();
+    List<Optional<String>> crashes =
+        Concurrently.map(
+            List.copyOf(hosts.entrySet()),
+            host -> {
+              ServiceState state = state(settings.service().get(), host.getValue());
+              checks.put(
+                  host.getKey(), DataCheck.of(host.getValue(), settings.method(), state::log));
+              return state
+                  .crash()
+                  .map(crash -> "etcd on %s has ended with %s.".formatted(host.getKey(), crash));
+            });
+    return new MemberData(settings, checks, crashes.stream().flatMap(Optional::stream).toList());
+  }
+
+  /**
+   * {@return the members that the source names} If the survivor's data cannot tell who has joined
+   * or left since a snapshot, another host's newer data does.
+   */
+  static List<EtcdMember> members(
+      RestoreSettings settings, RestoreSource source, CompletableFuture<SurvivorData> own) {
+    if (!(source instanceof RestoreSource.FromSnapshot from)
+        || settings.memberHosts().isEmpty()
+        || settings.service().isEmpty()
+        || settings.rewind()
+        || Concurrently.join(own) instanceof SurvivorData.Read) {
+      return source.members();
+    }
+    return Concurrently.map(
+            List.copyOf(settings.memberHosts().values()),
+            host -> SurvivorData.of(host, settings.method()))
+        .stream()
+        .flatMap(
+            data ->
+                data instanceof SurvivorData.Read read ? Stream.of(read.data()) : Stream.empty())
+        .filter(data -> data.consistentIndex() >= from.snapshot().contents().consistentIndex())
+        .filter(data -> data.identity().equals(from.snapshot().contents().kubernetes().identity()))
+        .filter(
+            data ->
+                data.stored().why().isEmpty()
+                    && data.current().stream()
+                        .anyMatch(m -> m.name().equals(settings.memberName())))
+        .max(
+            Comparator.comparingLong(HostDatabase::consistentIndex)
+                .thenComparing(data -> data.stored().removed().size()))
+        .map(data -> StoredMembers.withFormer(data.current(), source.members()))
+        .orElse(source.members());
+  }
+
+  static ServiceState state(EtcdService service, RemoteHost host) {
+    try {
+      return service.state(host);
+    } catch (RecoveryException e) {
+      return ServiceState.UNKNOWN;
+    }
+  }
+
+  /** {@return the observation, in which members with damaged data are down unless they run now} */
+  QuorumObservation applyTo(QuorumObservation seen) {
+    return seen.with(member -> broken(member, seen).map(member::down).orElse(member));
+  }
+
+  private Optional<EtcdOnHost> broken(MemberEvidence member, QuorumObservation seen) {
+    boolean survivor = member.standing() == MemberEvidence.Standing.SURVIVOR;
+    if (member.client() != ClientAnswer.SILENT
+        || member.standing() == MemberEvidence.Standing.VOUCHED_LOST
+        || !(survivor || member.host().hasMember())) {
+      return Optional.empty();
+    }
+    return checks.entrySet().stream()
+        .filter(check -> check.getValue().data().isBroken())
+        .filter(
+            check ->
+                seen.named(check.getKey())
+                    .filter(named -> named.equals(member) || isSuccessor(member, named))
+                    .isPresent())
+        .filter(
+            check ->
+                !mayRun(settings.memberHosts().getOrDefault(check.getKey(), settings.survivor())))
+        .map(check -> check.getValue().data())
+        .map(
+            data ->
+                new EtcdOnHost(
+                    EtcdOnHost.Etcd.CANNOT_START, data == Data.NONE ? "no data" : data.phrase()))
+        .findFirst();
+  }
+
+  private static boolean isSuccessor(MemberEvidence member, MemberEvidence old) {
+    return member.host().hasMember() && StoredMembers.succeeds(member.member(), old.member());
+  }
+
+  private boolean mayRun(RemoteHost host) {
+    try {
+      return settings
+          .method()
+          .dataDirectory(host)
+          .map(directory -> DataCheck.isOpen(host, directory))
+          .orElse(true);
+    } catch (RecoveryException e) {
+      return true;
+    }
+  }
+
+  /** Names the members that have more than the source of the restore. */
+  void tell(RestoreSource source, QuorumObservation seen, SurvivorData own, Plan.Builder plan) {
+    crashes.forEach(plan::note);
+    boolean snapshot = source instanceof RestoreSource.FromSnapshot;
+    long revision =
+        source instanceof RestoreSource.FromSnapshot from
+            ? from.snapshot().contents().revision()
+            : own.revision();
+    long index =
+        seen.status()
+            .map(EndpointStatus::raftIndex)
+            .orElseGet(() -> survivor().map(DataCheck::index).orElse(0L));
+    checks.forEach(
+        (name, check) -> {
+          boolean ahead =
+              check.revision() > revision
+                  || (!snapshot && check.database().isEmpty() && check.index() > index);
+          if (ahead && !name.equals(settings.memberName())) {
+            plan.warn(
+                "%s is ahead of %s%s. The restore loses what only %s has; its data is moved aside."
+                    .formatted(
+                        name,
+                        snapshot ? "the snapshot" : settings.memberName(),
+                        check.data() == Data.SOUND ? "" : " (" + check.data().phrase() + ")",
+                        name));
+          }
+        });
+    if (snapshot
+        && survivor()
+            .filter(check -> check.data().isBroken() && check.revision() > revision)
+            .isPresent()) {
+      plan.warn(
+          "The survivor's database is newer than the snapshot, and can be read. To keep it, call fromDatabaseCopy() instead of fromSnapshot(…).");
+    }
+  }
+
+  /** {@return why the survivor's data cannot be the source} */
+  Optional<Refusal> refusal(RestoreSource source, QuorumObservation seen) {
+    Optional<DataCheck> own =
+        survivor().filter(check -> check.data().isBroken() && check.data() != Data.NONE);
+    if (own.isEmpty() || source instanceof RestoreSource.FromSnapshot) {
+      return Optional.empty();
+    }
+    Optional<String> peer =
+        checks.entrySet().stream()
+            .filter(
+                check ->
+                    check.getValue().data() == Data.SOUND
+                        && !settings.lost().contains(check.getKey()))
+            .filter(check -> seen.named(check.getKey()).filter(m -> m.member().votes()).isPresent())
+            .max(Comparator.comparingLong(check -> check.getValue().index()))
+            .map(Map.Entry::getKey);
+    boolean readable = own.get().database().isPresent();
+    if (source instanceof RestoreSource.DatabaseCopy && readable && peer.isEmpty()) {
+      return Optional.empty();
+    }
+    String otherwise =
+        readable
+            ? "Restore from a copy of its database with fromDatabaseCopy(), or from a snapshot."
+            : "Restore from a snapshot.";
+    return Optional.of(
+        new Refusal(
+            Code.DATA_DAMAGED,
+            "etcd cannot start with the data of %s (%s): %s."
+                .formatted(settings.memberName(), own.get().data().phrase(), own.get().evidence()),
+            peer.map("Restore on %s, whose data is sound."::formatted).orElse(otherwise)));
+  }
+
+  private Optional<DataCheck> survivor() {
+    return Optional.ofNullable(checks.get(settings.memberName()));
+  }
+}

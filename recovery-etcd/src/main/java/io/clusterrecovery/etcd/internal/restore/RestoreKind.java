@@ -1,0 +1,10 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+/**
+ * How a restore differs from the usual one.
+ *
+ * @param rewind whether it stops a living cluster
+ * @param databaseCopy whether the source is a copy of the survivor's database
+ * @param damageRequired whether it refuses while a majority has sound data
+ */
+public record RestoreKind(boolean rewind, boolean databaseCopy, boolean damageRequired) {}

@@ -1,0 +1,144 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.SafetySnapshot;
+import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
+import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
+import io.clusterrecovery.etcd.internal.members.QuorumDecision;
+import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.internal.shared.InnerSteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Takes quorum from a living cluster on purpose, and then passes the ordinary {@link RestoreGate}:
+ * stops the API servers, saves a snapshot, and fences every member.
+ */
+final class RewindGate implements PlannedGate {
+  private static final EtcdOnHost STOPPED = new EtcdOnHost(EtcdOnHost.Etcd.DOES_NOT_RUN, "");
+
+  private final RestoreSettings settings;
+  private final QuorumObservation planned;
+  private final Supplier<QuorumObservation> voters;
+  private final SafetySnapshots safety;
+  private final List<RemoteHost> apiHosts;
+  private final List<Consumer<RunContext>> fences = new ArrayList<>();
+  private final List<Change> fenceChanges = new ArrayList<>();
+  private Optional<SafetySnapshot> saved = Optional.empty();
+  private boolean passed;
+
+  /**
+   * Makes a gate without fences.
+   *
+   * @param kubernetes whether there are API servers to stop
+   */
+  RewindGate(
+      RestoreSettings settings,
+      QuorumObservation planned,
+      Supplier<QuorumObservation> voters,
+      boolean kubernetes) {
+    this.settings = settings;
+    this.planned = planned;
+    this.voters = voters;
+    this.safety = new SafetySnapshots(settings, planned.status().isPresent());
+    this.apiHosts = kubernetes ? settings.hosts() : List.of();
+  }
+
+  /** A former member that only the snapshot lists needs the caller's word, as in any restore. */
+  @Override
+  public List<Refusal> refusals() {
+    List<Refusal> unreached =
+        planned.members().stream()
+            .filter(
+                m ->
+                    m.member().votes()
+                        && m.standing() != Standing.SURVIVOR
+                        && !m.host().hasMember())
+            .map(RewindGate::unreached)
+            .toList();
+    return unreached.isEmpty()
+        ? QuorumDecision.refusals(
+            planned
+                .with(
+                    m ->
+                        m.standing() == Standing.SURVIVOR || m.host().hasMember()
+                            ? m.down(STOPPED)
+                            : m)
+                .members(),
+            true)
+        : unreached;
+  }
+
+  private static Refusal unreached(MemberEvidence member) {
+    return new Refusal(
+        Code.HOST_UNREACHABLE,
+        "A rewind stops every member, and the SDK cannot reach the host of one: "
+            + member.seen()
+            + ".",
+        "Make that host reachable, and give it with memberHost(…). If it is gone, remove its member first.");
+  }
+
+  @Override
+  public void addFence(Consumer<RunContext> fence, Plan own, Plan.Builder whole) {
+    fences.add(fence);
+    fenceChanges.addAll(own.changes());
+    RestoreGate.tell(own, whole);
+  }
+
+  @Override
+  public List<Change> changes() {
+    return Stream.concat(apiHosts.stream().map(ApiServerStop::change), fenceChanges.stream())
+        .toList();
+  }
+
+  @Override
+  public void pass(RunContext run) {
+    QuorumObservation before = run.await(RestoreGate.LOOK, () -> Poll.done(voters.get()));
+    InnerSteps.requireNone(new RewindGate(settings, before, voters, false).refusals(), run);
+    apiHosts.forEach(
+        host -> run.change(ApiServerStop.change(host), () -> ApiServerStop.stop(host, run)));
+    saved = Optional.of(safety.required(run));
+    fences.forEach(fence -> fence.accept(run));
+    QuorumObservation stopped = run.await(RestoreGate.LOOK, () -> Poll.done(withSurvivor()));
+    new RestoreGate(
+            new GateRules(stopped, true, settings.witnessRequired()),
+            this::withSurvivor,
+            settings.observer()::survivorStatus)
+        .pass(run);
+    passed = true;
+  }
+
+  /** In a cluster of one, only the survivor's own host can show that quorum is gone. */
+  private QuorumObservation withSurvivor() {
+    return voters.get().with(m -> isStoppedSurvivor(m) ? m.down(STOPPED) : m);
+  }
+
+  private boolean isStoppedSurvivor(MemberEvidence m) {
+    return m.standing() == Standing.SURVIVOR
+        && m.client() == ClientAnswer.SILENT
+        && EtcdOnHost.of(settings.method(), settings.survivor(), m.member()).equals(STOPPED);
+  }
+
+  @Override
+  public boolean isPassed() {
+    return passed;
+  }
+
+  @Override
+  public Optional<SafetySnapshot> saved() {
+    return saved;
+  }
+}

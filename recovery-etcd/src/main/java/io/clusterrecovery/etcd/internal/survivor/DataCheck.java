@@ -1,0 +1,239 @@
+package io.clusterrecovery.etcd.internal.survivor;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.MemberHealth.Data;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.storage.BoltFormatException;
+import io.clusterrecovery.etcd.internal.storage.WalCheck;
+import io.clusterrecovery.etcd.internal.storage.WalCommit;
+import io.clusterrecovery.etcd.internal.storage.WalHead;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Whether etcd can start with the data on a host.
+ *
+ * <p>The check reads the newest file of the log and the pages of the database that name members and
+ * revision; of a small database it reads all pages. For damage elsewhere it goes by the line that
+ * etcd has crashed with.
+ *
+ * @param evidence what shows the damage, or why the data was not read; empty for sound data
+ * @param open whether a running etcd has the log open, and so has read it
+ * @param owner whose data it is
+ * @param database the database, if it can be read
+ * @param index the highest raft index that the data knows to be committed
+ */
+public record DataCheck(
+    Data data,
+    String evidence,
+    boolean open,
+    Optional<WalHead> owner,
+    Optional<HostDatabase> database,
+    long index) {
+
+  /** The data of an etcd that answers. */
+  public static final DataCheck RUNNING =
+      new DataCheck(Data.SOUND, "", true, Optional.empty(), Optional.empty(), 0);
+
+  private static final String FILES = HostScripts.load(DataCheck.class, "data-files.sh");
+
+  /** So much takes about a second to fetch. */
+  private static final long WALKED_WHOLE = 16L << 20;
+
+  /** An etcd that crashes has its log open for a moment at each start. */
+  private static final int LOOKS = 3;
+
+  private static final Duration ROUNDING = Duration.ofSeconds(2);
+
+  /** What the log's newest file says. */
+  private record Log(Optional<WalHead> owner, WalCheck check, long commit) {}
+
+  /** What reading a file gave: its content, or its damage, or another failure. */
+  private record Attempt<T>(Optional<T> value, boolean damaged, String why) {}
+
+  public static DataCheck unknown(String why) {
+    return without(Data.UNKNOWN, why);
+  }
+
+  private static DataCheck without(Data data, String why) {
+    return new DataCheck(data, why, false, Optional.empty(), Optional.empty(), 0);
+  }
+
+  /** Looks, without changing anything. Never throws for what is wrong on the host. */
+  public static DataCheck of(RemoteHost host, RestoreMethod method, Supplier<EtcdLog> log) {
+    try {
+      return method
+          .dataDirectory(host)
+          .map(directory -> of(host, directory, log))
+          .orElseGet(() -> unknown("the data directory is unknown"));
+    } catch (RecoveryException e) {
+      return unknown(e.found());
+    }
+  }
+
+  private static DataCheck of(RemoteHost host, String directory, Supplier<EtcdLog> etcdLog) {
+    HostAnswers files =
+        new HostAnswers(runScript(host, "listing etcd's data", FILES, directory).out());
+    boolean hasLog = !files.text("log").isEmpty();
+    if (!hasLog && files.text("database").isEmpty()) {
+      return without(Data.NONE, directory + " has no data");
+    }
+    if (isOpen(host, directory)) {
+      return ofRunning(host, directory);
+    }
+    CompletableFuture<Attempt<HostDatabase>> reading =
+        Concurrently.start(() -> database(host, directory, files));
+    Attempt<Log> log =
+        hasLog
+            ? log(host, files.text("log"))
+            : new Attempt<>(Optional.empty(), true, "there is no log");
+    DataCheck read = judged(Concurrently.join(reading), log, files.all("received"));
+    return read.data().isBroken() ? read : read.after(etcdLog.get().fatal(), changed(files));
+  }
+
+  /** {@return whether an etcd stays running on the data in a directory} */
+  public static boolean isOpen(RemoteHost host, String directory) {
+    return IntStream.range(0, LOOKS)
+        .allMatch(look -> EtcdProcesses.at(host, Optional.of(directory)).mayHaveDataOpen());
+  }
+
+  private static DataCheck ofRunning(RemoteHost host, String directory) {
+    Optional<HostDatabase> database = attempt(() -> HostDatabase.read(host, directory)).value();
+    Optional<WalHead> owner =
+        HostData.on(host, directory) instanceof HostData.Of of
+            ? Optional.of(of.owner())
+            : Optional.empty();
+    return new DataCheck(
+        Data.SOUND,
+        "",
+        true,
+        owner,
+        database,
+        database.map(HostDatabase::consistentIndex).orElse(0L));
+  }
+
+  private static Attempt<HostDatabase> database(
+      RemoteHost host, String directory, HostAnswers files) {
+    if (files.text("database").isEmpty()) {
+      return new Attempt<>(Optional.empty(), true, "there is no database");
+    }
+    return attempt(
+        () -> {
+          HostDatabase database = HostDatabase.read(host, directory);
+          if (database.size() <= WALKED_WHOLE) {
+            HostDatabase.checkPages(host, directory);
+          }
+          return database;
+        });
+  }
+
+  private static Attempt<Log> log(RemoteHost host, String path) {
+    Attempt<Log> read = attempt(() -> LogCopy.read(host, path, DataCheck::log));
+    return read.value()
+        .flatMap(
+            log ->
+                log.owner().isEmpty()
+                    ? Optional.of("it does not name its member")
+                    : log.check().damage())
+        .map(damage -> new Attempt<>(read.value(), true, damage))
+        .orElse(read);
+  }
+
+  private static Log log(byte[] file) {
+    return new Log(
+        attempt(() -> WalHead.of(file)).value(),
+        WalCheck.of(file),
+        WalCommit.of(ByteBuffer.wrap(file)));
+  }
+
+  private static <T> Attempt<T> attempt(SteadyRead.Reading<T> reading) {
+    try {
+      return new Attempt<>(Optional.of(reading.read()), false, "");
+    } catch (IOException | RecoveryException e) {
+      return new Attempt<>(
+          Optional.empty(), e.getCause() instanceof BoltFormatException, FailureText.of(e));
+    }
+  }
+
+  private static DataCheck judged(
+      Attempt<HostDatabase> database, Attempt<Log> log, List<String> received) {
+    long applied = database.value().map(HostDatabase::consistentIndex).orElse(0L);
+    long commit = log.value().map(Log::commit).orElse(0L);
+    DataCheck sound =
+        new DataCheck(
+            Data.SOUND,
+            "",
+            false,
+            log.value().flatMap(Log::owner),
+            database.value(),
+            Math.max(applied, commit));
+    if (database.damaged()) {
+      return sound.with(Data.DATABASE_DAMAGED, "member/snap/db: " + database.why());
+    }
+    if (log.damaged()) {
+      return sound.with(Data.LOG_DAMAGED, "member/wal: " + log.why());
+    }
+    if (database.value().isEmpty() || log.value().isEmpty()) {
+      return sound.with(Data.UNKNOWN, database.why().isEmpty() ? log.why() : database.why());
+    }
+    // etcd replays the log from its last raft snapshot on (RecoverSnapshotBackend in
+    // server/storage/backend.go), unless it has a database of that index from the leader.
+    long snapshot = log.value().get().check().snapshotIndex();
+    boolean gap =
+        snapshot > applied
+            && snapshot <= commit
+            && !received.contains(HexFormat.of().toHexDigits(snapshot) + ".snap.db");
+    return gap
+        ? sound.with(
+            Data.OUT_OF_STEP,
+            "the database is at raft index %s, and the log needs %s".formatted(applied, snapshot))
+        : sound;
+  }
+
+  private static Instant changed(HostAnswers files) {
+    return Instant.ofEpochSecond(
+        files.all("changed").stream().mapToLong(Long::parseLong).max().orElse(0));
+  }
+
+  /** A crash says nothing of files that somebody has replaced since. */
+  private DataCheck after(Optional<EtcdLog.Line> fatal, Instant changed) {
+    return fatal
+        .filter(line -> !changed.isAfter(line.at().plus(ROUNDING)))
+        .flatMap(EtcdLog.Line::damage)
+        .map(damage -> with(damage, "etcd has crashed on this data"))
+        .orElse(this);
+  }
+
+  private DataCheck with(Data found, String why) {
+    return new DataCheck(
+        found,
+        why,
+        open,
+        owner,
+        found == Data.DATABASE_DAMAGED ? Optional.empty() : database,
+        index);
+  }
+
+  /** {@return the newest revision; 0 if the database cannot be read} */
+  public long revision() {
+    return database.map(HostDatabase::revision).orElse(0L);
+  }
+}

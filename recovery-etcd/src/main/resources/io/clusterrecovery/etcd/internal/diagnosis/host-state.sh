@@ -1,0 +1,14 @@
+# shellcheck shell=sh
+# Prints the host's time, the room for etcd's data, and who listens on etcd's ports.
+# Arguments: the data directory, then the ports.
+date +now=%s
+near=$1
+shift
+while [ ! -e "$near" ]; do near=$(dirname "$near"); done
+df -Pk -- "$near" | tail -n 1 | awk '{ print "free=" $4; print "mount=" $6 }'
+df -Pi -- "$near" | tail -n 1 | awk '$2 > 0 && $4 == 0 { print "no_inodes=yes" }'
+[ -w "$near" ] || echo read_only=yes
+for port in "$@"; do
+  ss -Hltnp "sport = :$port" 2> /dev/null |
+    sed -n "s/.*users:((\"\([^\"]*\)\",pid=\([0-9]*\).*/listener=$port \2 \1/p"
+done

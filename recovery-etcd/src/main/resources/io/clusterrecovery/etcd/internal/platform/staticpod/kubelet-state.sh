@@ -1,0 +1,26 @@
+# shellcheck shell=sh
+# Prints the state of kubelet and container runtime, manifests of etcd that somebody has moved away,
+# and the telling lines of etcd's log. The kubelet names each log after the container's restart count
+# (BuildContainerLogsDirectory, pkg/kubelet/kuberuntime/helpers.go).
+echo "kubelet=$(systemctl show kubelet --property=ActiveState --value)"
+echo "error=$(journalctl --unit=kubelet --lines=60 --output=cat --no-pager 2> /dev/null |
+  grep -aE 'command failed|[Ff]ailed to run [Kk]ubelet' | tail -n 1 | sed 's/^[^]]*] //' | cut -c 1-240)"
+age=$(ps -o etimes= -p "$(systemctl show kubelet --property=MainPID --value)" 2> /dev/null)
+[ "${age:-60}" -ge 30 ] || echo young=yes
+[ "$(wc -l < /proc/swaps)" -le 1 ] || echo swap=yes
+for runtime in containerd crio cri-docker; do
+  [ "$(systemctl show "$runtime" --property=LoadState --value)" = loaded ] || continue
+  if systemctl --quiet is-active "$runtime"; then echo runtime_runs=yes; else echo "runtime=$runtime"; fi
+done
+for file in /etc/kubernetes/etcd.y* /etc/kubernetes/*/etcd.yaml /root/etcd.y* /root/*/etcd.yaml \
+  /home/*/etcd.y* /tmp/etcd.y* /tmp/*/etcd.yaml; do
+  [ ! -f "$file" ] || [ "$(stat -c %u -- "$file")" != 0 ] || echo "moved=$file"
+done
+[ ! -e /etc/kubernetes/pki/etcd/server.crt ] || echo joined=yes
+logs=$(stat -c '%Y %n' /var/log/pods/kube-system_etcd-*/etcd/*.log 2> /dev/null | sort -n | tail -n 2 | cut -d ' ' -f 2)
+for log in $logs; do
+  echo "restarts=$(basename "$log" .log)"
+done
+for log in $logs; do
+  tail -n 3000 -- "$log"
+done | telling

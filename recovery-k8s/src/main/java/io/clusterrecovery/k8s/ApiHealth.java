@@ -1,0 +1,74 @@
+package io.clusterrecovery.k8s;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.k8s.internal.api.ApiFailure;
+import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.cleaning.UnservedWebhooks;
+import io.clusterrecovery.k8s.internal.endpoint.EndpointObserver;
+import io.clusterrecovery.k8s.internal.endpoint.EndpointProbe;
+import io.clusterrecovery.k8s.internal.endpoint.EndpointRules;
+import io.clusterrecovery.k8s.internal.endpoint.EndpointRun;
+import io.kubernetes.client.openapi.ApiClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What keeps the API of one master from serving its users. The look changes nothing.
+ *
+ * @param notReady why the master's API server is not ready; empty if it is
+ * @param deadEndpoints the addresses in the master's kubeconfigs that do not answer
+ * @param blockingWebhooks the webhooks that fail closed for the control plane's own writes
+ */
+public record ApiHealth(
+    Optional<String> notReady, List<String> deadEndpoints, List<BlockingWebhook> blockingWebhooks) {
+
+  /**
+   * A webhook whose service has no pod.
+   *
+   * @param configuration its configuration, as {@code kind/name}
+   * @param service as {@code namespace/name}
+   */
+  public record BlockingWebhook(String configuration, String name, String service) {}
+
+  /** Copies the lists. */
+  public ApiHealth {
+    deadEndpoints = List.copyOf(deadEndpoints);
+    blockingWebhooks = List.copyOf(blockingWebhooks);
+  }
+
+  /**
+   * {@return the health of a master's API} Webhooks that the client may not list are left out.
+   *
+   * @param client reaches that master's own API server; it is not changed or closed
+   */
+  public static ApiHealth of(ApiClient client, Master master, RemoteHost host) {
+    KubeApi api = KubeApi.of(client);
+    Optional<String> notReady = api.notReady(Duration.ofSeconds(3));
+    if (notReady.isPresent()) {
+      return new ApiHealth(notReady, List.of(), List.of());
+    }
+    EndpointRun endpoints =
+        new EndpointRun(
+            new EndpointObserver(host, api),
+            new EndpointProbe(client.getHttpClient()),
+            new EndpointRules(master, List.of()),
+            List.of(host));
+    return new ApiHealth(Optional.empty(), endpoints.silent(), webhooks(api));
+  }
+
+  private static List<BlockingWebhook> webhooks(KubeApi api) {
+    try {
+      return UnservedWebhooks.blocking(api);
+    } catch (ApiFailure e) {
+      return List.of();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return Printable.record(this);
+  }
+}
