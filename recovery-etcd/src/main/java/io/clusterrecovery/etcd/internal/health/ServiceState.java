@@ -56,6 +56,6 @@ public record ServiceState(
         .map(
             line ->
                 "\"%s\"%s"
-                    .formatted(line.message(), restarts > 0 ? ", " + restarts + " restarts" : ""));
+                    .formatted(line.message(), restarts > 1 ? ", " + restarts + " restarts" : ""));
   }
 }
