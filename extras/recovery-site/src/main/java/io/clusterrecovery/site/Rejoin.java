@@ -34,7 +34,7 @@ record Rejoin(MemberRetirer fencing, MemberExpander growth) implements RecoveryS
         : new Prepared<>(
             fence.plan(),
             acting -> {
-              fence.act().apply(acting);
+              var unused = fence.act().apply(acting);
               return acting.carryOut(growth);
             });
   }
