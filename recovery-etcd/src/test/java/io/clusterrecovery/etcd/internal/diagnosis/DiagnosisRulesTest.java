@@ -1,0 +1,149 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberHealth.Data;
+import io.clusterrecovery.etcd.MemberHealth.Host;
+import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
+import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
+import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.storage.WalHead;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The order of the rules, on three hosts. {@code AllStatesTest} follows the advice to its end. */
+class DiagnosisRulesTest {
+  private static final List<String> NAMES = List.of("a", "b", "c");
+  private static final List<EtcdMember> MEMBERS =
+      NAMES.stream()
+          .map(
+              name ->
+                  new EtcdMember(
+                      name, name, List.of(peerUrl(name)), List.of(), EtcdMember.Role.VOTER))
+          .toList();
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      serves  serves  serves  | HEALTHY          |                       |
+      serves  serves  stopped | MINORITY_BROKEN  | START                 | c
+      serves  serves  damaged | MINORITY_BROKEN  | REPLACE               | c
+      serves  serves  blank   | MINORITY_BROKEN  | REPLACE               | c
+      serves  serves  silent  | MINORITY_BROKEN  | SWITCH_ON             | c
+      serves  serves  foreign | TWO_CLUSTERS     | DISCARD               | c
+      serves  serves  differs | MEMBERS_DISAGREE | REPLACE               | c
+      stopped stopped damaged | QUORUM_LOST      | START                 | a b
+      full    stopped damaged | QUORUM_LOST      | CURE                  | a
+      damaged stopped damaged | QUORUM_LOST      | RESTORE_OWN_DATA      | b
+      badlog  stopped damaged | QUORUM_LOST      | RESTORE_OWN_DATA      | b
+      damaged damaged badlog  | NO_SOUND_DATA    | RESTORE_DATABASE_COPY | c
+      damaged damaged damaged | NO_SOUND_DATA    | RESTORE_SNAPSHOT      | a
+      stopped silent  silent  | QUORUM_LOST      | SWITCH_ON             | b c
+      stopped nologin damaged | UNKNOWN          | CURE                  | b
+      """)
+  void decide_states_giveSituationAndFirstAdvice(
+      String states, Situation situation, Advice.@Nullable Action action, @Nullable String hosts) {
+    String[] each = states.split(" +", -1);
+    List<MemberLook> looks =
+        IntStream.range(0, 3).mapToObj(i -> look(NAMES.get(i), each[i])).toList();
+
+    EtcdDiagnosis found =
+        DiagnosisRules.decide(new ClusterLook(looks, List.of(), Set.of(), Optional.empty(), false));
+
+    assertThat(found.situation()).isEqualTo(situation);
+    assertThat(
+            found.advice().stream()
+                .findFirst()
+                .map(first -> first.action() + " " + String.join(" ", first.hosts())))
+        .isEqualTo(Optional.ofNullable(action).map(expected -> expected + " " + hosts));
+  }
+
+  private static MemberLook look(String name, String state) {
+    return switch (state) {
+      case "serves" -> answering(name, Run.ANSWERS, Data.SOUND, view(name, "c1", 9, 1), true);
+      case "differs" -> answering(name, Run.ANSWERS, Data.SOUND, view(name, "c1", 9, 2), true);
+      case "foreign" -> answering(name, Run.STOPPED, Data.SOUND, view(name, "c2", 5, 3), false);
+      case "blank" -> answering(name, Run.RUNS, Data.SOUND, view(name, "c2", 0, 3), false);
+      case "stopped" -> answering(name, Run.STOPPED, Data.SOUND, view(name, "c1", 9, 1), false);
+      case "badlog" ->
+          answering(name, Run.CRASHES, Data.LOG_DAMAGED, view(name, "c1", 9, 1), false);
+      case "damaged" ->
+          answering(name, Run.CRASHES, Data.DATABASE_DAMAGED, Optional.empty(), false);
+      case "full" ->
+          look(name, "stopped").with(view(name, "c1", 9, 1), cause(Cause.Kind.DISK_FULL, name));
+      case "nologin" ->
+          MemberLook.unseen(
+              name,
+              name,
+              peerUrl(name),
+              Host.NO_LOGIN,
+              cause(Cause.Kind.NO_ACCESS, name),
+              "no key");
+      case "silent" ->
+          MemberLook.unseen(name, name, peerUrl(name), Host.SILENT, List.of(), "no answer");
+      default -> throw new IllegalArgumentException(state);
+    };
+  }
+
+  private static List<Cause> cause(Cause.Kind kind, String host) {
+    return List.of(new Cause(kind, host, "It is so.", "Mend it.", List.of()));
+  }
+
+  private static MemberLook answering(
+      String name, Run run, Data data, Optional<View> view, boolean quorum) {
+    ServiceState service =
+        new ServiceState(
+            ServiceState.Supervision.STARTED,
+            "3.6.16",
+            0,
+            EtcdLog.EMPTY,
+            ServiceState.Controls.NONE,
+            List.of());
+    return new MemberLook(
+        name,
+        name,
+        peerUrl(name),
+        Host.ANSWERS,
+        run,
+        quorum,
+        data,
+        view,
+        service,
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  private static Optional<View> view(String member, String cluster, long revision, int hash) {
+    return Optional.of(
+        new View(
+            Optional.of(new WalHead(member, cluster)),
+            MEMBERS,
+            Set.of(),
+            revision,
+            revision,
+            Optional.empty(),
+            false,
+            List.of(),
+            Optional.of(new EtcdClient.KeyHash(0, hash))));
+  }
+
+  private static URI peerUrl(String name) {
+    return URI.create("https://" + name + ".test:2380");
+  }
+}
