@@ -17,7 +17,7 @@ final class Outages {
   private static final String MEMBER = "/var/lib/etcd/member";
 
   /** The database keeps its meta pages, and loses all others. */
-  private static final String BAD_DATABASE =
+  static final String BAD_DATABASE =
       "f=%s/snap/db; dd if=/dev/zero of=$f bs=4096 seek=2 count=$(($(stat -c %%s $f) / 4096 - 2)) conv=notrunc"
           .formatted(MEMBER);
 

@@ -314,7 +314,9 @@ public final class RestorePlanner {
   private void describe(QuorumObservation seen, boolean votersKnown) {
     plan.fact("members, as listed by " + seen.source(), String.join(", ", seen.names()));
     seen.members().forEach(m -> plan.fact("member", m.seen()));
-    plan.fact("quorum", QuorumDecision.proof(seen.members(), votersKnown));
+    if (!settings.rewind()) {
+      plan.fact("quorum", QuorumDecision.proof(seen.members(), votersKnown));
+    }
   }
 
   private Optional<EarlierRestore> earlierRestore(

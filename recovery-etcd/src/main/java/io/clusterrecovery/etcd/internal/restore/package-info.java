@@ -5,16 +5,24 @@
  *
  * <ol>
  *   <li>{@link RestoreSettings} holds what the caller said.
+ *   <li>{@link RestoreKind} is how a restore differs from the usual one.
  *   <li>{@link ControllerHoldPolicy} says whether controllers wait after the restore.
  *   <li>{@link RestorePlanner} looks at snapshot, members and host, and makes the plan.
  *   <li>{@link RestoreSource} is where the restored content comes from.
+ *   <li>{@link MemberAliases} finds members without a name by their addresses.
+ *   <li>{@link MemberData} tells damaged data from sound data, on each host.
  *   <li>{@link EarlierRestore} recognizes a restore that is done already.
  *   <li>{@link EndedRestore} waits for one that this run has made, and lets it not be repeated.
  *   <li>{@link RestoreRecord} is what a verified restore has left on the host for that.
  *   <li>{@link RestoreCheckpoint} is what a resumed run has to know of its first part.
+ *   <li>{@link PlannedGate} is a gate as the plan sees it.
+ *   <li>{@link RewindGate} stops a living cluster, and then passes the ordinary gate.
  *   <li>{@link RestoreGate} proves that quorum is lost, directly before etcd is stopped.
  *   <li>{@link GateRules} are its decisions, and that of the plan.
  *   <li>{@link MemberFence} keeps another member from running beside the restored cluster.
+ *   <li>{@link SurvivorFence} does the same on the survivor, where etcd must stop early.
+ *   <li>{@link DatabaseCopyRestoration} restores a copy of the survivor's database.
+ *   <li>{@link ApiHosts} checks and restarts the hosts of the API servers.
  *   <li>{@link RestoreRevisions} collects the revisions on record, and warns if they may go back.
  *   <li>{@link RevisionBump} decides by how much revisions are raised.
  *   <li>{@link RestoreRefusals} collects what speaks against the restore.
@@ -23,6 +31,7 @@
  *   <li>{@link UnfinishedRestore} tells of an earlier restore that stopped half way.
  *   <li>{@link RestoreTime} says how long the restore takes.
  *   <li>{@link Comparison} asks the survivor what it says of the snapshot.
+ *   <li>{@link RewindFit} compares the snapshot with a living cluster instead.
  *   <li>{@link SnapshotFit} decides whether the snapshot is of this cluster, and new enough.
  *   <li>{@link RestoreLoss} tells what the snapshot does not hold.
  *   <li>{@link OwnDataAge} decides whether the survivor's own data is newer.

@@ -1,0 +1,162 @@
+package io.clusterrecovery.drill.outages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Remedies that are refused or killed, on three hosts with etcd. Each test must end with all three
+ * healthy.
+ */
+// Takes about 220 s: the command runs about 25 times.
+class RemediesIT {
+  private static final String SNAPSHOT = " --snapshot " + OutageLab.SNAPSHOT;
+  private static final String DROP_IN = "/etc/systemd/system/etcd.service.d";
+
+  /** A stop of etcd does not end while /run/pause exists. */
+  private static final String PAUSE =
+      """
+      mkdir -p %1$s; touch /run/pause; rm -f /run/paused
+      cat > %1$s/pause.conf <<END
+      [Service]
+      ExecStopPost=/bin/sh -c 'touch /run/paused; while [ -e /run/pause ]; do sleep 0.1; done'
+      END
+      systemctl daemon-reload
+      """
+          .formatted(DROP_IN);
+
+  private static OutageLab lab;
+
+  @BeforeAll
+  static void boot(@TempDir Path reports) throws IOException {
+    System.setProperty("launch.root", Checkout.file("").toString());
+    lab = new OutageLab(Outage.Kind.ETCD, reports, System.out);
+  }
+
+  @AfterAll
+  static void close() {
+    lab.close();
+  }
+
+  @BeforeEach
+  void saveAndWrite() throws IOException {
+    Path snapshot = lab.folder().resolve(OutageLab.SNAPSHOT);
+    Files.deleteIfExists(snapshot);
+    lab.await("a write", () -> etcdctl("put", "state", "early"));
+    etcdctl("snapshot", "save", snapshot.toString());
+    etcdctl("put", "state", "late");
+  }
+
+  @AfterEach
+  void requireHealth() {
+    lab.await("a healthy cluster", () -> lab.recover("diagnose master-0"));
+    assertThat(etcdctl("member", "list").lines()).hasSize(3);
+  }
+
+  @Test
+  void rewind_killedWithAllMembersFenced_isRolledBack() {
+    String run = killedRewind();
+    assertThat(typed("diagnose master-0").screen()).contains("fenced", "Resume that run");
+
+    lab.recover("rollback " + run);
+
+    lab.await("quorum", () -> etcdctl("get", "state"));
+    assertThat(state()).isEqualTo("late");
+  }
+
+  @Test
+  void rewind_killedWithAllMembersFenced_isResumed() {
+    lab.recover("resume " + killedRewind());
+
+    assertThat(state()).isEqualTo("early");
+  }
+
+  @Test
+  void rewindAndRemove_hostIsOff_areRefusedUntilItIsOn() {
+    lab.lab().host("master-2").powerOff();
+
+    assertRefused("rewind master-0" + SNAPSHOT, "HOST_UNREACHABLE");
+    assertRefused("remove master-0 master-1", "MEMBERSHIP_UNHEALTHY");
+
+    lab.lab().host("master-2").boot();
+    lab.await("a plan", () -> lab.recover("remove master-0 master-1 --plan"));
+    lab.recover("rewind master-0 --plan" + SNAPSHOT);
+    assertThat(state()).isEqualTo("late");
+  }
+
+  @Test
+  void run_majorityHasSoundData_isRefusedAndAStartHelps() {
+    lab.stop(0, 1, 2);
+
+    assertRefused("run master-0 --survivor master-0" + SNAPSHOT, "sound data");
+
+    lab.start(0, 1, 2);
+    lab.await("quorum", () -> etcdctl("get", "state"));
+    assertThat(state()).isEqualTo("late");
+  }
+
+  @Test
+  void run_survivorIsDamagedAndAPeerIsSound_isRefusedAndThePeerHelps() {
+    lab.stop(0, 1, 2);
+    lab.on(Outages.BAD_DATABASE, 0, 2);
+
+    assertRefused(
+        "run master-0 --survivor master-0 --database-copy", "DATA_DAMAGED", "Restore on master-1");
+
+    lab.recover("run master-1 --survivor master-1 --own-data");
+    assertThat(state()).isEqualTo("late");
+  }
+
+  /** {@return the run} The survivor is fenced last, and its etcd's stop waits for the kill. */
+  private static String killedRewind() {
+    lab.on(PAUSE, 0);
+    String screen =
+        lab.type(
+                """
+        recover rewind master-0%s --survivor master-0 --ssh-config %s > killed &
+        until ssh -F %2$s master-0 test -e /run/paused; do kill -0 $! || exit; done
+        kill -KILL $!; cat killed
+        """
+                    .formatted(SNAPSHOT, lab.lab().sshConfig()))
+            .screen();
+    lab.on(
+        "rm /run/pause %s/pause.conf; systemctl stop etcd; systemctl daemon-reload"
+            .formatted(DROP_IN),
+        0);
+    return Pattern.compile("Run ([0-9-]+)\\.")
+        .matcher(screen)
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group(1);
+  }
+
+  private static void assertRefused(String arguments, String... words) {
+    OutageLab.Typed refused = typed(arguments);
+
+    assertThat(refused.status()).isEqualTo(4);
+    assertThat(refused.screen().replaceAll("\\s+", " ")).contains(words);
+  }
+
+  private static OutageLab.Typed typed(String arguments) {
+    return lab.type("recover " + arguments + " --ssh-config " + lab.lab().sshConfig());
+  }
+
+  private static String state() {
+    return etcdctl("get", "state", "--print-value-only").strip();
+  }
+
+  private static String etcdctl(String... arguments) {
+    return lab.etcdctl("master-0").run(arguments);
+  }
+}

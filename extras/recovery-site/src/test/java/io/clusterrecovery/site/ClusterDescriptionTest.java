@@ -1,0 +1,99 @@
+package io.clusterrecovery.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.etcd.OpenShift4Scripts;
+import io.clusterrecovery.site.ClusterHost.Role;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClusterDescriptionTest {
+  @TempDir Path folder;
+
+  @Test
+  void read_rolesAndMemberNames_areKeptApartFromNodes() throws IOException {
+    try (ClusterDescription cluster =
+        read(
+            """
+        platform: systemd
+        etcd: {tls: false}
+        masters:
+          node1: {address: 10.0.0.1, member: etcd1, roles: [etcd], alsoAt: [192.168.0.1]}
+          node2: {address: 10.0.0.2, roles: [api]}
+          node3: 10.0.0.3
+        """)) {
+      assertThat(cluster.etcdHosts())
+          .extracting(ClusterHost::member)
+          .containsExactly("etcd1", "node3");
+      assertThat(cluster.hosts())
+          .filteredOn(host -> host.runs(Role.API))
+          .extracting(ClusterHost::name)
+          .containsExactly("node2", "node3");
+      assertThat(cluster.host("node1").master().addresses()).contains("192.168.0.1");
+      assertThatThrownBy(() -> MasterChange.of(cluster).replace("node2"))
+          .hasMessageContaining("has no etcd member");
+    }
+  }
+
+  @Test
+  void read_noHostWithEtcd_isRefused() {
+    assertThatThrownBy(
+            () -> read("platform: systemd\nmasters: {a: {address: 10.0.0.1, roles: [api]}}"))
+        .isInstanceOf(InvalidSiteException.class)
+        .hasMessageContaining("no master has the role etcd");
+  }
+
+  @Test
+  void renewing_withoutKubeadm_isRefused() throws IOException {
+    try (ClusterDescription cluster = read("platform: systemd\nmasters: {a: 10.0.0.1}")) {
+      assertThatThrownBy(() -> Remedy.renewing(cluster))
+          .isInstanceOfSatisfying(
+              RefusedException.class,
+              e -> assertThat(e.code()).isEqualTo(Code.PLATFORM_UNSUPPORTED));
+    }
+  }
+
+  /** That file can be given once. */
+  @Test
+  void onSite_secondFileOfABackup_isTheOneThatIsRestored() throws IOException {
+    try (ClusterDescription cluster = read("platform: openshift4\nmasters: {a: 10.0.0.1}")) {
+      Path given = folder.resolve("files.tar.gz");
+      OpenShift4Scripts scripts =
+          (OpenShift4Scripts)
+              cluster
+                  .platform()
+                  .onSite(cluster.site().platformSettings(), cluster.host("a").master(), given)
+                  .orElseThrow()
+                  .restoreMethod(mock(RecoverySite.class));
+
+      assertThatThrownBy(() -> scripts.staticResources(Path.of("another.tar.gz")))
+          .hasMessage("staticResources was already set to '%s'", given);
+    }
+  }
+
+  @Test
+  void target_hostThatSshCallsOtherwise_isFoundByItsAddress() throws IOException {
+    Path config =
+        Files.writeString(
+            folder.resolve("config"),
+            "Host cp10\n  HostName 10.0.0.10\nhost cp1 first\r\n  HostName 10.0.0.1\r\nHost b\n  HostName b.example.com\n");
+    HostAccess access =
+        new HostAccess(Optional.of(config), Optional.empty(), Optional.empty(), target -> null);
+
+    assertThat(access.target("a", "10.0.0.1")).isEqualTo("cp1");
+    assertThat(access.target("b", "10.0.0.2")).isEqualTo("b");
+    assertThat(access.target("", "10.0.0.3")).isEqualTo("10.0.0.3");
+  }
+
+  private ClusterDescription read(String text) throws IOException {
+    return ClusterDescription.read(Files.writeString(folder.resolve("site.yaml"), text));
+  }
+}
