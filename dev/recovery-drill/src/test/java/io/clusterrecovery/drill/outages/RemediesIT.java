@@ -6,6 +6,7 @@ import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +56,10 @@ class RemediesIT {
     lab.await("a write", () -> etcdctl("put", "state", "early"));
     etcdctl("snapshot", "save", snapshot.toString());
     etcdctl("put", "state", "late");
+    // etcd writes to its database a moment after it has acknowledged a write.
+    String last = UUID.randomUUID().toString();
+    etcdctl("put", "last", last);
+    lab.awaitOn("grep -qa %s /var/lib/etcd/member/snap/db".formatted(last), 0, 1, 2);
   }
 
   @AfterEach

@@ -78,7 +78,7 @@ final class DatabaseCopyRestoration implements Restoration {
         plan.refuse(
             Code.DATA_DAMAGED,
             "The survivor's database cannot be read: %s.".formatted(unread.why()),
-            "Restore from a snapshot.");
+            "Restore on a master with sound data, or else from a snapshot.");
       }
       plan.warn(
           "A database lacks the writes that were only in etcd's log: usually those of the last tenth of a second, and more if it is out of step. It has no checksum, so damage inside a value stays unseen.");

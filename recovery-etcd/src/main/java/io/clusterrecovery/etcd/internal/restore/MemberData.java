@@ -43,7 +43,9 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
       return new MemberData(settings, Map.of(), List.of());
     }
     Map<String, RemoteHost> hosts = new TreeMap<>(settings.otherHosts());
-    hosts.keySet().removeIf(name -> seen.named(name).filter(m -> m.host().hasMember()).isEmpty());
+    if (!seen.members().isEmpty()) {
+      hosts.keySet().removeIf(name -> seen.named(name).filter(m -> m.host().hasMember()).isEmpty());
+    }
     if (seen.status().isEmpty()) {
       hosts.put(settings.memberName(), settings.survivor());
     }
@@ -199,7 +201,10 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
                 check ->
                     check.getValue().data() == Data.SOUND
                         && !settings.lost().contains(check.getKey()))
-            .filter(check -> seen.named(check.getKey()).filter(m -> m.member().votes()).isPresent())
+            .filter(
+                check ->
+                    seen.members().isEmpty()
+                        || seen.named(check.getKey()).filter(m -> m.member().votes()).isPresent())
             .max(Comparator.comparingLong(check -> check.getValue().index()))
             .map(Map.Entry::getKey);
     boolean readable = own.get().database().isPresent();
