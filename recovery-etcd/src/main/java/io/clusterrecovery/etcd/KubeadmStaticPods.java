@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Order;
 
 /**
  * etcd run by the kubelet from {@code etcd.yaml}, beside API server, controller manager and

@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 
 /**
  * etcd run by systemd, as kubespray, packages of distributions and many hand-made clusters have it.

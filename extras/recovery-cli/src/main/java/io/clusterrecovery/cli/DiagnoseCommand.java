@@ -1,5 +1,7 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
@@ -7,10 +9,13 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterDiagnoser;
 import io.clusterrecovery.site.Diagnosis;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,12 +60,50 @@ final class DiagnoseCommand implements Callable<Integer> {
           ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new));
       file.ifPresent(diagnoser::snapshot);
       Diagnosis found = diagnoser.build().diagnose();
-      output.out().println(output.json ? Facts.json(json(found)) : found);
+      List<String> unfinished = found.isHealthy() ? List.of() : unfinished(cluster);
+      if (output.json) {
+        output.out().println(Facts.json(json(found, unfinished)));
+      } else {
+        unfinished.forEach(note -> output.out().println(note + "\n"));
+        output.out().println(found);
+      }
       return found.isHealthy() ? 0 : FOUND;
     }
   }
 
-  private static Json json(Diagnosis found) {
+  /**
+   * {@return a note, if the newest run on this cluster has broken off} Its locks refuse other
+   * remedies.
+   */
+  private static List<String> unfinished(ClusterDescription cluster) {
+    try {
+      return newestRunOn(cluster)
+          .filter(run -> RunHistory.read(run.journal()).state() == RunHistory.State.NOT_ENDED)
+          .map(
+              run ->
+                  "A run on this cluster has not ended. If it works no more, continue it with\n'recover resume %s' before you follow other advice."
+                      .formatted(run.name()))
+          .stream()
+          .toList();
+    } catch (IOException | RefusedException unreadable) {
+      return List.of(); // Damaged files of an old run must not prevent a diagnosis.
+    }
+  }
+
+  private static Optional<StoredRun> newestRunOn(ClusterDescription cluster) throws IOException {
+    List<String> addresses = cluster.hosts().stream().map(host -> host.master().address()).toList();
+    Optional<StoredRun> newest = Optional.empty();
+    for (StoredRun run : StoredRun.all(StoredRun.home())) {
+      if (Files.exists(run.site())
+          && Stream.of(Files.readString(run.site()).split("[^\\w.:]+", -1))
+              .anyMatch(addresses::contains)) {
+        newest = Optional.of(run);
+      }
+    }
+    return newest;
+  }
+
+  private static Json json(Diagnosis found, List<String> unfinished) {
     return new Json(
         found.situation(),
         found.summary(),
@@ -87,7 +130,7 @@ final class DiagnoseCommand implements Callable<Integer> {
                         one.lost(),
                         found.commands(one)))
             .toList(),
-        found.notes());
+        Stream.concat(unfinished.stream(), found.notes().stream()).toList());
   }
 
   /** The output of {@code --json}. */

@@ -2,11 +2,11 @@ package io.clusterrecovery.cli;
 
 import static java.util.Map.entry;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Shows the Java calls in the SDK's advice as the options and site keys that do the same. */
 final class OptionWords {
@@ -20,7 +20,8 @@ final class OptionWords {
           entry("\\bfromDatabaseCopy\\(\\)", "--database-copy"),
           entry("\\bfromSnapshot\\(…\\)", "--snapshot"),
           entry(
-              "\\blost\\(\"([^\"]*)\"\\)", "--lost $1 (--former, if it is no master of the site)"),
+              "\\blost\\(\"([^\"]*)\"\\)",
+              "--former $1, or with --lost $1 if it is a master of the site"),
           entry("\\blost\\(…\\)", "--lost"),
           entry("\\bacceptUncheckedHost\\(\"([^\"]*)\"\\)", "--accept-unchecked-host $1"),
           entry("\\bacceptMemberListOfSnapshot\\(\\)", "--accept-member-list-of-snapshot"),
@@ -29,6 +30,8 @@ final class OptionWords {
           entry("\\bacceptNewPeerUrl\\(\\)", "--accept-new-peer-url"),
           entry("\\bdisarmNoSpaceAlarm\\(\\)", "--disarm-no-space-alarm"),
           entry("\\blastKnownResourceVersion\\(…\\)", "--last-known-resource-version"),
+          entry("\\btakeOver\\(\"([^\"]*)\"\\)", "--take-over $1"),
+          entry("\\btakeOver\\(…\\)", "--take-over"),
           entry("\\brequireWitness\\(\\)", "--require-witness"),
           entry("\\bsurvivor\\(…\\)", "--survivor"),
           entry("\\bmasters\\(…\\)", "--new"),
@@ -44,25 +47,42 @@ final class OptionWords {
 
   private OptionWords() {}
 
-  /** {@return the text for a screen} A line that has grown too long is broken again. */
+  /**
+   * {@return the text for a screen} A line that has grown too long passes its end on to the next
+   * line of its sentence.
+   */
   static String of(String text) {
     String replaced = text;
     for (Map.Entry<String, String> word : WORDS) {
       replaced = replaced.replaceAll(word.getKey(), word.getValue());
     }
     Set<String> unchanged = text.lines().collect(Collectors.toSet());
-    return text.lines().count() <= 1
-        ? replaced
-        : Stream.of(replaced.split("\n", -1))
-            .map(line -> unchanged.contains(line) ? line : broken(line))
-            .collect(Collectors.joining("\n"));
+    if (text.lines().count() <= 1) {
+      return replaced;
+    }
+    List<String> lines = new ArrayList<>(List.of(replaced.split("\n", -1)));
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i);
+      int at = line.lastIndexOf(' ', WIDTH);
+      if (unchanged.contains(line) || line.length() <= WIDTH || at <= indent(line)) {
+        continue;
+      }
+      String next = i + 1 < lines.size() ? lines.get(i + 1) : "";
+      String rest = line.substring(at + 1);
+      lines.set(i, line.substring(0, at));
+      if (!next.isBlank()
+          && indent(next) > 0
+          && indent(next) >= indent(line)
+          && !line.endsWith(".")) {
+        lines.set(i + 1, " ".repeat(indent(next)) + rest + " " + next.stripLeading());
+      } else {
+        lines.add(i + 1, " ".repeat(indent(line)) + rest);
+      }
+    }
+    return String.join("\n", lines);
   }
 
-  private static String broken(String line) {
-    int indent = line.length() - line.stripLeading().length();
-    int at = line.lastIndexOf(' ', WIDTH);
-    return line.length() <= WIDTH || at <= indent
-        ? line
-        : line.substring(0, at) + "\n" + broken(" ".repeat(indent) + line.substring(at + 1));
+  private static int indent(String line) {
+    return line.length() - line.stripLeading().length();
   }
 }

@@ -17,7 +17,7 @@ class OptionWordsTest {
         OptionWords.of(
             "Refused:\n  Next: If you know that the member will not come back, confirm with lost(\"b\").");
 
-    assertThat(shown).contains("--lost b");
+    assertThat(shown).contains("--former b", "--lost b");
     assertThat(shown.lines()).hasSize(3).allMatch(line -> line.length() <= 80);
   }
 }

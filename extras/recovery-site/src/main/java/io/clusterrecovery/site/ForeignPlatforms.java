@@ -32,7 +32,7 @@ final class ForeignPlatforms {
     String procedure = PROCEDURES.get(name);
     return procedure == null
         ? new IllegalArgumentException(
-            "%s is no master of a known platform (%s)"
+            "%s is no master of a known platform (%s). Name a host with etcd or an API server"
                 .formatted(
                     host.name(),
                     known.stream()

@@ -155,7 +155,8 @@ public final class MasterChange {
     RecoverySite built =
         (fresh.isEmpty() ? site.withoutNewMasters() : site.masters(fresh.toArray(Master[]::new)))
             .build();
-    RecoveryStep<RestoreResult> first = new MasterRemoval(retirer(built, platform, answering));
+    RecoveryStep<RestoreResult> first =
+        new MasterRemoval(retirer(built, platform, answering), List.copyOf(rejoining));
     return new Remedy(
         String.join(", ", words),
         name -> built.parts().startingWith(first).build().runbook(name),

@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
@@ -15,8 +16,11 @@ import java.util.Optional;
 /**
  * The first step of a {@link MasterChange}. The steps of a platform tell old objects from new ones
  * by the time of a restore, so the time of the removal takes its place.
+ *
+ * @param rejoining the hosts that a later step empties; the first plan must say so
  */
-record MasterRemoval(MemberRetirer retirer) implements RecoveryStep<RestoreResult> {
+record MasterRemoval(MemberRetirer retirer, List<ClusterHost> rejoining)
+    implements RecoveryStep<RestoreResult> {
   private static final SafetySnapshot NONE =
       new SafetySnapshot(Optional.empty(), 0, "nothing is restored");
 
@@ -33,8 +37,15 @@ record MasterRemoval(MemberRetirer retirer) implements RecoveryStep<RestoreResul
   @Override
   public Prepared<RestoreResult> prepare(RunContext run) {
     Prepared<Membership> removal = retirer.prepare(run);
+    Plan.Builder plan =
+        Plan.of(removal.plan().operation(), removal.plan().target()).addAll(removal.plan());
+    rejoining.forEach(
+        host ->
+            plan.warn(
+                "%s joins with empty data. Its etcd is stopped, and any old data is moved aside."
+                    .formatted(host.name())));
     return new Prepared<>(
-        removal.plan(),
+        plan.build(),
         acting -> {
           Membership left = removal.act().apply(acting);
           Instant at =

@@ -71,7 +71,7 @@ class RemediesIT {
   @Test
   void rewind_killedWithAllMembersFenced_isRolledBack() {
     String run = killedRewind();
-    assertThat(typed("diagnose master-0").screen()).contains("fenced", "Resume that run");
+    assertThat(typed("diagnose master-0").screen()).contains("fenced", "recover resume " + run);
 
     lab.recover("rollback " + run);
 

@@ -50,19 +50,30 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
   }
 
   private Choice empty(List<MemberLook> side) {
-    String why =
-        side.get(0).view().orElseThrow().bare()
-            ? "It lacks the objects that the installer writes."
-            : "The snapshot is of another cluster with the same member.";
+    boolean bare = side.get(0).view().orElseThrow().bare();
+    Advice giveUp =
+        discard(
+            "To give up the cluster on the hosts (%s), stop it and move its data aside. Then diagnose with --snapshot, or on another master if the old cluster had one."
+                .formatted(describe(side)),
+            side);
+    if (bare) {
+      return new Choice(
+          Situation.EMPTY_CLUSTER,
+          "etcd on %s has probably started without data, and founded a new cluster. It lacks the objects that the installer writes."
+              .formatted(words(side)),
+          List.of(giveUp));
+    }
     return new Choice(
         Situation.EMPTY_CLUSTER,
-        "%s has probably started without data, and founded a new cluster. %s"
-            .formatted(words(side), why),
+        "The snapshot is of another cluster at the same address. Either it is the wrong file, or etcd on %s has started without data and founded a new cluster."
+            .formatted(words(side)),
         List.of(
-            discard(
-                "To give up the new cluster (%s), stop it and move its data aside. Then diagnose with --snapshot, or on another master if the old cluster had one."
-                    .formatted(describe(side)),
-                side)));
+            Advices.of(
+                Action.CURE,
+                "Look with kubectl whether your objects are there. If they are, diagnose again without this snapshot.",
+                List.of(),
+                Need.CHOICE),
+            giveUp));
   }
 
   private Choice between(List<List<MemberLook>> clusters) {
@@ -86,7 +97,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             advice)
         : new Choice(
             Situation.EMPTY_CLUSTER,
-            "%s has probably started without data, and founded a new cluster beside the old one. You choose one."
+            "etcd on %s has probably started without data, and founded a new cluster beside the old one. You choose one."
                 .formatted(words(founded)),
             advice);
   }

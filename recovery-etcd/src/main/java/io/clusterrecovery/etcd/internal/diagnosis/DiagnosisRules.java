@@ -234,7 +234,11 @@ public final class DiagnosisRules {
                     Collectors.mapping(Cause::host, Collectors.joining(", "))))
             .entrySet()
             .stream()
-            .map(cure -> "On %s: %s".formatted(cure.getValue(), cure.getKey()))
+            .map(
+                cure ->
+                    first == Kind.UNFINISHED_RUN
+                        ? cure.getKey()
+                        : "On %s: %s".formatted(cure.getValue(), cure.getKey()))
             .collect(Collectors.joining(" "));
     boolean exact = same.stream().noneMatch(cause -> cause.commands().isEmpty());
     return List.of(
@@ -334,8 +338,8 @@ public final class DiagnosisRules {
       return List.of(
           Advices.joining(
               removing ? Action.REPLACE : Action.ADD,
-              "Let %s join again with empty data. The old data is moved aside. This loses nothing."
-                  .formatted(words(joining)),
+              "Let %s join again with empty data. The old data is moved aside. %s"
+                  .formatted(words(joining), lossOf(joining)),
               joining));
     }
     List<MemberLook> missing = roster.those(look -> look.host() == Host.SILENT);
@@ -348,6 +352,23 @@ public final class DiagnosisRules {
                     .formatted(words(missing)),
                 Roster.names(missing),
                 Need.HOST));
+  }
+
+  /** A member that does not know of its removal may have been dropped by a forced restore. */
+  private String lossOf(List<MemberLook> joining) {
+    List<MemberLook> dropped =
+        joining.stream()
+            .filter(
+                look ->
+                    !roster.isListed(look)
+                        && look.run() != Run.FENCED
+                        && look.revision() > 1
+                        && !look.hasRemoved(look))
+            .toList();
+    return dropped.isEmpty()
+        ? "This loses nothing."
+        : "If somebody has forced a new cluster without %s, the writes that only the old data has do not come back."
+            .formatted(words(dropped));
   }
 
   private List<Advice> withoutQuorum() {

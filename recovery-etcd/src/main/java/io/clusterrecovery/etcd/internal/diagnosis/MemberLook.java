@@ -137,6 +137,17 @@ public record MemberLook(
     return entry.name().equals(member) || entry.peerUrls().contains(peerUrl);
   }
 
+  /** {@return whether this host's database records the removal of the other host's member} */
+  boolean hasRemoved(MemberLook other) {
+    return view.flatMap(own -> other.id().filter(own.removed()::contains)).isPresent();
+  }
+
+  /** {@return whether the other host's list gives this host's member a vote} */
+  boolean isVoterOf(MemberLook other) {
+    return other.members().stream()
+        .anyMatch(entry -> entry.votes() && id().filter(entry.id()::equals).isPresent());
+  }
+
   /** {@return whether this host's list has the member whose data the other host has} */
   boolean lists(MemberLook other) {
     return members().stream()

@@ -89,7 +89,7 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
 
   boolean hasOwnData(MemberLook look) {
     return entry(look).filter(entry -> look.id().map(entry.id()::equals).orElse(true)).isPresent()
-        && reference.filter(other -> Sides.areApart(look, other)).isEmpty();
+        && reference.filter(other -> Sides.areApart(look, other, looks)).isEmpty();
   }
 
   /** {@return whether a host that answers can only come back by joining with empty data} */
@@ -127,7 +127,7 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
     }
     if (entry.isEmpty()
         && reference
-            .filter(other -> Sides.areApart(look, other) && look.run() != Run.FENCED)
+            .filter(other -> Sides.areApart(look, other, looks) && look.run() != Run.FENCED)
             .isEmpty()) {
       return Etcd.REMOVED;
     }

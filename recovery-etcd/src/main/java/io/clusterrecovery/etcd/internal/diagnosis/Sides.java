@@ -1,8 +1,10 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
+import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +31,7 @@ final class Sides {
         .forEach(
             look ->
                 sides.stream()
-                    .filter(side -> side.stream().noneMatch(other -> areApart(look, other)))
+                    .filter(side -> side.stream().noneMatch(other -> areApart(look, other, looks)))
                     .findFirst()
                     .ifPresentOrElse(
                         side -> side.add(look), () -> sides.add(new ArrayList<>(List.of(look)))));
@@ -44,11 +46,13 @@ final class Sides {
    * The cluster's id does not always tell: {@code --force-new-cluster} keeps it, and a member that
    * founds a cluster again with the same settings gets the same one.
    */
-  static boolean areApart(MemberLook one, MemberLook other) {
+  static boolean areApart(MemberLook one, MemberLook other, List<MemberLook> all) {
     return differ(one, other, view -> view.owner().map(WalHead::clusterId))
         || differ(one, other, View::identity)
         || hasLeft(one, other)
-        || hasLeft(other, one);
+        || hasLeft(other, one)
+        || hasDropped(one, other, all)
+        || hasDropped(other, one, all);
   }
 
   /** A member that was merely removed has no quorum, and no more than the cluster that it left. */
@@ -57,6 +61,25 @@ final class Sides {
         && !cluster.lists(other)
         && cluster.quorum()
         && (other.quorum() || other.revision() > cluster.revision());
+  }
+
+  /**
+   * A majority cannot be removed without learning of it: each removal needs the vote of one of
+   * them. So hosts that still see themselves as a majority were dropped by force, and may have
+   * later writes.
+   */
+  private static boolean hasDropped(MemberLook cluster, MemberLook other, List<MemberLook> all) {
+    boolean unlisted = cluster.quorum() ? !cluster.lists(other) : cluster.hasRemoved(other);
+    if (!unlisted || !other.lists(cluster) || other.hasRemoved(other)) {
+      return false;
+    }
+    long with =
+        all.stream()
+            .filter(look -> look.run() != MemberLook.Run.FENCED && !cluster.lists(look))
+            .filter(look -> look.lists(other) && look.isVoterOf(other))
+            .count();
+    return with
+        >= new Quorum((int) other.members().stream().filter(EtcdMember::votes).count()).needed();
   }
 
   private static boolean differ(

@@ -17,7 +17,7 @@ record DeadMember(ClusterCalls calls, EtcdMember member, RunContext run) {
   /** Removes it by its id; returns once the cluster is proven not to list it. */
   void remove() {
     run.await(
-        Wait.named("failed member " + MemberName.given(member) + " removed", LIMIT).every(PACE),
+        Wait.named("member " + MemberName.given(member) + " removed", LIMIT).every(PACE),
         () ->
             calls.ask(
                 client -> {

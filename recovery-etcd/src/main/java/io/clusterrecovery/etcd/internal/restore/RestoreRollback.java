@@ -13,15 +13,18 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.RestoreMethod.Undo;
 import io.clusterrecovery.etcd.RollbackResult;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
+import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import java.io.IOException;
@@ -75,8 +78,10 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
       RestoreMarker trace, RunContext run, Plan.Builder plan) {
     RunId undone = trace.run();
     Undo undo = settings.method().prepareUndo(settings.survivor(), undone, run, plan);
+    List<RemoteHost> emptied = undo.stage() == Undo.Stage.RESTORED ? emptied(plan) : List.of();
     List<Consumer<RunContext>> unfences =
         fencedHosts(undone).stream()
+            .filter(host -> !emptied.contains(host))
             .map(host -> settings.method().prepareUnfence(host, run, plan))
             .toList();
     if (undo.stage() == Undo.Stage.RESTORED) {
@@ -100,6 +105,30 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
           RestoreMarker.undone(settings.survivor(), undone);
           return new RollbackResult(undone, ChangesWithTasks.of(acting));
         });
+  }
+
+  /**
+   * {@return the hosts whose data a growth has moved aside} Without data, etcd could found a
+   * cluster.
+   */
+  private List<RemoteHost> emptied(Plan.Builder plan) {
+    List<RemoteHost> emptied = new ArrayList<>();
+    settings
+        .memberHosts()
+        .forEach(
+            (name, host) -> {
+              if (settings.service().isPresent()
+                  && DataCheck.of(host, settings.method(), () -> EtcdLog.EMPTY).data()
+                      == MemberHealth.Data.NONE) {
+                emptied.add(host);
+                plan.warn(
+                    "%s has no data of etcd any more, so the rollback does not start it."
+                        .formatted(name));
+                plan.remains(
+                    "Let %s join again; 'recover diagnose' prints the command.".formatted(name));
+              }
+            });
+    return emptied;
   }
 
   /** {@return the hosts that this restore may have fenced} */

@@ -88,7 +88,7 @@ final class RewindGate implements PlannedGate {
         "A rewind stops every member, and the SDK cannot reach the host of one: "
             + member.seen()
             + ".",
-        "Make that host reachable, and give it with memberHost(…). If it is gone, remove its member first.");
+        "Make that host reachable, and give it with memberHost(…). If it is gone, remove its member first, with 'recover remove'.");
   }
 
   @Override

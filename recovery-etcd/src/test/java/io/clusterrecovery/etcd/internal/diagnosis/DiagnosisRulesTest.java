@@ -19,8 +19,8 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -59,11 +59,7 @@ class DiagnosisRulesTest {
   void decide_states_giveSituationAndFirstAdvice(
       String states, Situation situation, Advice.@Nullable Action action, @Nullable String hosts) {
     String[] each = states.split(" +", -1);
-    List<MemberLook> looks =
-        IntStream.range(0, 3).mapToObj(i -> look(NAMES.get(i), each[i])).toList();
-
-    EtcdDiagnosis found =
-        DiagnosisRules.decide(new ClusterLook(looks, List.of(), Set.of(), Optional.empty(), false));
+    EtcdDiagnosis found = decide(look("a", each[0]), look("b", each[1]), look("c", each[2]));
 
     assertThat(found.situation()).isEqualTo(situation);
     assertThat(
@@ -71,6 +67,33 @@ class DiagnosisRulesTest {
                 .findFirst()
                 .map(first -> first.action() + " " + String.join(" ", first.hosts())))
         .isEqualTo(Optional.ofNullable(action).map(expected -> expected + " " + hosts));
+  }
+
+  @Test
+  void decide_forcedMemberHasOvertakenTheMajorityThatItDropped_isAChoice() {
+    View forced =
+        new View(
+            Optional.of(new WalHead("b", "c1")),
+            List.of(MEMBERS.get(1)),
+            Set.of(),
+            20,
+            20,
+            Optional.empty(),
+            false,
+            List.of(),
+            Optional.empty());
+    MemberLook alone = answering("b", Run.ANSWERS, Data.SOUND, Optional.of(forced), true);
+
+    assertThat(decide(look("a", "stopped"), alone, look("c", "stopped")).situation())
+        .isEqualTo(Situation.TWO_CLUSTERS);
+    assertThat(decide(look("a", "stopped"), alone, look("c", "silent")).advice().get(0).text())
+        .contains("forced a new cluster without a")
+        .doesNotContain("loses nothing");
+  }
+
+  private static EtcdDiagnosis decide(MemberLook... looks) {
+    return DiagnosisRules.decide(
+        new ClusterLook(List.of(looks), List.of(), Set.of(), Optional.empty(), false));
   }
 
   private static MemberLook look(String name, String state) {
