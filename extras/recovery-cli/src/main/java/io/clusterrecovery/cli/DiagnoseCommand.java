@@ -92,15 +92,15 @@ final class DiagnoseCommand implements Callable<Integer> {
 
   private static Optional<StoredRun> newestRunOn(ClusterDescription cluster) throws IOException {
     List<String> addresses = cluster.hosts().stream().map(host -> host.master().address()).toList();
-    Optional<StoredRun> newest = Optional.empty();
+
     for (StoredRun run : StoredRun.all(StoredRun.home())) {
       if (Files.exists(run.site())
           && Stream.of(Files.readString(run.site()).split("[^\\w.:]+", -1))
               .anyMatch(addresses::contains)) {
-        newest = Optional.of(run);
+        return Optional.of(run);
       }
     }
-    return newest;
+    return Optional.empty();
   }
 
   private static Json json(Diagnosis found, List<String> unfinished) {

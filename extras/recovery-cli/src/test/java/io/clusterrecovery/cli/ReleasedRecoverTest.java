@@ -204,6 +204,7 @@ class ReleasedRecoverTest {
         "platform: openshift4\nopenshift4:",
         "platform: openshift41\nopenshift41: {hostname: ip-10-0-0-10, kubeconfig: /root/conf}"
       })
+  @SuppressWarnings("deprecation") // The released class must keep working.
   void read_siteFileWithEveryReleasedKey_saysTheSame(String platform) throws Exception {
     Path file = Files.writeString(folder.resolve("every-key.yaml"), platform + "\n" + SITE);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,8 @@ class ExternalEtcdIT {
   void run_discoveredFromTheApiHost_holdsAndRestartsThere(@TempDir Path reports)
       throws IOException {
     System.setProperty("launch.root", Checkout.file("").toString());
-    try (OutageLab lab = new OutageLab(Outage.Kind.SYSTEMD, reports, System.out)) {
+    PrintStream screen = System.out;
+    try (OutageLab lab = new OutageLab(Outage.Kind.SYSTEMD, reports, screen)) {
       separate(lab);
       lab.await("a write", () -> lab.kubectl("master-2", "create", "configmap", "before-outage"));
       lab.awaitOn("grep -qa before-outage /var/lib/etcd/member/snap/db", 0);

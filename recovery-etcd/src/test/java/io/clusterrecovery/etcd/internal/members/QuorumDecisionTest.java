@@ -104,7 +104,11 @@ public class QuorumDecisionTest {
       boolean lives = answers || runs;
       boolean fenceable = (runs || mayRun) && !vouched;
       boolean shownDown =
-          Set.of(EtcdOnHost.Etcd.DOES_NOT_RUN, EtcdOnHost.Etcd.CRASHES).contains(m.host().etcd());
+          Set.of(
+                  EtcdOnHost.Etcd.DOES_NOT_RUN,
+                  EtcdOnHost.Etcd.CRASHES,
+                  EtcdOnHost.Etcd.CANNOT_START)
+              .contains(m.host().etcd());
       boolean quorum =
           m.client() != ClientAnswer.SEES_NO_LEADER && m.client() != ClientAnswer.SILENT;
       int votes = m.member().role() == EtcdMember.Role.VOTER ? 1 : 0;

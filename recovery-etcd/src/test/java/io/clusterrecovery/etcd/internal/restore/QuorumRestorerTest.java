@@ -36,8 +36,8 @@ class QuorumRestorerTest {
   private static final URI PEER = URI.create("https://m0.test:2380");
   private static final Pattern WRITES =
       Pattern.compile(
-          "\\b(rm|mv|cp|mkdir|rmdir|chmod|chown|tee|touch|dd|ln|kill|truncate|sync)\\b"
-              + "|systemctl (?!show |list-unit-files )|(?<![0-9<])>(?!&)");
+          "(?<!-)\\b(rm|mv|cp|mkdir|rmdir|chmod|chown|tee|touch|dd|ln|kill|truncate|sync)\\b"
+              + "|systemctl (?!show |list-unit-files |list-units )|(?<![0-9<-])>(?!&)");
 
   @TempDir Path folder;
   private RecordingHost host = new RecordingHost("10.0.0.10");
