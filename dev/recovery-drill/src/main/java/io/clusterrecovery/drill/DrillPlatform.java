@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill;
 
+import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;
@@ -58,6 +59,11 @@ interface DrillPlatform {
   /** {@return whether members of etcd reach each other by names in DNS, which then change} */
   default boolean namesMembers() {
     return true;
+  }
+
+  /** {@return its outages for {@code --outage}} */
+  default List<Outage> outages() {
+    return List.of();
   }
 
   /** {@return what is checked after a recovery besides what every platform has} */

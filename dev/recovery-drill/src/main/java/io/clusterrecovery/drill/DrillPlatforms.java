@@ -3,6 +3,7 @@ package io.clusterrecovery.drill;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.drill.outages.Outage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The platforms of the drill: those that {@code platforms.txt} lists. */
-final class DrillPlatforms {
+public final class DrillPlatforms {
   private static final String LIST = "platforms.txt";
   private static final List<ListedPlatform> ALL = read();
 
@@ -23,6 +24,11 @@ final class DrillPlatforms {
   /** {@return all of them, the default first} */
   static List<ListedPlatform> all() {
     return ALL;
+  }
+
+  /** {@return the outages of all of them} */
+  public static List<Outage> outages() {
+    return ALL.stream().flatMap(platform -> platform.parts().outages().stream()).toList();
   }
 
   /** {@return the platform of that name, or why there is none as an exception} */

@@ -1,9 +1,12 @@
 package io.clusterrecovery.drill;
 
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.drill.outages.KubeadmOutages;
+import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.site.KubeadmPlatform;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.testkit.LabBuilder;
+import java.util.List;
 import java.util.Set;
 
 /** etcd and the control plane as static pods that kubeadm has made. */
@@ -30,5 +33,10 @@ final class KubeadmDrill implements DrillPlatform {
   @Override
   public boolean namesMembers() {
     return false;
+  }
+
+  @Override
+  public List<Outage> outages() {
+    return KubeadmOutages.all();
   }
 }

@@ -1,8 +1,11 @@
 package io.clusterrecovery.drill;
 
+import io.clusterrecovery.drill.outages.Outage;
+import io.clusterrecovery.drill.outages.SystemdOutages;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.testkit.LabBuilder;
+import java.util.List;
 import java.util.Set;
 
 /** etcd and the control plane as units of systemd that were set up by hand. */
@@ -27,5 +30,10 @@ final class SystemdDrill implements DrillPlatform {
   @Override
   public boolean writesToNewHosts() {
     return false;
+  }
+
+  @Override
+  public List<Outage> outages() {
+    return SystemdOutages.all();
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param fromSnapshot whether the changes after the snapshot are lost
  * @param host the host that is diagnosed
  */
-record Outage(
+public record Outage(
     String name,
     Kind kind,
     Consumer<OutageLab> breaking,
@@ -24,24 +24,8 @@ record Outage(
     boolean fromSnapshot,
     String host) {
 
-  /** The labs. Each outage leaves its lab healthy, so the next one uses it too. */
-  enum Kind {
-    ETCD(3, lab -> lab.etcd(LabBuilder.ETCD_VERSION)),
-    ETCD_ALONE(1, lab -> lab.etcd(LabBuilder.ETCD_VERSION)),
-    SYSTEMD(3, lab -> lab.kubernetes(true)),
-    KUBEADM(3, lab -> lab.kubeadm(true)),
-    KUBEADM_ALONE(1, lab -> lab.kubeadm(true).aws(false));
-
-    private final int hosts;
-
-    @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
-    private final UnaryOperator<LabBuilder> setUp;
-
-    Kind(int hosts, UnaryOperator<LabBuilder> setUp) {
-      this.hosts = hosts;
-      this.setUp = setUp;
-    }
-
+  /** A lab. Each outage leaves its lab healthy, so the next one uses it too. */
+  record Kind(int hosts, UnaryOperator<LabBuilder> setUp, boolean hasKubernetes, boolean hasPods) {
     Lab boot() {
       return setUp
           .apply(
@@ -51,14 +35,6 @@ record Outage(
                           .mapToObj(i -> "master-" + i)
                           .toArray(String[]::new)))
           .start();
-    }
-
-    boolean hasKubernetes() {
-      return this != ETCD && this != ETCD_ALONE;
-    }
-
-    boolean hasPods() {
-      return this == KUBEADM || this == KUBEADM_ALONE;
     }
   }
 

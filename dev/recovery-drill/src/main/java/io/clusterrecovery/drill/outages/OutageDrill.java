@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill.outages;
 
+import io.clusterrecovery.drill.DrillPlatforms;
 import io.clusterrecovery.drill.Tool;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -31,9 +32,13 @@ public final class OutageDrill {
     this.out = out;
   }
 
+  private static List<Outage> all() {
+    return Stream.concat(Outages.all().stream(), DrillPlatforms.outages().stream()).toList();
+  }
+
   /** {@return the names of all outages} */
   public static List<String> names() {
-    return Outages.all().stream().map(Outage::name).toList();
+    return all().stream().map(Outage::name).toList();
   }
 
   /** Refuses an unknown name with an {@link IllegalArgumentException}. */
@@ -52,7 +57,7 @@ public final class OutageDrill {
    */
   public static boolean run(List<String> names, Path reports, PrintStream out) {
     List<Outage> wanted =
-        Outages.all().stream()
+        all().stream()
             .filter(outage -> names.contains(ALL) || names.contains(outage.name()))
             .toList();
     Map<String, String> results = new OutageDrill(reports, out).run(wanted);
@@ -69,7 +74,7 @@ public final class OutageDrill {
         boolean held = true;
         while (held
             && results.size() < outages.size()
-            && outages.get(results.size()).kind() == kind) {
+            && outages.get(results.size()).kind().equals(kind)) {
           held = attempt(outages.get(results.size()), lab, results);
         }
       } catch (IOException e) {

@@ -50,7 +50,7 @@ final class OutageLab implements AutoCloseable {
     this.lab = kind.boot();
     this.folder = Files.createDirectories(reports.resolve(lab.id()));
     lab.hosts().stream().map(LabHost::name).sorted().forEach(members::add);
-    if (kind == Outage.Kind.SYSTEMD) {
+    if (kind.hasKubernetes() && !kind.hasPods()) {
       byte[] kubeconfig = Files.readAllBytes(lab.kubeconfig());
       lab.hosts().forEach(host -> host.write("/etc/kubernetes/admin.conf", kubeconfig, "0600"));
     }
@@ -78,7 +78,7 @@ final class OutageLab implements AutoCloseable {
     IntStream.of(masters).forEach(number -> lab.host(master(number)).script(script).orThrow());
   }
 
-  /** Ends etcd, and with kubeadm the whole control plane, and keeps it stopped. */
+  /** Ends etcd, and with static pods the whole control plane, and keeps it stopped. */
   void stop(int... masters) {
     on(kind.hasPods() ? END_PODS : END_UNIT, masters);
   }

@@ -1,20 +1,22 @@
 package io.clusterrecovery.drill.outages;
 
-import static io.clusterrecovery.drill.outages.Outage.Kind.ETCD;
-import static io.clusterrecovery.drill.outages.Outage.Kind.ETCD_ALONE;
-import static io.clusterrecovery.drill.outages.Outage.Kind.KUBEADM;
-import static io.clusterrecovery.drill.outages.Outage.Kind.KUBEADM_ALONE;
-import static io.clusterrecovery.drill.outages.Outage.Kind.SYSTEMD;
-
+import io.clusterrecovery.testkit.LabBuilder;
 import io.clusterrecovery.testkit.LabHost;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The outages of the drill. Within a lab, those that change its hosts or settings come last. */
+/**
+ * The outages of etcd without Kubernetes. Within a lab, those that change its hosts or settings
+ * come last.
+ */
 final class Outages {
-  private static final String MEMBER = "/var/lib/etcd/member";
+  static final Outage.Kind ETCD =
+      new Outage.Kind(3, lab -> lab.etcd(LabBuilder.ETCD_VERSION), false, false);
+  static final Outage.Kind ETCD_ALONE = new Outage.Kind(1, ETCD.setUp(), false, false);
+
+  static final String MEMBER = "/var/lib/etcd/member";
 
   /** The database keeps its meta pages, and loses all others. */
   static final String BAD_DATABASE =
@@ -22,56 +24,17 @@ final class Outages {
           .formatted(MEMBER);
 
   /** The newest write gets other bytes in the log. */
-  private static final String BAD_LOG =
+  static final String BAD_LOG =
       "f=$(ls %s/wal/*.wal | tail -n 1); printf X | dd of=$f bs=1 seek=$(grep -abo /outage/late $f | tail -n 1 | cut -d: -f1) conv=notrunc"
           .formatted(MEMBER);
 
   private static final String CRASHED =
       "{ journalctl -u etcd --since -5s -o cat; cat $(ls -t /var/log/pods/*etcd*/etcd/*.log | head -n 1); } 2>&1 | grep -qE '^panic| panic:|\"(fatal|panic)\"'";
 
-  private static final String MANIFESTS = "/etc/kubernetes/manifests";
-
-  /** The same certificates, which ended yesterday. */
-  private static final String EXPIRE =
-      """
-      set -e
-      cd /etc/kubernetes/pki
-      expire() {
-        openssl x509 -in "$1" -x509toreq -copy_extensions copy -key "$2" |
-          openssl x509 -req -copy_extensions copy -CA "$3.crt" -CAkey "$3.key" -days -1 -out /tmp/old
-      }
-      for name in etcd/server etcd/peer apiserver-etcd-client; do
-        expire $name.crt $name.key etcd/ca && cat /tmp/old > $name.crt
-      done
-      expire apiserver.crt apiserver.key ca && cat /tmp/old > apiserver.crt
-      kubelet=/var/lib/kubelet/pki/kubelet-client-current.pem
-      expire $kubelet $kubelet ca && openssl pkey -in $kubelet >> /tmp/old && cat /tmp/old > $kubelet
-      """;
-
-  private static final String WEBHOOK =
-      """
-      apiVersion: admissionregistration.k8s.io/v1
-      kind: ValidatingWebhookConfiguration
-      metadata: {name: policy}
-      webhooks:
-      - name: policy.example.com
-        admissionReviewVersions: [v1]
-        sideEffects: None
-        failurePolicy: Fail
-        clientConfig: {service: {namespace: default, name: policy}}
-        rules: [{apiGroups: ['*'], apiVersions: ['*'], operations: [CREATE, UPDATE], resources: ['*']}]
-      """;
-
-  /** What a host of the lab needs to join that ordinary ones do not. */
-  private static final String JOIN =
-      "kubeadm: {join: {skipPhases: [preflight], nodeRegistration: {kubeletExtraArgs: [{name: node-ip, value: \\\"{address}\\\"}]}}}";
-
   private Outages() {}
 
   static List<Outage> all() {
-    return Stream.of(ofEtcd(), ofOneMember(), ofSystemd(), ofKubeadm())
-        .flatMap(List::stream)
-        .toList();
+    return Stream.of(ofEtcd(), ofOneMember()).flatMap(List::stream).toList();
   }
 
   private static List<Outage> ofEtcd() {
@@ -150,84 +113,12 @@ final class Outages {
         Outage.of("failed-join", ETCD_ALONE, "never started", Outages::addWithoutStart));
   }
 
-  private static List<Outage> ofSystemd() {
-    return List.of(
-        Outage.of(
-            "systemd-two-damaged", SYSTEMD, "--own-data", lab -> crash(lab, BAD_DATABASE, 1, 2)),
-        Outage.of("systemd-mistake", SYSTEMD, "healthy", lab -> {})
-            .mendedBy(Outages::rewind)
-            .losingChanges());
-  }
-
-  private static List<Outage> ofKubeadm() {
-    return List.of(
-        Outage.of(
-            "kubeadm-one-damaged",
-            KUBEADM,
-            "crashing +database damaged",
-            lab -> crash(lab, BAD_DATABASE, 2)),
-        Outage.of(
-                "kubeadm-all-damaged",
-                KUBEADM,
-                "no voter that answers",
-                lab -> crash(lab, BAD_DATABASE, 0, 1, 2))
-            .losingChanges(),
-        Outage.of(
-            "kubeadm-logs-damaged",
-            KUBEADM,
-            "--database-copy",
-            lab -> crash(lab, BAD_LOG, 0, 1, 2)),
-        Outage.of("kubeadm-mistake", KUBEADM, "healthy", lab -> {})
-            .mendedBy(Outages::rewind)
-            .losingChanges(),
-        Outage.of(
-            "kubeadm-expired", KUBEADM, "recover renew", lab -> lab.whileStopped(EXPIRE, 0, 1, 2)),
-        Outage.of(
-            "kubeadm-runtime-down",
-            KUBEADM,
-            "containerd does not run",
-            lab -> {
-              lab.stop(1);
-              lab.on("systemctl stop containerd", 1);
-            }),
-        Outage.of("kubeadm-reinstalled", KUBEADM, "not installed", Outages::reinstall)
-            .seenFrom("site.yaml"),
-        Outage.of(
-                "kubeadm-single-damaged",
-                KUBEADM_ALONE,
-                "database damaged",
-                lab -> crash(lab, BAD_DATABASE, 0))
-            .losingChanges(),
-        Outage.of(
-            "kubeadm-single-expired",
-            KUBEADM_ALONE,
-            "recover renew",
-            lab -> lab.whileStopped(EXPIRE, 0)),
-        Outage.of(
-            "kubeadm-webhook",
-            KUBEADM_ALONE,
-            "policy.example.com",
-            lab ->
-                lab.on(
-                    "kubectl --kubeconfig /etc/kubernetes/admin.conf create -f - <<END\n"
-                        + WEBHOOK
-                        + "END",
-                    0)),
-        Outage.of(
-            "kubeadm-manifest-copy",
-            KUBEADM_ALONE,
-            "etcd.yaml.bak",
-            lab -> lab.on("cp %1$s/etcd.yaml %1$s/etcd.yaml.bak".formatted(MANIFESTS), 0)),
-        Outage.of("kubeadm-emptied", KUBEADM_ALONE, "founded a new cluster", Outages::foundAnew)
-            .losingChanges());
-  }
-
-  private static void crash(OutageLab lab, String damage, int... masters) {
+  static void crash(OutageLab lab, String damage, int... masters) {
     lab.whileStopped(damage, masters);
     lab.awaitOn(CRASHED, masters);
   }
 
-  private static void rewind(OutageLab lab) {
+  static void rewind(OutageLab lab) {
     lab.recover("rewind master-0 --snapshot " + OutageLab.SNAPSHOT);
   }
 
@@ -342,27 +233,5 @@ rm -r old new
     lab.on("sed -i /QUOTA/d /etc/etcd/etcd.env; systemctl restart etcd", 0);
     lab.etcdctl("master-0")
         .run("member", "add", fresh.name(), "--peer-urls", "https://" + fresh.address() + ":2380");
-  }
-
-  private static void reinstall(OutageLab lab) {
-    lab.recover("init master-0 -o site.yaml");
-    OutageLab.require(lab.type("echo \"" + JOIN + "\" >> site.yaml"));
-    lab.stop(2);
-    lab.on(
-        "kubeadm reset --force --skip-phases=remove-etcd-member; rm -rf /var/lib/etcd/* /var/lib/cluster-recovery",
-        2);
-  }
-
-  private static void foundAnew(OutageLab lab) {
-    lab.whileStopped("mv %s /var/lib/etcd-member.bak".formatted(MEMBER), 0);
-    lab.await(
-        "an empty cluster",
-        () -> {
-          if (lab.etcdctl("master-0")
-              .run("get", "/registry/namespaces/kube-system", "--keys-only")
-              .isBlank()) {
-            throw new IllegalStateException("the API server has written nothing yet");
-          }
-        });
   }
 }

@@ -22,7 +22,7 @@ class ExternalEtcdIT {
       throws IOException {
     System.setProperty("launch.root", Checkout.file("").toString());
     PrintStream screen = System.out;
-    try (OutageLab lab = new OutageLab(Outage.Kind.SYSTEMD, reports, screen)) {
+    try (OutageLab lab = new OutageLab(SystemdOutages.THREE_MASTERS, reports, screen)) {
       separate(lab);
       lab.await("a write", () -> lab.kubectl("master-2", "create", "configmap", "before-outage"));
       lab.awaitOn("grep -qa before-outage /var/lib/etcd/member/snap/db", 0);

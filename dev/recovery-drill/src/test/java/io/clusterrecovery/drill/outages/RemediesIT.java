@@ -41,7 +41,7 @@ class RemediesIT {
   @BeforeAll
   static void boot(@TempDir Path reports) throws IOException {
     System.setProperty("launch.root", Checkout.file("").toString());
-    lab = new OutageLab(Outage.Kind.ETCD, reports, System.out);
+    lab = new OutageLab(Outages.ETCD, reports, System.out);
   }
 
   @AfterAll

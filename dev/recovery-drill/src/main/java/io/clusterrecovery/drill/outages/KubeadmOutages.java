@@ -1,0 +1,143 @@
+package io.clusterrecovery.drill.outages;
+
+import static io.clusterrecovery.drill.outages.Outages.BAD_DATABASE;
+import static io.clusterrecovery.drill.outages.Outages.BAD_LOG;
+import static io.clusterrecovery.drill.outages.Outages.MEMBER;
+import static io.clusterrecovery.drill.outages.Outages.crash;
+
+import java.util.List;
+
+/** The outages of a control plane that kubeadm has made. */
+public final class KubeadmOutages {
+  private static final Outage.Kind THREE_MASTERS =
+      new Outage.Kind(3, lab -> lab.kubeadm(true), true, true);
+  private static final Outage.Kind ONE_MASTER =
+      new Outage.Kind(1, lab -> lab.kubeadm(true).aws(false), true, true);
+  private static final String MANIFESTS = "/etc/kubernetes/manifests";
+
+  /** The same certificates, which ended yesterday. */
+  private static final String EXPIRE =
+      """
+      set -e
+      cd /etc/kubernetes/pki
+      expire() {
+        openssl x509 -in "$1" -x509toreq -copy_extensions copy -key "$2" |
+          openssl x509 -req -copy_extensions copy -CA "$3.crt" -CAkey "$3.key" -days -1 -out /tmp/old
+      }
+      for name in etcd/server etcd/peer apiserver-etcd-client; do
+        expire $name.crt $name.key etcd/ca && cat /tmp/old > $name.crt
+      done
+      expire apiserver.crt apiserver.key ca && cat /tmp/old > apiserver.crt
+      kubelet=/var/lib/kubelet/pki/kubelet-client-current.pem
+      expire $kubelet $kubelet ca && openssl pkey -in $kubelet >> /tmp/old && cat /tmp/old > $kubelet
+      """;
+
+  private static final String WEBHOOK =
+      """
+      apiVersion: admissionregistration.k8s.io/v1
+      kind: ValidatingWebhookConfiguration
+      metadata: {name: policy}
+      webhooks:
+      - name: policy.example.com
+        admissionReviewVersions: [v1]
+        sideEffects: None
+        failurePolicy: Fail
+        clientConfig: {service: {namespace: default, name: policy}}
+        rules: [{apiGroups: ['*'], apiVersions: ['*'], operations: [CREATE, UPDATE], resources: ['*']}]
+      """;
+
+  /** What a host of the lab needs to join that ordinary ones do not. */
+  private static final String JOIN =
+      "kubeadm: {join: {skipPhases: [preflight], nodeRegistration: {kubeletExtraArgs: [{name: node-ip, value: \\\"{address}\\\"}]}}}";
+
+  private KubeadmOutages() {}
+
+  /** {@return the outages, in the order in which they run} */
+  public static List<Outage> all() {
+    return List.of(
+        Outage.of(
+            "kubeadm-one-damaged",
+            THREE_MASTERS,
+            "crashing +database damaged",
+            lab -> crash(lab, BAD_DATABASE, 2)),
+        Outage.of(
+                "kubeadm-all-damaged",
+                THREE_MASTERS,
+                "no voter that answers",
+                lab -> crash(lab, BAD_DATABASE, 0, 1, 2))
+            .losingChanges(),
+        Outage.of(
+            "kubeadm-logs-damaged",
+            THREE_MASTERS,
+            "--database-copy",
+            lab -> crash(lab, BAD_LOG, 0, 1, 2)),
+        Outage.of("kubeadm-mistake", THREE_MASTERS, "healthy", lab -> {})
+            .mendedBy(Outages::rewind)
+            .losingChanges(),
+        Outage.of(
+            "kubeadm-expired",
+            THREE_MASTERS,
+            "recover renew",
+            lab -> lab.whileStopped(EXPIRE, 0, 1, 2)),
+        Outage.of(
+            "kubeadm-runtime-down",
+            THREE_MASTERS,
+            "containerd does not run",
+            lab -> {
+              lab.stop(1);
+              lab.on("systemctl stop containerd", 1);
+            }),
+        Outage.of("kubeadm-reinstalled", THREE_MASTERS, "not installed", KubeadmOutages::reinstall)
+            .seenFrom("site.yaml"),
+        Outage.of(
+                "kubeadm-single-damaged",
+                ONE_MASTER,
+                "database damaged",
+                lab -> crash(lab, BAD_DATABASE, 0))
+            .losingChanges(),
+        Outage.of(
+            "kubeadm-single-expired",
+            ONE_MASTER,
+            "recover renew",
+            lab -> lab.whileStopped(EXPIRE, 0)),
+        Outage.of(
+            "kubeadm-webhook",
+            ONE_MASTER,
+            "policy.example.com",
+            lab ->
+                lab.on(
+                    "kubectl --kubeconfig /etc/kubernetes/admin.conf create -f - <<END\n"
+                        + WEBHOOK
+                        + "END",
+                    0)),
+        Outage.of(
+            "kubeadm-manifest-copy",
+            ONE_MASTER,
+            "etcd.yaml.bak",
+            lab -> lab.on("cp %1$s/etcd.yaml %1$s/etcd.yaml.bak".formatted(MANIFESTS), 0)),
+        Outage.of("kubeadm-emptied", ONE_MASTER, "founded a new cluster", KubeadmOutages::foundAnew)
+            .losingChanges());
+  }
+
+  private static void reinstall(OutageLab lab) {
+    lab.recover("init master-0 -o site.yaml");
+    OutageLab.require(lab.type("echo \"" + JOIN + "\" >> site.yaml"));
+    lab.stop(2);
+    lab.on(
+        "kubeadm reset --force --skip-phases=remove-etcd-member; rm -rf /var/lib/etcd/* /var/lib/cluster-recovery",
+        2);
+  }
+
+  private static void foundAnew(OutageLab lab) {
+    lab.whileStopped("mv %s /var/lib/etcd-member.bak".formatted(MEMBER), 0);
+    lab.await(
+        "an empty cluster",
+        () -> {
+          if (lab.etcdctl("master-0")
+              .run("get", "/registry/namespaces/kube-system", "--keys-only")
+              .isBlank()) {
+            throw new IllegalStateException("the API server has written nothing yet");
+          }
+        });
+  }
+}

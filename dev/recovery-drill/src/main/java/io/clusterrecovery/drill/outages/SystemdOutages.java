@@ -1,0 +1,27 @@
+package io.clusterrecovery.drill.outages;
+
+import static io.clusterrecovery.drill.outages.Outages.BAD_DATABASE;
+import static io.clusterrecovery.drill.outages.Outages.crash;
+
+import java.util.List;
+
+/** The outages of a control plane whose programs are units of systemd. */
+public final class SystemdOutages {
+  static final Outage.Kind THREE_MASTERS =
+      new Outage.Kind(3, lab -> lab.kubernetes(true), true, false);
+
+  private SystemdOutages() {}
+
+  /** {@return the outages, in the order in which they run} */
+  public static List<Outage> all() {
+    return List.of(
+        Outage.of(
+            "systemd-two-damaged",
+            THREE_MASTERS,
+            "--own-data",
+            lab -> crash(lab, BAD_DATABASE, 1, 2)),
+        Outage.of("systemd-mistake", THREE_MASTERS, "healthy", lab -> {})
+            .mendedBy(Outages::rewind)
+            .losingChanges());
+  }
+}
