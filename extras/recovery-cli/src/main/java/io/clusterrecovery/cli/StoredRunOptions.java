@@ -1,6 +1,5 @@
 package io.clusterrecovery.cli;
 
-
 import java.io.IOException;
 import picocli.CommandLine.Parameters;
 

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.platform;
 
-
 import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
