@@ -103,7 +103,7 @@ class RemediesIT {
   void run_majorityHasSoundData_isRefusedAndAStartHelps() {
     lab.stop(0, 1, 2);
 
-    assertRefused("run master-0 --survivor master-0" + SNAPSHOT, "sound data");
+    assertRefused("run master-0 --survivor master-0" + SNAPSHOT, "without known damage");
 
     lab.start(0, 1, 2);
     lab.await("quorum", () -> etcdctl("get", "state"));

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.HostState;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
@@ -16,6 +17,7 @@ import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -89,6 +91,18 @@ class DiagnosisRulesTest {
     assertThat(decide(look("a", "stopped"), alone, look("c", "silent")).advice().get(0).text())
         .contains("forced a new cluster without a")
         .doesNotContain("loses nothing");
+  }
+
+  @Test
+  void skew_beyondTheLimitAndTheUncertainty_isACauseOnTheHostThatIsOff() {
+    HostState.ClockReading right = new HostState.ClockReading(Duration.ZERO, Duration.ofSeconds(1));
+
+    assertThat(ClusterObserver.skew("a", right, "b", behindBy(7))).isEmpty();
+    assertThat(ClusterObserver.skew("a", right, "b", behindBy(8)).map(Cause::host)).hasValue("b");
+  }
+
+  private static HostState.ClockReading behindBy(int seconds) {
+    return new HostState.ClockReading(Duration.ofSeconds(-seconds), Duration.ofSeconds(1));
   }
 
   private static EtcdDiagnosis decide(MemberLook... looks) {
