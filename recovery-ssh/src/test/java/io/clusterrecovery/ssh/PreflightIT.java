@@ -113,6 +113,12 @@ class PreflightIT {
   /** On the other host: a clock that is ahead, places with no room, an old certificate. */
   private void prepareProblems() {
     other.write("/etc/kubernetes/pki/apiserver.crt", EXPIRED.getBytes(UTF_8), "0644");
+    // Nothing names this copy, so it is no problem.
+    other.write("/etc/kubernetes/pki/backup/apiserver.crt", EXPIRED.getBytes(UTF_8), "0644");
+    other.write(
+        "/etc/kubernetes/apiserver.env",
+        "ARGS=--tls-cert-file=/etc/kubernetes/pki/apiserver.crt\n".getBytes(UTF_8),
+        "0644");
     other
         .script(
             """

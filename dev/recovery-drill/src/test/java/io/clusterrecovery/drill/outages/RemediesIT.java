@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Remedies that are refused or killed, on three hosts with etcd. Each test must end with all three
  * healthy.
  */
-// Takes about 220 s: the command runs about 25 times.
+// Takes about 280 s: the command runs about 25 times.
 class RemediesIT {
   private static final String SNAPSHOT = " --snapshot " + OutageLab.SNAPSHOT;
   private static final String DROP_IN = "/etc/systemd/system/etcd.service.d";

@@ -95,12 +95,14 @@ class KubeadmStaticPodsIT {
 
   @Test
   @Order(2)
-  void restore_hostWithoutATool_isRefused() throws Exception {
+  void plan_hostWithoutATool_takesItFromTheImage() throws Exception {
     QuorumRestorerBuilder nobodyVouched = fromSnapshot();
     survivor.loseQuorum();
 
     assertRefused(nobodyVouched, Code.QUORUM_UNKNOWN);
-    assertRefused(survivor.restorer(survivor.ssh(), KubeadmStaticPods.ofHost()), Code.TOOL_MISSING);
+    assertThat(
+            survivor.restorer(survivor.ssh(), KubeadmStaticPods.ofHost()).build().plan().refusals())
+        .isEmpty();
   }
 
   @Test
