@@ -6,6 +6,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.HostScripts;
@@ -129,6 +130,13 @@ public record EtcdProcesses(
   /** {@return whether an etcd runs on the directory that was asked for, or may do so} */
   public boolean mayHaveDataOpen() {
     return !failure.isEmpty() || logs.stream().anyMatch(OpenLog::inData);
+  }
+
+  /** {@return whether a member may run: on that directory, on another one, or at its peer port} */
+  public boolean mayRun(EtcdMember member) {
+    return mayHaveDataOpen()
+        || logs.stream().anyMatch(log -> log.memberId().equals(member.id()))
+        || member.peerUrls().stream().anyMatch(this::mayUse);
   }
 
   /** Whether an etcd of any cluster runs in the host's own network. */

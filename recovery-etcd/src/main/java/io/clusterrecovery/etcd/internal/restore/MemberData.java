@@ -120,6 +120,8 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
     }
     return checks.entrySet().stream()
         .filter(check -> check.getValue().data().isBroken())
+        // An empty directory does not show where a member that may run has its data.
+        .filter(check -> check.getValue().data() != Data.NONE || !member.host().mayRun())
         .filter(
             check ->
                 seen.named(check.getKey())
@@ -127,7 +129,9 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
                     .isPresent())
         .filter(
             check ->
-                !mayRun(settings.memberHosts().getOrDefault(check.getKey(), settings.survivor())))
+                !mayRun(
+                    settings.memberHosts().getOrDefault(check.getKey(), settings.survivor()),
+                    member.member()))
         .map(check -> check.getValue().data())
         .map(
             data ->
@@ -140,12 +144,12 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
     return member.host().hasMember() && StoredMembers.succeeds(member.member(), old.member());
   }
 
-  private boolean mayRun(RemoteHost host) {
+  private boolean mayRun(RemoteHost host, EtcdMember member) {
     try {
       return settings
           .method()
           .dataDirectory(host)
-          .map(directory -> DataCheck.isOpen(host, directory))
+          .map(directory -> DataCheck.staysRunning(host, directory, member))
           .orElse(true);
     } catch (RecoveryException e) {
       return true;

@@ -5,6 +5,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
@@ -113,6 +114,12 @@ public record DataCheck(
   public static boolean isOpen(RemoteHost host, String directory) {
     return IntStream.range(0, LOOKS)
         .allMatch(look -> EtcdProcesses.at(host, Optional.of(directory)).mayHaveDataOpen());
+  }
+
+  /** {@return whether a member stays running on a host, also with data in another directory} */
+  public static boolean staysRunning(RemoteHost host, String directory, EtcdMember member) {
+    return IntStream.range(0, LOOKS)
+        .allMatch(look -> EtcdProcesses.at(host, Optional.of(directory)).mayRun(member));
   }
 
   private static DataCheck ofRunning(RemoteHost host, String directory) {
