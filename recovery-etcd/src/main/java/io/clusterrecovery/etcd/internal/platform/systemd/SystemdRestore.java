@@ -110,7 +110,9 @@ public final class SystemdRestore implements Restoration {
     run.change(
         starting(),
         () -> {
-          UnitFence.lift(host, unit);
+          if (host.read(UnitFence.dropIn(unit)).isPresent()) {
+            UnitFence.lift(host, unit);
+          }
           startBlock.start();
         });
   }
