@@ -35,9 +35,10 @@ import org.jspecify.annotations.Nullable;
  *       writable.
  *   <li>A missing tool of {@link Builder#needs} is a problem. Other tools are only listed.
  *   <li>An expired certificate is a problem, measured by the clock of its host. In the usual
- *       places, one that no setting on the host names is only a warning. A certificate that expires
- *       within {@link Builder#certificatesFor} is a warning. In a bundle of authorities, only the
- *       certificate that is valid longest counts.
+ *       places, one that the recovery does not need is only a warning: one that no setting on the
+ *       host names, and on OpenShift 4.4 and later every one but etcd's own. A certificate that
+ *       expires within {@link Builder#certificatesFor} is a warning. In a bundle of authorities,
+ *       only the certificate that is valid longest counts.
  * </ol>
  *
  * <p>Changes nothing, and is safe to run at any time. As a {@link RecoveryStep} it refuses if there
@@ -93,7 +94,7 @@ public final class Preflight implements RecoveryStep<PreflightReport> {
    * @throws RefusedException if the calling thread is interrupted
    */
   public PreflightReport check() {
-    return look(RunContext.standalone());
+    return look(RunContext.standalone()).report();
   }
 
   @Override
@@ -103,16 +104,18 @@ public final class Preflight implements RecoveryStep<PreflightReport> {
 
   @Override
   public Prepared<PreflightReport> prepare(RunContext run) {
-    PreflightReport report = look(run);
+    PreflightRules.Verdict verdict = look(run);
+    PreflightReport report = verdict.report();
     Plan.Builder plan = Plan.of(operation(), fleet.toString());
     report.hosts().values().forEach(h -> h.facts().forEach(f -> plan.fact(f.name(), f.value())));
     report.problems().forEach(plan::refuse);
-    report.warnings().forEach(plan::note);
+    verdict.shown().forEach(plan::warn);
+    report.warnings().stream().filter(w -> !verdict.shown().contains(w)).forEach(plan::note);
     report.hosts().values().forEach(h -> h.notes().forEach(plan::note));
     return new Prepared<>(plan.build(), context -> report);
   }
 
-  private PreflightReport look(RunContext run) {
+  private PreflightRules.Verdict look(RunContext run) {
     PreflightScript script = new PreflightScript(wants, certificates, run.clock());
     Map<String, RemoteHost> hosts = new ConcurrentHashMap<>();
     FleetResult<HostState> seen =
@@ -123,11 +126,14 @@ public final class Preflight implements RecoveryStep<PreflightReport> {
               return script.look(host);
             });
     boolean named = !certificates.equals(PreflightScript.USUAL_PLACES);
-    return PreflightRules.report(
+    return PreflightRules.judge(
         seen,
         wants,
         run.clock().now(),
-        (host, path) -> named || CertificateUse.isPossible(requireNonNull(hosts.get(host)), path));
+        (host, path) ->
+            named
+                ? CertificateUse.NEEDED
+                : CertificateUse.of(requireNonNull(hosts.get(host)), path));
   }
 
   @Override

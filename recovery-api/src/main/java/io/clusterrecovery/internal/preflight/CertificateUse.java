@@ -4,20 +4,31 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.HostScripts;
 
-/** Tells certificates that the control plane uses from others in the same folders. */
-public final class CertificateUse {
+/** Whether a recovery needs a certificate that is in one of the usual places. */
+public enum CertificateUse {
+  /** The control plane does not start without it. */
+  NEEDED,
+  /** No program uses it, or none that the recovery depends on. */
+  NOT_NEEDED,
+  /** OpenShift issues it again when etcd and the API server run. */
+  RENEWED_BY_OPENSHIFT,
+  /** OpenShift's kubelet runs the static pods without it, and asks for a new one. */
+  REQUESTED_BY_KUBELET;
+
   private static final String SCRIPT =
       HostScripts.load(CertificateUse.class, "certificate-in-use.sh");
-  private static final int UNUSED = 3;
 
-  private CertificateUse() {}
-
-  /** {@return whether a certificate may be in use; also if the host does not tell} */
-  public static boolean isPossible(RemoteHost host, String path) {
+  /** {@return the use of a certificate on a host; {@link #NEEDED} if the host does not tell} */
+  public static CertificateUse of(RemoteHost host, String path) {
     try {
-      return host.run(HostScripts.sh(SCRIPT, path).asRoot()).exitStatus() != UNUSED;
+      return switch (host.run(HostScripts.sh(SCRIPT, path).asRoot()).exitStatus()) {
+        case 3 -> NOT_NEEDED;
+        case 4 -> RENEWED_BY_OPENSHIFT;
+        case 5 -> REQUESTED_BY_KUBELET;
+        default -> NEEDED;
+      };
     } catch (RecoveryException e) {
-      return true;
+      return NEEDED;
     }
   }
 }

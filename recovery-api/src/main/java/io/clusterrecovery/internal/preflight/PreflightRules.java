@@ -9,17 +9,22 @@ import io.clusterrecovery.internal.shared.Certificates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /** Decides what of the hosts' states stands in the way of a recovery. */
 public final class PreflightRules {
+  private static final int PATHS_SHOWN = 3;
+
   private final PreflightWants wants;
   private final Instant now;
   private final List<Refusal> problems = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private final List<String> invalid = new ArrayList<>();
 
   private PreflightRules(PreflightWants wants, Instant now) {
     this.wants = wants;
@@ -33,19 +38,26 @@ public final class PreflightRules {
    */
   public static PreflightReport report(
       FleetResult<HostState> seen, PreflightWants wants, Instant now) {
-    return report(seen, wants, now, (host, path) -> true);
+    return judge(seen, wants, now, (host, path) -> CertificateUse.NEEDED).report();
   }
 
   /**
-   * Likewise.
+   * What the rules have decided.
    *
-   * @param inUse tells by host and path whether a program uses a certificate; others only warn
+   * @param shown the report's warnings that a plan prints; the text of the others changes with time
    */
-  public static PreflightReport report(
+  public record Verdict(PreflightReport report, List<String> shown) {}
+
+  /**
+   * Decides, and only warns of invalid certificates that the recovery does not need.
+   *
+   * @param use tells the use of a certificate by host and path
+   */
+  public static Verdict judge(
       FleetResult<HostState> seen,
       PreflightWants wants,
       Instant now,
-      BiPredicate<String, String> inUse) {
+      BiFunction<String, String, CertificateUse> use) {
     PreflightRules rules = new PreflightRules(wants, now);
     Map<String, HostState> hosts = seen.results();
     rules.problems.addAll(seen.refusals());
@@ -55,11 +67,12 @@ public final class PreflightRules {
     for (HostState host : hosts.values()) {
       host.room().forEach((path, room) -> rules.judgeRoom(host.host(), path, room));
       rules.judgeTools(host);
-      host.certificates().forEach(c -> rules.judgeCertificate(host, c, inUse));
+      rules.judgeCertificates(host, use);
       host.unread()
           .forEach(f -> rules.warnings.add(host.host() + ", certificates not checked: " + f + "."));
     }
-    return new PreflightReport(hosts, rules.problems, rules.warnings);
+    rules.warnings.addAll(rules.invalid);
+    return new Verdict(new PreflightReport(hosts, rules.problems, rules.warnings), rules.invalid);
   }
 
   private void judgeRoom(String host, String path, HostState.Room room) {
@@ -90,18 +103,47 @@ public final class PreflightRules {
     }
   }
 
-  private void judgeCertificate(
-      HostState host, HostState.CertificateSpan certificate, BiPredicate<String, String> inUse) {
+  private void judgeCertificates(HostState host, BiFunction<String, String, CertificateUse> use) {
     Instant there = now.plus(host.clock().ahead());
+    Map<CertificateUse, List<String>> unneeded = new EnumMap<>(CertificateUse.class);
+    for (HostState.CertificateSpan each : host.certificates()) {
+      boolean valid = !each.until().isBefore(there) && !each.from().isAfter(there);
+      CertificateUse its = valid ? CertificateUse.NEEDED : use.apply(host.host(), each.path());
+      if (its == CertificateUse.NEEDED) {
+        judgeCertificate(host, each, there);
+      } else {
+        unneeded.computeIfAbsent(its, key -> new ArrayList<>()).add(each.path());
+      }
+    }
+    unneeded.forEach(
+        (its, paths) ->
+            invalid.add(
+                "%s has certificates that are not valid now: %s. %s"
+                    .formatted(host.host(), listed(paths), consequence(its))));
+  }
+
+  private static String listed(List<String> paths) {
+    String first = paths.stream().sorted().limit(PATHS_SHOWN).collect(Collectors.joining(", "));
+    return paths.size() <= PATHS_SHOWN
+        ? first
+        : "%s and %s more".formatted(first, paths.size() - PATHS_SHOWN);
+  }
+
+  private static String consequence(CertificateUse use) {
+    return switch (use) {
+      case RENEWED_BY_OPENSHIFT -> "OpenShift renews them when etcd and the API server run again.";
+      case REQUESTED_BY_KUBELET ->
+          "The restore does not need them, but the node stays NotReady without them, and the later steps wait for it. When the API answers, approve this node's requests: 'oc get csr', then 'oc adm certificate approve NAME'.";
+      default -> "The recovery does not need them.";
+    };
+  }
+
+  private void judgeCertificate(
+      HostState host, HostState.CertificateSpan certificate, Instant there) {
     String which =
         "%s: the certificate %s (%s)"
             .formatted(host.host(), certificate.path(), certificate.subject());
-    boolean valid = !certificate.until().isBefore(there) && !certificate.from().isAfter(there);
-    if (!valid && !inUse.test(host.host(), certificate.path())) {
-      warnings.add(
-          "%s is not valid now. No setting on that host names it, so the recovery goes on."
-              .formatted(which));
-    } else if (certificate.until().isBefore(there)) {
+    if (certificate.until().isBefore(there)) {
       refuse(
           Code.CERTIFICATE_EXPIRED,
           "%s expired at %s.".formatted(which, certificate.until()),
