@@ -23,13 +23,13 @@ interface AcceptedPlan {
     return (step, now) -> Optional.empty();
   }
 
-  /** Steps may look, but change nothing. */
-  static AcceptedPlan nothing() {
+  /** Steps may look, but only these may change something. */
+  static AcceptedPlan only(Set<String> steps) {
     return (step, now) -> {
       String found =
           "Step '%s' would now make changes: %s."
               .formatted(step, RecoveryException.listed(now.changes()));
-      return now.changes().isEmpty()
+      return now.changes().isEmpty() || steps.contains(step)
           ? Optional.empty()
           : Optional.of(new Refusal(Code.RUN_ENDED, found, ResumeRules.NEXT));
     };

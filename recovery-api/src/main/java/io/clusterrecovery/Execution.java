@@ -13,15 +13,23 @@ import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.report.ReportCollector;
 import io.clusterrecovery.internal.report.TimeLedger;
+import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt at a run of a runbook. */
 final class Execution {
   private static final Duration NO_LIMIT = Duration.ofDays(365);
+
+  /** How much of the run's time is kept for the steps after one that may fail, at most. */
+  private static final Duration RESERVE = Duration.ofMinutes(10);
+
+  private static final String NOT_DONE = "The optional step '%s' is not done. ";
 
   private final String name;
   private final List<RunbookStep<?>> steps;
@@ -103,7 +111,7 @@ final class Execution {
     List<String> left = collector.unfinished();
     if (failure != null && failure.code() == Code.QUORUM_IS_THERE && collector.hasChanges()) {
       tasks.add("Check whether etcd has quorum. If so, roll this run back.");
-    } else if (!left.isEmpty() && collector.hasChanges()) {
+    } else if (failure != null && !left.isEmpty() && collector.hasChanges()) {
       tasks.add(
           "Correct the cause, then %s. These steps are not done: %s."
               .formatted(
@@ -128,13 +136,59 @@ final class Execution {
   }
 
   private @Nullable RecoveryException runSteps(RunSettings run) {
+    RecoveryException first = null;
     for (RunbookStep<?> step : steps) {
-      RecoveryException failure = runStep(step, run);
-      if (failure != null) {
+      RecoveryException failure = runStep(step, withTimeFor(step, run));
+      OnFailure effect = failure == null ? step.onFailure() : step.onFailure().with(failure.code());
+      if (effect == OnFailure.LEAVE_TASK) {
+        failure = leaveTask(step.ref().name(), failure, run);
+        effect = OnFailure.STOP;
+      }
+      if (failure != null && effect == OnFailure.STOP) {
+        Optional.ofNullable(first).ifPresent(failure::addSuppressed);
         return failure;
       }
+      if (failure != null) {
+        tell(run, "%s The run goes on, and fails at its end.".formatted(failure.found()));
+        first = first == null ? failure : first;
+      }
     }
-    return null;
+    return first;
+  }
+
+  private RunSettings withTimeFor(RunbookStep<?> step, RunSettings run) {
+    Duration reserve = Collections.min(List.of(RESERVE, settings.deadline.dividedBy(10)));
+    return step.onFailure() == OnFailure.STOP ? run : run.until(run.deadline().earlierBy(reserve));
+  }
+
+  /**
+   * Makes the failure of an optional step its task, in place of that of an earlier attempt.
+   *
+   * @return the failure of the journal, if any
+   */
+  private @Nullable RecoveryException leaveTask(
+      String step, @Nullable RecoveryException failure, RunSettings run) {
+    String start = NOT_DONE.formatted(step);
+    return written(
+        () -> {
+          run.tasks().open().stream()
+              .filter(task -> task.startsWith(start))
+              .forEach(run.tasks()::resolve);
+          if (failure != null) {
+            tell(run, start + failure.found());
+            String again =
+                settings.journalName() == null ? "" : " A resume of the run repeats the step.";
+            run.tasks().add(name, start + told(failure) + " " + failure.next() + again);
+          }
+        },
+        null);
+  }
+
+  private static String told(RecoveryException failure) {
+    return failure instanceof TimedOutException late
+        ? "It waited %s for: %s. Last seen: %s."
+            .formatted(Durations.words(late.limit()), late.waitingFor(), late.found())
+        : failure.found();
   }
 
   private @Nullable RecoveryException runStep(RunbookStep<?> step, RunSettings run) {

@@ -20,7 +20,7 @@ import static java.util.Objects.requireNonNull;
  *   <li>Approves certificate requests, waits for the nodes, corrects DNS and the load balancer, and
  *       grows etcd to all members, in the {@link RecoveryOrder} that the platform needs.
  *   <li>Redeploys operators, cleans up after the restore, and takes a fresh snapshot of the
- *       recovered etcd.
+ *       recovered etcd. The snapshot is taken even if the other two fail.
  * </ol>
  *
  * <p>Only the restore is required. Parts that are not set are left out. This class itself runs

@@ -152,12 +152,18 @@ public final class LostMastersRecoveryBuilder<R> {
     return part(RecoveryPart.GROWTH, step);
   }
 
-  /** Sets the step that makes operators redeploy the components that depend on etcd's members. */
+  /**
+   * Sets the step that makes operators redeploy the components that depend on etcd's members. If
+   * the step fails, the run still takes the fresh snapshot before it fails.
+   */
   public LostMastersRecoveryBuilder<R> operators(Function<Recovered<R>, RecoveryStep<?>> step) {
     return part(RecoveryPart.OPERATORS, step);
   }
 
-  /** Sets the step that cleans up after the restore and checks the cluster. */
+  /**
+   * Sets the step that cleans up after the restore and checks the cluster. The step is {@linkplain
+   * #optionallyAfter optional}.
+   */
   public LostMastersRecoveryBuilder<R> cleaning(Function<Recovered<R>, RecoveryStep<?>> step) {
     return part(RecoveryPart.CLEANING, step);
   }
@@ -176,8 +182,21 @@ public final class LostMastersRecoveryBuilder<R> {
    */
   public LostMastersRecoveryBuilder<R> after(
       RecoveryPart part, String name, Function<Recovered<R>, RecoveryStep<?>> step) {
-    requireNonNull(step, "step");
-    extras.computeIfAbsent(part, p -> new ArrayList<>()).add(new Extra<>(name, step));
+    return extra(part, new Extra<>(name, requireNonNull(step, "step"), OnFailure.STOP));
+  }
+
+  /**
+   * Adds a step that the control plane does not need, as {@link #after} does. If the step fails,
+   * the run goes on and can succeed: the failure is listed in {@link Report#remaining()}, and a
+   * resume repeats the step.
+   */
+  public LostMastersRecoveryBuilder<R> optionallyAfter(
+      RecoveryPart part, String name, Function<Recovered<R>, RecoveryStep<?>> step) {
+    return extra(part, new Extra<>(name, requireNonNull(step, "step"), OnFailure.LEAVE_TASK));
+  }
+
+  private LostMastersRecoveryBuilder<R> extra(RecoveryPart part, Extra<R> extra) {
+    extras.computeIfAbsent(part, p -> new ArrayList<>()).add(extra);
     return this;
   }
 

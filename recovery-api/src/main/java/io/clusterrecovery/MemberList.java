@@ -2,8 +2,10 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -34,11 +36,18 @@ public interface MemberList {
       peerUrls = List.copyOf(peerUrls);
     }
 
-    /** {@return whether this is the member of that master, by its address} */
+    /** {@return whether this is the member of that master, by any of its addresses} */
     public boolean isOn(Master master) {
       return peerUrls.stream()
           .map(url -> String.valueOf(url.getHost()).replaceAll("[\\[\\]]", ""))
-          .anyMatch(master.address()::equals);
+          .anyMatch(host -> master.addresses().stream().anyMatch(own -> isSame(own, host)));
+    }
+
+    private static boolean isSame(String one, String other) {
+      return one.equalsIgnoreCase(other)
+          || IpAddresses.parse(one)
+              .filter(ip -> IpAddresses.parse(other).equals(Optional.of(ip)))
+              .isPresent();
     }
 
     @Override

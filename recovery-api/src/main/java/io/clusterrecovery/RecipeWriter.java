@@ -78,6 +78,7 @@ final class RecipeWriter<R> {
     if (chains.any()) {
       book.step(RecoveryChains.TITLE, results -> chains.step(recovered(results)));
     }
+    chains.optional().forEach(this::add);
   }
 
   private void oneByOne() {
@@ -113,23 +114,25 @@ final class RecipeWriter<R> {
     Function<Recovered<R>, RecoveryStep<?>> step = recovery.parts().get(part);
     if (step != null) {
       Set<String> scope = OF_ONE.contains(part) ? Set.copyOf(recovery.masters().names()) : Set.of();
-      book.step(part.title(), scope, results -> done(step.apply(recovered(results))));
+      book.step(
+          part.title(), scope, part.onFailure(), results -> done(step.apply(recovered(results))));
     }
   }
 
   private void partOf(String name, RecoveryPart part) {
     Function<Recovered<R>, RecoveryStep<?>> step = recovery.parts().get(part);
     if (step != null) {
-      add(part.title(), name, step);
+      add(new Extra<>(part.title(), step, part.onFailure()), name);
     }
-    extrasOf(part).forEach(extra -> add(extra.name(), name, extra.step()));
+    extrasOf(part).forEach(extra -> add(extra, name));
   }
 
-  private void add(String title, String name, Function<Recovered<R>, RecoveryStep<?>> step) {
+  private void add(Extra<R> step, String name) {
     book.step(
-        title + ": " + name,
+        step.name() + ": " + name,
         Set.of(name),
-        results -> done(step.apply(only(name, recovered(results)))));
+        step.onFailure(),
+        results -> done(step.step().apply(only(name, recovered(results)))));
   }
 
   /**
@@ -149,10 +152,15 @@ final class RecipeWriter<R> {
   }
 
   private void extras(RecoveryPart part) {
-    extrasOf(part)
-        .forEach(
-            extra ->
-                book.step(extra.name(), results -> done(extra.step().apply(recovered(results)))));
+    extrasOf(part).forEach(this::add);
+  }
+
+  private void add(Extra<R> extra) {
+    book.step(
+        extra.name(),
+        Set.of(),
+        extra.onFailure(),
+        results -> done(extra.step().apply(recovered(results))));
   }
 
   private List<Extra<R>> extrasOf(RecoveryPart part) {

@@ -1,9 +1,11 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.RecoverySettings.Extra;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The parts of a recovery that go on at the same time: what one needs of another is in its chain.
@@ -29,6 +31,19 @@ record RecoveryChains<R>(RecoverySettings<R> recovery, boolean withApi) {
             .toList());
   }
 
+  /** {@return the optional steps, which run after the chains, so that they stop none of them} */
+  List<Extra<R>> optional() {
+    return chains().stream()
+        .flatMap(List::stream)
+        .flatMap(part -> extras(part, OnFailure.LEAVE_TASK))
+        .toList();
+  }
+
+  private Stream<Extra<R>> extras(RecoveryPart part, OnFailure kind) {
+    return recovery.extras().getOrDefault(part, List.of()).stream()
+        .filter(extra -> extra.onFailure() == kind);
+  }
+
   private List<List<RecoveryPart>> chains() {
     List<RecoveryPart> nodes = new ArrayList<>();
     if (withApi) {
@@ -40,16 +55,14 @@ record RecoveryChains<R>(RecoverySettings<R> recovery, boolean withApi) {
   }
 
   private boolean isSet(RecoveryPart part) {
-    return recovery.parts().containsKey(part) || recovery.extras().containsKey(part);
+    return recovery.parts().containsKey(part) || extras(part, OnFailure.STOP).findAny().isPresent();
   }
 
   private List<RunbookStep<Boolean>> links(List<RecoveryPart> parts, Recovered<R> found) {
     List<RunbookStep<Boolean>> links = new ArrayList<>();
     for (RecoveryPart part : parts) {
       step(part, found).ifPresent(step -> links.add(link(part.title(), scope(part), step)));
-      recovery
-          .extras()
-          .getOrDefault(part, List.of())
+      extras(part, OnFailure.STOP)
           .forEach(extra -> links.add(link(extra.name(), Set.of(), extra.step().apply(found))));
     }
     return links;

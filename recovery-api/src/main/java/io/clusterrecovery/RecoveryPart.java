@@ -33,6 +33,15 @@ public enum RecoveryPart {
     this.title = title;
   }
 
+  /** Neither operators nor cleaning may prevent the fresh backup. */
+  OnFailure onFailure() {
+    return switch (this) {
+      case OPERATORS -> OnFailure.FINISH_FIRST;
+      case CLEANING -> OnFailure.LEAVE_TASK;
+      default -> OnFailure.STOP;
+    };
+  }
+
   /** {@return the name of the step} */
   public String title() {
     return title;

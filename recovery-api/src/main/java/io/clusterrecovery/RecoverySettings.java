@@ -33,7 +33,7 @@ record RecoverySettings<R>(
     Optional<TargetPool> balancer) {
 
   /** A step of the caller's own. */
-  record Extra<R>(String name, Function<Recovered<R>, RecoveryStep<?>> step) {}
+  record Extra<R>(String name, Function<Recovered<R>, RecoveryStep<?>> step, OnFailure onFailure) {}
 
   /** Where new masters come from. */
   sealed interface NewMasters<R> {

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param runbook the runbook's name
  * @param run the run's id
- * @param outcome {@link Outcome#DONE} if every step succeeded, else how the run ended
+ * @param outcome {@link Outcome#DONE} if every step succeeded that is not optional, else how the
+ *     run ended
  * @param steps all steps in order, including those that were not reached
  * @param waits each wait with its duration and its limit
  * @param forced each safety check that the caller has overridden

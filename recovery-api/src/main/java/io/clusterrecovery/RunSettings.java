@@ -37,6 +37,12 @@ record RunSettings(
         times);
   }
 
+  /** {@return the same with another deadline} */
+  RunSettings until(Deadline end) {
+    return new RunSettings(
+        runId, clock, listener, confirmation, end, memory, locks, decisions, tasks, times);
+  }
+
   /** Records a decision, unless the run has recorded it before. */
   void decided(String step, Decision.Kind kind, String what) {
     decisions

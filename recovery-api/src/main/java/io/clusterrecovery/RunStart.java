@@ -8,7 +8,9 @@ import io.clusterrecovery.internal.shared.Refusals;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Decides from the journal whether a run may begin or go on, and under which accepted plan. */
@@ -50,11 +52,16 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
         throw ended("Run %s was rolled back.".formatted(past.run()), null);
       }
       RunId id = new RunId(past.run());
+      AcceptedPlan accepted = AcceptedPlan.in(past);
       if (past.state() == State.FINISHED) {
-        return verify(id, journal.inMemory());
+        Set<String> failed = failedOptionalSteps(past);
+        if (failed.isEmpty()) {
+          return verify(id, journal.inMemory());
+        }
+        accepted = AcceptedPlan.only(failed);
       }
       journal.append(JournalEntry.Kind.RESUMED, name, id.value());
-      return new Execution(name, steps, settings, AcceptedPlan.in(past))
+      return new Execution(name, steps, settings, accepted)
           .run(id, null, journal, decided(Decision.Kind.RESUMED, "the run"));
     }
   }
@@ -94,6 +101,15 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
     return new RunHistory(read());
   }
 
+  private Set<String> failedOptionalSteps(Attempts past) {
+    List<String> reached = past.steps().stream().map(Report.Step::name).toList();
+    return steps.stream()
+        .filter(step -> step.onFailure() == OnFailure.LEAVE_TASK)
+        .map(step -> step.ref().name())
+        .filter(step -> reached.contains(step) && !past.succeeded().contains(step))
+        .collect(Collectors.toSet());
+  }
+
   private Report runAccepted(
       RunbookPlan plan,
       RunId id,
@@ -124,7 +140,7 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
     looking.journalCopyOn = null;
     looking.undone = null;
     Report report =
-        new Execution(name, steps, looking, AcceptedPlan.nothing())
+        new Execution(name, steps, looking, AcceptedPlan.only(Set.of()))
             .run(id, null, inMemory, decided(Decision.Kind.RESUMED, "the run"));
     RecoveryException failure = report.failure();
     if (failure == null) {

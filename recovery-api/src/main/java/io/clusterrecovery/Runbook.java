@@ -86,9 +86,9 @@ public final class Runbook {
    * makes only the changes that are still missing.
    *
    * <p>An approval covers one plan of one outage. A finished run only looks again, and changes
-   * nothing. The restore refuses if it has succeeded before and would run again, if the masters are
-   * not those of the accepted plan, or if etcd has had quorum since. Use {@link
-   * #resume(RunbookPlan)} in these cases.
+   * nothing, except by optional steps that have failed. The restore refuses if it has succeeded
+   * before and would run again, if the masters are not those of the accepted plan, or if etcd has
+   * had quorum since. Use {@link #resume(RunbookPlan)} in these cases.
    *
    * @return the report of the whole run, with the changes of earlier attempts
    * @throws RefusedException if there is no journal, or it contains no run of this runbook; or with
@@ -346,6 +346,15 @@ public final class Runbook {
         String name, Set<String> scope, Function<Results, RecoveryStep<R>> step) {
       requireNonNull(step, "step");
       return add(new RunbookStep<>(new StepRef<>(name), Set.copyOf(scope), step));
+    }
+
+    /** Adds a step whose result no other step needs. */
+    <R> void step(
+        String name,
+        Set<String> scope,
+        OnFailure onFailure,
+        Function<Results, RecoveryStep<R>> step) {
+      add(new RunbookStep<>(new StepRef<>(name), Set.copyOf(scope), step, onFailure));
     }
 
     /**

@@ -13,7 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param scope null for a step that is built already, empty for one without a declared scope
  */
 record RunbookStep<R>(
-    StepRef<R> ref, @Nullable Set<String> scope, Function<Results, RecoveryStep<R>> build) {
+    StepRef<R> ref,
+    @Nullable Set<String> scope,
+    Function<Results, RecoveryStep<R>> build,
+    OnFailure onFailure) {
+
+  RunbookStep(
+      StepRef<R> ref, @Nullable Set<String> scope, Function<Results, RecoveryStep<R>> build) {
+    this(ref, scope, build, OnFailure.STOP);
+  }
 
   /** Plans the step for a person, who will read the plan. */
   RunbookPlan.Ahead planAhead(RunContext run, String person) {

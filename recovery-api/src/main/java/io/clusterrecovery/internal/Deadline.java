@@ -15,6 +15,10 @@ public record Deadline(@Nullable Duration end, Clock clock) {
     return new Deadline(clock.elapsed().plus(time), clock);
   }
 
+  public Deadline earlierBy(Duration time) {
+    return new Deadline(end == null ? null : end.minus(time), clock);
+  }
+
   public Duration within(Duration limit) {
     if (end == null) {
       return limit;

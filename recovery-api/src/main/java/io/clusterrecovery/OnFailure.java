@@ -1,0 +1,40 @@
+package io.clusterrecovery;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/** What the failure of a step means for its run. */
+enum OnFailure {
+  /** The run ends with the failure. */
+  STOP,
+
+  /** Later steps run, and then the run ends with the failure. */
+  FINISH_FIRST,
+
+  /** Later steps run, and the failure becomes a task for people. The step is optional. */
+  LEAVE_TASK;
+
+  /** The person has stopped the run, or the run may not go on. */
+  private static final Set<Code> ENDING =
+      EnumSet.of(
+          Code.INTERRUPTED,
+          Code.NOT_CONFIRMED,
+          Code.JOURNAL_UNUSABLE,
+          Code.JOURNAL_LOCKED,
+          Code.HOST_LOCKED,
+          Code.RUN_ENDED,
+          Code.PLAN_DRIFTED,
+          Code.PLAN_OF_OTHER_VERSION);
+
+  /** A host that was declared lost may be running. Such a run is no success. */
+  private static final Set<Code> ALARMING =
+      EnumSet.of(Code.LOST_MEMBER_ALIVE, Code.CONCURRENT_CHANGE);
+
+  /** {@return what a failure with this code means} */
+  OnFailure with(Code code) {
+    if (this == STOP || ENDING.contains(code)) {
+      return STOP;
+    }
+    return ALARMING.contains(code) ? FINISH_FIRST : this;
+  }
+}
