@@ -26,3 +26,7 @@ rules:
 - apiGroups: [machine.openshift.io]
   resources: [machines]
   verbs: [list]
+# Optional, in kube-node-lease: shows at once that a node lives whose requests have been deleted.
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  verbs: [get]

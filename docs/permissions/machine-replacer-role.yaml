@@ -15,3 +15,7 @@ rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [get]
+# Optional, on bare metal: without this, it cannot refuse beforehand if hosts are missing.
+- apiGroups: [metal3.io]
+  resources: [baremetalhosts]
+  verbs: [list]

@@ -20,3 +20,11 @@ rules:
   resources: [networks]
   resourceNames: [cluster]
   verbs: [get]
+# Optional: without these, OperatorGrowth does not see that a master has no Machine, and OvnRenewal
+# takes each node for a living master.
+- apiGroups: [machine.openshift.io]
+  resources: [machines]
+  verbs: [list]
+- apiGroups: [""]
+  resources: [nodes]
+  verbs: [get, list]

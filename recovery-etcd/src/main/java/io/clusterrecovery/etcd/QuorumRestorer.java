@@ -154,6 +154,11 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
     return new RestoreRollback(settings, Optional.empty());
   }
 
+  /** {@return whether it restores the survivor's own data, and no snapshot} */
+  public boolean isFromOwnData() {
+    return settings.snapshot().isEmpty();
+  }
+
   @Override
   public String operation() {
     return "restore quorum";

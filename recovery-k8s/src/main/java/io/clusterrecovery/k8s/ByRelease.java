@@ -41,7 +41,7 @@ public final class ByRelease<R> implements RecoveryStep<R> {
    * @param client the client for the API; it is not changed or closed
    * @param minor the first release that needs the newer step, such as 18 for OpenShift 4.18
    * @param older for the releases before
-   * @param newer for that release and later ones
+   * @param newer for that release and later ones, OpenShift 5 too
    */
   public static <R> ByRelease<R> on(
       ApiClient client, int minor, RecoveryStep<R> older, RecoveryStep<R> newer) {
@@ -78,7 +78,7 @@ public final class ByRelease<R> implements RecoveryStep<R> {
             throw new IllegalStateException("the plan refuses");
           });
     }
-    Prepared<R> chosen = (release.get().minor() < minor ? older : newer).prepare(run);
+    Prepared<R> chosen = (release.get().isBefore(minor) ? older : newer).prepare(run);
     Plan.Builder plan = Plan.of(chosen.plan().operation(), chosen.plan().target());
     plan.fact("release", release.get().toString()).addAll(chosen.plan());
     return new Prepared<>(plan.build(), chosen.act());

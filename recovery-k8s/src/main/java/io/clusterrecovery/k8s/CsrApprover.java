@@ -65,8 +65,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The client needs the permissions in {@code docs/permissions/csr-approver-role.yaml}. If one is
  * missing that every approval needs, the plan refuses.
  *
- * <p>Immutable and thread-safe. Safe to run again as long as Kubernetes keeps the approved
- * requests, which is one hour; a resumed run remembers them for longer.
+ * <p>Immutable and thread-safe. Safe to run again. Kubernetes deletes issued requests after an
+ * hour; then a node counts as done if it has registered since {@link Builder#createdAfter}, has an
+ * expected address, and its kubelet reports.
  */
 public final class CsrApprover implements RecoveryStep<CsrReport> {
 

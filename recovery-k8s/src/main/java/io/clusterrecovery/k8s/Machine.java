@@ -17,7 +17,7 @@ import java.util.List;
  * @param node the name of its node; before the node is registered, taken from the Machine's
  *     addresses; "" if it is not known yet
  * @param registered whether the node is registered
- * @param internalIps its InternalIP addresses
+ * @param internalIps its InternalIP addresses; on bare metal, the node may have only some of them
  */
 public record Machine(
     String namespace,

@@ -18,16 +18,18 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Replaces the Machines of lost masters of OpenShift, one after the other.
+ * Replaces the Machines of lost masters of OpenShift.
  *
  * <ol>
  *   <li>Finds the Machine of each lost master, by node or address. Refuses if it belongs to a
- *       survivor, or if the lost node has renewed its lease since the restore.
+ *       survivor, or if the lost node has renewed its lease since the restore. On bare metal,
+ *       refuses if too few BareMetalHosts can be provisioned.
  *   <li>Deletes the Machine. Its host is deleted, too.
- *   <li>An active ControlPlaneMachineSet makes a new Machine itself. Otherwise creates one like the
- *       old one, with the next free number in its name.
+ *   <li>An active ControlPlaneMachineSet makes the new Machines itself, once all lost ones are
+ *       deleted. Otherwise replaces one after the other, and creates a Machine like the old one,
+ *       with the next free number in its name.
  *   <li>Waits until the new Machine has an address and the name of its node, which {@link
- *       CsrApprover} needs.
+ *       CsrApprover} needs. Ends early if a new Machine has failed, or if the set stays degraded.
  * </ol>
  *
  * <p>Not for masters without a Machine, as on user-provisioned clusters: make new hosts by hand

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
@@ -17,6 +18,7 @@ import io.clusterrecovery.k8s.internal.api.Listening;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
 import io.clusterrecovery.k8s.internal.api.ServerTime;
 import io.clusterrecovery.k8s.internal.api.WatchedObjects;
+import io.clusterrecovery.k8s.internal.machines.MachineMasters;
 import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
 import io.clusterrecovery.k8s.internal.openshift.MachineSettings;
 import io.kubernetes.client.openapi.ApiClient;
@@ -89,6 +91,18 @@ public final class Machines implements RecoveryStep<OnCluster<List<Machine>>> {
     }
     return new Prepared<>(
         plan, own -> new OnCluster.There<>(newMachines(own.at("the Machine API"))));
+  }
+
+  /**
+   * {@return the same wait, with each Machine as a master for {@link CsrApprover}} The master has
+   * all addresses and names of its Machine. If the Machine has several names, the kubelet's
+   * certificate request tells which one is the node's. The master's first address is that of the
+   * node only once the node is {@linkplain Builder#registered registered}.
+   *
+   * <p>The client also needs the permissions in {@code docs/permissions/csr-approver-role.yaml}.
+   */
+  public RecoveryStep<List<Master>> asMasters() {
+    return new MachineMasters(api, settings);
   }
 
   private List<Machine> newMachines(RunContext run) {

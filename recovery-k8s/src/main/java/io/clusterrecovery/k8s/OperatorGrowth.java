@@ -22,7 +22,8 @@ import java.util.List;
  * <p>The operator adds each master that runs etcd's pod, and promotes it when it is in sync. This
  * step watches etcd's member list until every master has a vote. Meanwhile it shows why the
  * operator waits, in the operator's own words. It ends early if the operator is not in charge, or
- * if nothing has changed for a while.
+ * if nothing has changed for a while. It refuses if the other masters have Machines and a new one
+ * has none: the operator would ignore that master.
  *
  * <p>From one to three members the operator needs the quorum guard to be off: use {@link
  * QuorumGuard#during}. The client needs the permissions in {@code

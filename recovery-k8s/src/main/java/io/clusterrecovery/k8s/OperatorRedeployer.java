@@ -22,6 +22,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -91,12 +92,28 @@ public final class OperatorRedeployer implements RecoveryStep<OnCluster<List<Red
    * {@return a step that runs the given step, and redeploys only if nothing moves}
    *
    * <p>If the given step ends with {@link Code#OPERATOR_STALLED}, the operators redeploy their
-   * pods, and the given step runs again. This is for steps that wait for operators, such as {@link
-   * OperatorGrowth} and {@link StableCluster}. From OpenShift 4.18 on, the operators do all by
-   * themselves as a rule.
+   * pods, and the given step runs again. Of several operators, only those redeploy whose own
+   * rollout has not ended; if there is none, the step fails. This is for steps that wait for
+   * operators, such as {@link OperatorGrowth} and {@link StableCluster}. From OpenShift 4.18 on,
+   * the operators do all by themselves as a rule.
    */
   public <R> RecoveryStep<R> ifStalled(RecoveryStep<R> step) {
-    return new StalledStep<>(requireNonNull(step, "step"), this);
+    return new StalledStep<>(requireNonNull(step, "step"), this, this::ofStuck);
+  }
+
+  private Optional<OperatorRedeployer> ofStuck(RunContext run) {
+    if (operators.size() == 1) {
+      return Optional.of(this);
+    }
+    Map<ApiResource, Operator> there =
+        new ApiCalls(api, run).read("read the control plane's operators", this::read);
+    List<ApiResource> stuck =
+        there.keySet().stream()
+            .filter(kind -> requireNonNull(there.get(kind)).isRollingOut())
+            .toList();
+    return stuck.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new OperatorRedeployer(api, reason, limit, stuck));
   }
 
   @Override

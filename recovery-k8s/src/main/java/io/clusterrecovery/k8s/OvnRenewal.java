@@ -12,6 +12,7 @@ import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.ovn.OvnPlan;
+import io.clusterrecovery.k8s.internal.ovn.OvnScope;
 import io.clusterrecovery.k8s.internal.ovn.OvnSettings;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
@@ -33,7 +34,8 @@ import java.util.Set;
  * </ol>
  *
  * <p>The old databases stay on the host, below {@code /var/lib/cluster-recovery}. Pods of a node
- * have no network while it is renewed. If the cluster has another network, nothing happens.
+ * have no network while it is renewed. A node whose kubelet does not report is skipped, and named
+ * in the remaining tasks. If the cluster has another network, nothing happens.
  *
  * <p>The client needs the permissions in {@code docs/permissions/ovn-renewal-role.yaml} and {@code
  * docs/permissions/openshift4-role.yaml}. Immutable and thread-safe. A resumed run renews what is
@@ -55,6 +57,18 @@ public final class OvnRenewal implements RecoveryStep<List<Change>> {
    */
   public static Builder on(ApiClient client) {
     return new Builder(requireNonNull(client, "client"));
+  }
+
+  /**
+   * {@return this renewal on the masters alone} Operators that the control plane needs run there.
+   */
+  public OvnRenewal onMasters() {
+    return new OvnRenewal(plan.on(OvnScope.MASTERS));
+  }
+
+  /** {@return this renewal on the other nodes, for after {@link #onMasters()}} */
+  public OvnRenewal onWorkers() {
+    return new OvnRenewal(plan.on(OvnScope.WORKERS));
   }
 
   @Override
@@ -140,7 +154,8 @@ public final class OvnRenewal implements RecoveryStep<List<Change>> {
           new OvnPlan(
               KubeApi.of(client),
               new OvnSettings(hosts, without, limit.or(LIMIT)),
-              lost.or(Set.of())));
+              lost.or(Set.of()),
+              OvnScope.ALL));
     }
 
     @Override

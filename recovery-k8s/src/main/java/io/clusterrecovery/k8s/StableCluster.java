@@ -16,7 +16,11 @@ import io.clusterrecovery.k8s.internal.openshift.StabilityRun;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Waits until all operators of OpenShift are stable, as {@code oc adm wait-for-stable-cluster}
@@ -77,7 +81,8 @@ public final class StableCluster implements RecoveryStep<OnCluster<List<String>>
       return new Prepared<>(
           plan.build(), own -> new OnCluster.Absent<>(ApiResource.CLUSTER_OPERATORS.toString()));
     }
-    boolean stable = calls.read("read the operators", () -> StabilityRun.isStable(api));
+    boolean stable =
+        calls.read("read the operators", () -> StabilityRun.describe(api, settings, plan));
     if (!stable) {
       plan.change(StabilityRun.CHANGE);
     }
@@ -107,8 +112,22 @@ public final class StableCluster implements RecoveryStep<OnCluster<List<String>>
     private final SetOnce<Duration> limit = new SetOnce<>("limit");
     private final SetOnce<Duration> stallLimit = new SetOnce<>("stallLimit");
 
+    private final SetOnce<Set<String>> only = new SetOnce<>("only");
+
     private Builder(ApiClient client) {
       this.client = client;
+    }
+
+    /**
+     * Waits only for these operators of the control plane; for all of the cluster by default. The
+     * plan warns of the others that are not stable.
+     */
+    public Builder only(ControlPlaneOperator first, ControlPlaneOperator... more) {
+      only.set(
+          EnumSet.of(first, more).stream()
+              .map(ControlPlaneOperator::clusterOperator)
+              .collect(Collectors.toSet()));
+      return this;
     }
 
     /** Sets how long the operators must be stable without a break; 5 min by default. */
@@ -134,10 +153,14 @@ public final class StableCluster implements RecoveryStep<OnCluster<List<String>>
 
     /** {@return the wait} */
     public StableCluster build() {
+      Optional<Set<String>> names = only.optional();
       return new StableCluster(
           KubeApi.of(client),
           new StabilityRun.Settings(
-              stableFor.or(STABLE_FOR), limit.or(LIMIT), stallLimit.or(STALL_LIMIT)));
+              stableFor.or(STABLE_FOR),
+              limit.or(LIMIT),
+              stallLimit.or(STALL_LIMIT),
+              name -> names.map(awaited -> awaited.contains(name)).orElse(true)));
     }
 
     @Override

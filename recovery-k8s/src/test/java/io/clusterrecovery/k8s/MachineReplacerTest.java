@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
@@ -15,11 +16,16 @@ import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MachineReplacerTest {
   private static final String MACHINES =
@@ -74,7 +80,7 @@ class MachineReplacerTest {
   }
 
   @Test
-  void replace_machineSetIsActive_onlyDeletes() {
+  void replace_machineSetIsActive_deletesAllBeforeItWaits() {
     cluster.put(SET, "{'metadata': {'name': 'cluster'}, 'spec': {'state': 'Active'}}");
     assertThat(carryOut()).hasSize(2);
     assertThat(cluster.writes)
@@ -134,6 +140,75 @@ class MachineReplacerTest {
     assertThat(cluster.objects).containsKey(MACHINES + "/prod-master-2");
   }
 
+  @Test
+  void replace_machineSetStaysDegraded_endsEarlyWithItsWords() {
+    cluster.put(SET, "{'metadata': {'name': 'cluster'}, 'spec': {'state': 'Active'}}");
+    cluster.tell(SET, "Degraded", "True", "UnmanagedNodes", "Found 1 unmanaged node(s)");
+    cluster.controllers = call -> {};
+
+    assertThatThrownBy(this::carryOut)
+        .hasMessageContaining(
+            "the ControlPlaneMachineSet says: UnmanagedNodes: Found 1 unmanaged node(s)");
+    assertThat(clock.elapsed()).isLessThan(Duration.ofMinutes(6));
+  }
+
+  @Test
+  void replace_newMachineFails_endsAtOnceAndItsAdviceWorks(@TempDir Path folder) {
+    String failing = MACHINES + "/prod-master-3";
+    cluster.controllers =
+        call ->
+            Optional.ofNullable(cluster.objects.get(failing))
+                .ifPresent(
+                    machine ->
+                        machine.add(
+                            "status",
+                            FakeCluster.json(
+                                "{'phase': 'Failed', 'errorMessage': 'VcpuLimitExceeded'}")));
+    Runbook book = runbook(folder);
+
+    assertThat(book.run().failure())
+        .hasMessageContaining("prod-master-3 has failed: VcpuLimitExceeded")
+        .hasMessageContaining("delete machine prod-master-3");
+    assertThat(clock.elapsed()).isLessThan(Duration.ofSeconds(10));
+
+    cluster.objects.remove(failing);
+    cluster.controllers = this::machineApi;
+    assertThat(book.resume().failure()).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "'spec': {'consumerRef': {'name': 'prod-master-2'}} |",
+        "'status': {'provisioning': {'state': 'available'}} |",
+        "'status': {'provisioning': {'state': 'inspecting'}} |",
+        "'spec': {'consumerRef': {'name': 'a-worker'}} | only 1 can be provisioned.",
+        "'spec': {'externallyProvisioned': true, 'consumerRef': {'name': 'prod-master-2'}} | second is externallyProvisioned.",
+        "'status': {'provisioning': {'state': 'unmanaged'}} | second is unmanaged.",
+        "'status': {'errorMessage': 'no answer from the BMC'} | second has an error: no answer from the BMC.",
+      })
+  void plan_bareMetal_refusesIfTheSecondHostCannotBeProvisioned(String second, String refusal) {
+    String hosts = "/apis/metal3.io/v1alpha1/namespaces/openshift-machine-api/baremetalhosts/";
+    cluster
+        .knows(new ApiResource("metal3.io", "v1alpha1", "baremetalhosts"))
+        .put(hosts + "first", "{'metadata': {'name': 'first'}}")
+        .put(hosts + "second", "{'metadata': {'name': 'second'}, %s}".formatted(second));
+    for (int i = 1; i <= 2; i++) {
+      cluster
+          .at(MACHINES + "/prod-master-" + i)
+          .getAsJsonObject("metadata")
+          .add("annotations", FakeCluster.json("{'metal3.io/BareMetalHost': 'a/host'}"));
+    }
+
+    List<Refusal> refusals = replacer().plan().refusals();
+
+    assertThat(refusals)
+        .hasSize(refusal == null ? 0 : 1)
+        .allMatch(why -> why.found().endsWith(refusal));
+  }
+
   private void heartbeat(String node) {
     cluster.put(
         "/api/v1/nodes/" + node,
@@ -188,9 +263,16 @@ class MachineReplacerTest {
     return RunContext.builder().clock(clock).build().carryOut(replacer());
   }
 
-  /** Gives new Machines an address; a ControlPlaneMachineSet makes one for each deleted one. */
+  /**
+   * Gives new Machines an address. A ControlPlaneMachineSet makes them, but not while a Machine
+   * names a lost Node: {@code isMachineReady} in
+   * pkg/machineproviders/providers/openshift/machine/v1beta1/provider.go of
+   * openshift/cluster-control-plane-machine-set-operator at d17bf3a1.
+   */
   private void machineApi(String call) {
-    if (call.startsWith("DELETE") && cluster.objects.containsKey(SET)) {
+    boolean blocked =
+        Stream.of(1, 2).anyMatch(i -> cluster.objects.containsKey(MACHINES + "/prod-master-" + i));
+    while (cluster.objects.containsKey(SET) && !blocked && made < LOST.size()) {
       machine("prod-master-x" + ++made, "new-" + made, "10.0.1." + made);
       cluster
           .at(MACHINES + "/prod-master-x" + made)

@@ -11,6 +11,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.openshift.EtcdOperator;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
@@ -129,6 +130,59 @@ class OperatorGrowthTest {
                       : new ArrayList<>(List.of(OLD, entry("m1", "10.0.0.11", true)));
                 }))
         .hasSize(2);
+  }
+
+  @Test
+  void plan_memberIsAtAFurtherAddress_isFound() {
+    Master dual = new Master("m1", "10.0.0.11").alsoAt("fd00:0::11");
+
+    Plan plan =
+        OperatorGrowth.on(cluster.client(), () -> List.of(entry("m1", "[fd00::11]", true)))
+            .masters(List.of(dual))
+            .build()
+            .plan();
+
+    assertThat(plan.satisfied()).isTrue();
+  }
+
+  @Test
+  void plan_onlyOtherMastersHaveMachines_isRefusedUntilItHasOne() {
+    machine("m0", "10.0.0.10");
+
+    assertThat(growth(look -> List.of(OLD)).plan().refusals())
+        .singleElement()
+        .asString()
+        .contains("No Machine has the address of m1.");
+
+    machine("m1", "10.0.0.11");
+    assertThat(growth(look -> List.of(OLD)).plan().refusals()).isEmpty();
+  }
+
+  @Test
+  void plan_lostMasterStillHasItsMachine_leavesATask() {
+    machine("m1", "10.0.0.11");
+    machine("lost", "10.0.0.12");
+    cluster.objects.remove("/api/v1/nodes/lost");
+
+    assertThat(growth(look -> List.of(OLD)).plan().remaining())
+        .singleElement()
+        .asString()
+        .endsWith("delete machine lost");
+  }
+
+  private void machine(String name, String address) {
+    cluster
+        .knows(ApiResource.MACHINES)
+        .put("/api/v1/nodes/" + name, "{}")
+        .put(
+            ApiResource.MACHINES.path() + "/" + name,
+            """
+        {'metadata': {'name': '%s',
+          'labels': {'machine.openshift.io/cluster-api-machine-role': 'master'}},
+         'status': {'phase': 'Running', 'nodeRef': {'name': '%1$s'},
+          'addresses': [{'type': 'InternalIP', 'address': '%s'}]}}
+        """
+                .formatted(name, address));
   }
 
   private static MemberList.Entry entry(String name, String address, boolean votes) {

@@ -9,6 +9,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Runbook;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
@@ -131,6 +132,53 @@ class OvnRenewalTest {
         catchThrowableOfType(RecoveryException.class, () -> carryOut(renewal().build()));
     assertThat(failed.code()).isEqualTo(Code.WAIT_TIMED_OUT);
     assertThat(failed).hasMessageContaining("0 of 1 new pods are ready");
+  }
+
+  @Test
+  void plan_mastersAndWorkers_shareTheChanges() {
+    openShift("5.0.0", "ovnkube-control-plane");
+    worker("True");
+
+    assertThat(renewal().build().onMasters().plan().changes())
+        .hasSize(3)
+        .allMatch(change -> change.on().equals("m0"));
+    assertThat(renewal().build().onMasters().plan().remaining()).isEmpty();
+    assertThat(renewal().build().onWorkers().plan().changes())
+        .extracting(Change::on)
+        .containsExactly("w0");
+  }
+
+  @Test
+  void plan_workerIsDead_skipsAndNamesIt() {
+    openShift("4.14.0", "ovnkube-control-plane");
+    worker("Unknown");
+
+    Plan plan = renewal().host("w0", master).build().plan();
+
+    assertThat(plan.changes()).noneMatch(change -> change.on().equals("w0"));
+    assertThat(plan.remaining()).singleElement().asString().startsWith("The node w0 is down.");
+  }
+
+  @Test
+  void renew_workerIsFoundDeadDuringTheWait_goesOnAndNamesIt() {
+    openShift("4.14.0", "ovnkube-control-plane");
+    worker("True");
+    cluster.controllers =
+        call -> {
+          if (call.startsWith("DELETE")) {
+            worker("Unknown");
+          }
+        };
+    Runbook.Builder book = Runbook.named("ovn").clock(new FakeClock());
+    book.step("workers", renewal().build().onWorkers());
+
+    assertThat(book.build().run().orThrow().remaining())
+        .anyMatch(task -> task.startsWith("The node w0 is down."));
+  }
+
+  private void worker(String ready) {
+    cluster.put("/api/v1/nodes/w0", "{'metadata': {'name': 'w0'}}");
+    cluster.tell("/api/v1/nodes/w0", "Ready", ready, "", "");
   }
 
   private OvnRenewal.Builder renewal() {

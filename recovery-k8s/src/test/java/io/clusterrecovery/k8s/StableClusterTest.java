@@ -1,6 +1,7 @@
 package io.clusterrecovery.k8s;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.Change;
@@ -22,6 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StableClusterTest {
   private static final String ETCD_OPERATOR = EtcdOperator.ETCDS.path() + "/cluster";
   private static final String ETCD = ApiResource.CLUSTER_OPERATORS.path() + "/etcd";
+
+  private static final String INGRESS = ApiResource.CLUSTER_OPERATORS.path() + "/ingress";
 
   private final FakeClock clock = new FakeClock();
   private final FakeCluster cluster = new FakeCluster().knows(ApiResource.CLUSTER_OPERATORS);
@@ -127,7 +130,13 @@ class StableClusterTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4.12.1, older", "4.17.50, older", "4.18.0-rc.3, newer", "4.21.6, newer"})
+  @CsvSource({
+    "4.12.1, older",
+    "4.17.50, older",
+    "4.18.0-rc.3, newer",
+    "4.21.6, newer",
+    "5.0.1, newer"
+  })
   void byRelease_choosesTheStepOfTheRelease(String release, String chosen) {
     operator("True", "False", "False");
     cluster
@@ -145,6 +154,68 @@ class StableClusterTest {
         .singleElement()
         .asString()
         .contains("release of OpenShift 4");
+  }
+
+  @Test
+  void await_onlyAnotherOperatorIsDegraded_warnsAndEnds() {
+    operator("True", "False", "False");
+    degradedIngress();
+    StableCluster step = StableCluster.on(cluster.client()).only(ControlPlaneOperator.ETCD).build();
+
+    assertThat(step.plan().warnings()).singleElement().asString().contains("ingress", "no router");
+    assertThat(carryOut(step).optional()).hasValue(List.of("etcd"));
+  }
+
+  @Test
+  void ifStalled_ofSeveralOperators_redeploysOnlyOneThatIsStuck() {
+    operator("True", "False", "False");
+    degradedIngress();
+    ApiResource schedulers = ControlPlaneOperator.SCHEDULER.resource();
+    String done = "{'spec': {}, 'status': %s}".formatted(ROLLED_OUT);
+    cluster
+        .knows(EtcdOperator.ETCDS)
+        .knows(schedulers)
+        .put(ETCD_OPERATOR, done)
+        .put(schedulers.path() + "/cluster", done);
+    RecoveryStep<?> step =
+        OperatorRedeployer.on(cluster.client())
+            .reason("restored")
+            .build()
+            .ifStalled(StableCluster.on(cluster.client()).build());
+
+    assertThatThrownBy(() -> carryOut(step)).hasMessageContaining("no router");
+    assertThat(cluster.writes).isEmpty();
+
+    cluster.put(schedulers.path() + "/cluster", "{'spec': {}, 'status': {}}");
+    cluster.controllers =
+        call -> {
+          if (call.startsWith("PATCH")) {
+            cluster.at(schedulers.path() + "/cluster").add("status", FakeCluster.json(ROLLED_OUT));
+            cluster.objects.remove(INGRESS);
+          }
+        };
+    carryOut(step);
+    assertThat(cluster.writes).containsExactly("PATCH " + schedulers.path() + "/cluster");
+  }
+
+  @Test
+  void redeploy_operatorIsUnmanaged_endsAtOnce() {
+    cluster
+        .knows(EtcdOperator.ETCDS)
+        .put(ETCD_OPERATOR, "{'spec': {'managementState': 'Unmanaged'}}");
+    OperatorRedeployer step = OperatorRedeployer.on(cluster.client()).reason("restored").build();
+
+    assertThatThrownBy(() -> carryOut(step)).hasMessageContaining("is Unmanaged");
+
+    cluster.put(
+        ETCD_OPERATOR,
+        "{'spec': {'forceRedeploymentReason': 'restored'}, 'status': %s}".formatted(ROLLED_OUT));
+    assertThat(carryOut(step).optional()).isPresent();
+  }
+
+  private void degradedIngress() {
+    cluster.put(INGRESS, "{'metadata': {'name': 'ingress'}}");
+    cluster.tell(INGRESS, "Degraded", "True", "", "no router");
   }
 
   private RecoveryStep<String> named(String name) {

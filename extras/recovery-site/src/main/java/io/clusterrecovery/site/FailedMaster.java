@@ -111,8 +111,8 @@ public final class FailedMaster {
       StepRef<List<Master>> made =
           book.step(
               "replace its Machine",
-              new LostMachines(client, List.of(failed), working).replaced(failedAt));
-      book.step("approve certificate requests", r -> approver(client, r.get(made)));
+              new LostMachines(client, List.of(failed), working)
+                  .replaced(failedAt, fresh -> approver(client, fresh)));
       book.step("wait for the node", r -> node(client, r.get(made)));
       book.step("grow etcd by its operator", r -> growth(client, cluster, working, r.get(made)));
     } else {

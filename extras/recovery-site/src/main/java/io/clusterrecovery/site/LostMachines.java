@@ -1,28 +1,52 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.MachineReplacer;
+import io.clusterrecovery.k8s.Machines;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 
 /** New masters from OpenShift's Machine API, in the place of lost ones. */
 record LostMachines(ApiClient client, List<Master> lost, List<Master> survivors) {
 
-  /** {@return a step that replaces them, and gives the new masters} */
-  RecoveryStep<List<Master>> replaced(Instant since) {
-    return MachineReplacer.on(client)
-        .lost(lost)
-        .survivors(survivors)
-        .restoredAt(since)
-        .build()
-        .map(machines -> machines.stream().map(LostMachines::master).toList());
+  /**
+   * {@return a step that replaces them, and gives the new masters} Only its node tells which of a
+   * Machine's addresses a master uses, so the step includes the approval.
+   *
+   * @param approval approves the certificate requests of new masters
+   */
+  RecoveryStep<List<Master>> replaced(
+      Instant since, Function<List<Master>, RecoveryStep<?>> approval) {
+    MachineReplacer replacer =
+        MachineReplacer.on(client).lost(lost).survivors(survivors).restoredAt(since).build();
+    return new RecoveryStep<>() {
+      @Override
+      public String operation() {
+        return replacer.operation();
+      }
+
+      @Override
+      public Prepared<List<Master>> prepare(RunContext run) {
+        Prepared<List<Machine>> replacing = replacer.prepare(run);
+        return new Prepared<>(
+            replacing.plan(),
+            acting -> {
+              int count = replacing.act().apply(acting).size();
+              acting.carryOut(
+                  approval.apply(acting.carryOut(machines(since, count).build().asMasters())));
+              return acting.carryOut(machines(since, count).registered().build().asMasters());
+            });
+      }
+    };
   }
 
-  private static Master master(Machine machine) {
-    return new Master(machine.node(), machine.internalIps().get(0))
-        .alsoAt(machine.internalIps().toArray(String[]::new));
+  private Machines.Builder machines(Instant since, int count) {
+    return Machines.on(client).createdAfter(since).count(count);
   }
 }

@@ -3,8 +3,11 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Provisioner;
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.etcd.RestoreResult;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Where the new masters come from. */
 sealed interface NewMasters {
@@ -19,7 +22,21 @@ sealed interface NewMasters {
     return !names().isEmpty();
   }
 
-  void addTo(LostMastersRecoveryBuilder<RestoreResult> recovery);
+  /**
+   * Adds the step that gets them, and the approval of their certificate requests.
+   *
+   * @param approval empty if they are to be no nodes
+   */
+  void addTo(LostMastersRecoveryBuilder<RestoreResult> recovery, Optional<Approval> approval);
+
+  /** Builds the step that approves the requests of new masters. */
+  interface Approval {
+    RecoveryStep<?> of(List<Master> masters, Instant restoredAt);
+
+    default void addTo(LostMastersRecoveryBuilder<RestoreResult> recovery) {
+      recovery.approval(found -> of(found.masters(), found.restored().verifiedAt()));
+    }
+  }
 
   /** They are there. */
   record Given(List<Master> there) implements NewMasters {
@@ -29,8 +46,10 @@ sealed interface NewMasters {
     }
 
     @Override
-    public void addTo(LostMastersRecoveryBuilder<RestoreResult> recovery) {
+    public void addTo(
+        LostMastersRecoveryBuilder<RestoreResult> recovery, Optional<Approval> approval) {
       recovery.masters(there.toArray(Master[]::new));
+      approval.ifPresent(step -> step.addTo(recovery));
     }
   }
 
@@ -42,8 +61,10 @@ sealed interface NewMasters {
     }
 
     @Override
-    public void addTo(LostMastersRecoveryBuilder<RestoreResult> recovery) {
+    public void addTo(
+        LostMastersRecoveryBuilder<RestoreResult> recovery, Optional<Approval> approval) {
       recovery.masters(provisioner, names.toArray(String[]::new));
+      approval.ifPresent(step -> step.addTo(recovery));
     }
   }
 
@@ -65,8 +86,13 @@ sealed interface NewMasters {
     }
 
     @Override
-    public void addTo(LostMastersRecoveryBuilder<RestoreResult> recovery) {
-      recovery.masters(restored -> machines.replaced(restored.verifiedAt()));
+    public void addTo(
+        LostMastersRecoveryBuilder<RestoreResult> recovery, Optional<Approval> approval) {
+      recovery.masters(
+          restored ->
+              machines.replaced(
+                  restored.verifiedAt(),
+                  masters -> approval.orElseThrow().of(masters, restored.verifiedAt())));
     }
   }
 }

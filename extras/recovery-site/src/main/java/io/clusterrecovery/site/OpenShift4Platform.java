@@ -10,6 +10,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.etcd.OpenShift4;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.k8s.ByRelease;
 import io.clusterrecovery.k8s.OvnRenewal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,11 +21,14 @@ import java.util.function.Consumer;
  * Masters of OpenShift 4.12 and later, whose operators let etcd grow. Immutable and thread-safe.
  *
  * <ol>
- *   <li>After the restore, deletes the nodes of lost masters, and lets OVN-Kubernetes start afresh.
+ *   <li>After the restore, deletes the nodes of lost masters, and lets OVN-Kubernetes start afresh
+ *       on the masters. Not after {@code quorum-restore.sh}, whose procedure has no such step.
  *   <li>When the new masters are nodes, turns the quorum guard off, waits until etcd's operator has
  *       made voters of them, and turns the guard on. Before 4.18, forces a rollout of etcd first.
  *   <li>Before 4.18, forces rollouts of the API server, the controller manager and the scheduler.
- *       From 4.18 on, waits for a stable cluster, and forces rollouts only if nothing moves.
+ *       From 4.18 on, waits until the operators of the control plane are stable, and forces a
+ *       rollout only of one that is stuck.
+ *   <li>After the fresh backup, renews OVN-Kubernetes on the workers.
  * </ol>
  *
  * <p>Let the Machine API make new masters with {@link RecoverySiteBuilder#replacingMachines}, or
@@ -32,12 +36,17 @@ import java.util.function.Consumer;
  */
 public final class OpenShift4Platform implements SitePlatform {
   private static final String OVN = "renew OVN-Kubernetes";
+  private static final String OVN_ON_WORKERS = "renew OVN-Kubernetes on the workers";
   private static final String GROWTH = "grow etcd by its operator";
 
   private final RestoreMethod restore;
   private final Consumer<OvnRenewal.Builder> ovn;
 
-  private OpenShift4Platform(RestoreMethod restore, Consumer<OvnRenewal.Builder> ovn) {
+  private final boolean workers;
+
+  private OpenShift4Platform(
+      RestoreMethod restore, Consumer<OvnRenewal.Builder> ovn, boolean workers) {
+    this.workers = workers;
     this.restore = restore;
     this.ovn = ovn;
   }
@@ -53,7 +62,7 @@ public final class OpenShift4Platform implements SitePlatform {
    * @param restore such as {@code OpenShift4.scripts()} with more settings
    */
   public static OpenShift4Platform restoring(RestoreMethod restore) {
-    return new OpenShift4Platform(requireNonNull(restore, "restore"), renewal -> {});
+    return new OpenShift4Platform(requireNonNull(restore, "restore"), renewal -> {}, true);
   }
 
   /**
@@ -63,7 +72,12 @@ public final class OpenShift4Platform implements SitePlatform {
    * @param settings gives further hosts, or leaves actions out
    */
   public OpenShift4Platform ovn(Consumer<OvnRenewal.Builder> settings) {
-    return new OpenShift4Platform(restore, ovn.andThen(settings));
+    return new OpenShift4Platform(restore, ovn.andThen(settings), workers);
+  }
+
+  /** {@return this platform, leaving OVN-Kubernetes on the workers to you} */
+  public OpenShift4Platform withoutOvnOnWorkers() {
+    return new OpenShift4Platform(restore, ovn, false);
   }
 
   @Override
@@ -89,7 +103,29 @@ public final class OpenShift4Platform implements SitePlatform {
     OvnRenewal renewal = builder.build();
     recovery
         .forgetting(found -> new LostNodes(site.kubernetes(), lost, found.restored().verifiedAt()))
-        .after(RecoveryPart.FORGETTING, OVN, found -> renewal);
+        .optionallyAfter(
+            RecoveryPart.FORGETTING, OVN, found -> ifNeeded(renewal.onMasters(), site));
+    if (workers) {
+      recovery.optionallyAfter(
+          RecoveryPart.BACKUP, OVN_ON_WORKERS, found -> ifNeeded(renewal.onWorkers(), site));
+    }
+  }
+
+  /**
+   * The procedure for {@code quorum-restore.sh} leaves OVN alone:
+   * modules/dr-restoring-etcd-quorum-ha.adoc of openshift/openshift-docs.
+   */
+  private static RecoveryStep<Boolean> ifNeeded(OvnRenewal renewal, RecoverySite site) {
+    RecoveryStep<Boolean> always = renewal.map(changes -> true);
+    return new PatientStep<>(
+        site.restorer().isFromOwnData()
+            ? ByRelease.on(
+                site.kubernetes(),
+                OpenShiftRollouts.BY_THEMSELVES,
+                always,
+                new SkippedStep(
+                    renewal.operation(), "quorum-restore.sh has kept the survivor's data"))
+            : always);
   }
 
   @Override

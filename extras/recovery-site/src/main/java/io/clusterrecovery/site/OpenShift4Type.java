@@ -6,9 +6,12 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.OpenShift4;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.k8s.OvnAction;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Masters of OpenShift 4.12 and later. */
 final class OpenShift4Type implements PlatformType {
@@ -26,20 +29,33 @@ final class OpenShift4Type implements PlatformType {
     return "openshift4";
   }
 
-  /** All that this platform needs is on the masters. */
   @Override
   public List<String> settings() {
-    return List.of();
+    return List.of("ovn");
   }
 
   @Override
   public SitePlatform onSite(SiteSection settings, Master survivor) {
-    return OpenShift4Platform.scripts();
+    return withOvn(OpenShift4Platform.scripts(), settings);
+  }
+
+  private static OpenShift4Platform withOvn(OpenShift4Platform platform, SiteSection settings) {
+    return switch (settings.optional("ovn").orElse("all").toLowerCase(Locale.ROOT)) {
+      case "all" -> platform;
+      case "masters" -> platform.withoutOvnOnWorkers();
+      case "none" ->
+          platform
+              .withoutOvnOnWorkers()
+              .ovn(renewal -> Stream.of(OvnAction.values()).forEach(renewal::without));
+      default -> throw settings.wrong("ovn", "must be all, masters or none");
+    };
   }
 
   @Override
   public Optional<SitePlatform> onSite(SiteSection settings, Master survivor, Path second) {
-    return Optional.of(OpenShift4Platform.restoring(OpenShift4.scripts().staticResources(second)));
+    return Optional.of(
+        withOvn(
+            OpenShift4Platform.restoring(OpenShift4.scripts().staticResources(second)), settings));
   }
 
   @Override

@@ -25,7 +25,7 @@ import java.util.List;
  */
 record OpenShiftRollouts(ApiClient client, EtcdCluster etcd, String reason) {
   /** Since 4.18, rollouts are forced only if nothing moves. */
-  private static final int BY_THEMSELVES = 18;
+  static final int BY_THEMSELVES = 18;
 
   /** {@return a step after which each of these masters has a vote in etcd, after a restore} */
   RecoveryStep<List<MemberList.Entry>> growth(List<Master> masters) {
@@ -71,7 +71,11 @@ record OpenShiftRollouts(ApiClient client, EtcdCluster etcd, String reason) {
             OperatorRedeployer.on(client)
                 .reason(reason)
                 .build()
-                .ifStalled(new PatientStep<>(StableCluster.on(client).build()))
+                .ifStalled(
+                    new PatientStep<>(
+                        StableCluster.on(client)
+                            .only(ETCD, API_SERVER, CONTROLLER_MANAGER, SCHEDULER)
+                            .build()))
                 .map(Object::toString)));
   }
 }

@@ -42,7 +42,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (layout().hasKubernetes()) {
       recovery
           .beforeRelease(ReleaseCheck.on(settings.kubernetes(), lostNames().toArray(String[]::new)))
-          .after(RecoveryPart.RESTORE, "free locks of dead leaders", found -> locks(at(found)))
+          .optionallyAfter(
+              RecoveryPart.RESTORE, "free locks of dead leaders", found -> locks(at(found)))
           .api(found -> api(at(found)))
           .cleaning(found -> cleaner(afterRestore(at(found))));
     } else {
@@ -57,7 +58,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         etcdParts(LostMastersRecovery.startingWith(first));
     if (layout().hasKubernetes() && (settings.masters().any() || !settings.lost().isEmpty())) {
       recovery
-          .after(
+          .optionallyAfter(
               RecoveryPart.RESTORE,
               "suspend webhooks that block",
               found -> leftovers(at(found)).only("blocking-webhooks").build())
@@ -83,7 +84,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (!layout().rejoining().isEmpty()) {
       recovery.after(RecoveryPart.RESTORE, Rejoin.TITLE, found -> rejoin());
     }
-    settings.masters().addTo(recovery);
+    boolean nodes = layout().stacked() && settings.masters().any();
+    settings.masters().addTo(recovery, nodes ? Optional.of(this::approver) : Optional.empty());
     settings.dns().ifPresent(dns -> recovery.dns(dns, settings.names().toArray(String[]::new)));
     settings.balancer().ifPresent(recovery::balancer);
     settings
@@ -116,9 +118,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
 
   /** The platform's growth may change only what has the name of a new master. */
   private void addGrowth(LostMastersRecoveryBuilder<RestoreResult> recovery) {
-    if (layout().stacked()) {
-      recovery.approval(found -> approver(found.masters(), at(found)));
-    }
+
     boolean renamed =
         settings.masters().there().stream()
             .anyMatch(master -> layout().members().apply(master).isPresent());

@@ -23,7 +23,7 @@ class FailedMasterTest {
     assertThat(described().runbook("r").build())
         .hasToString(
             "Runbook 'r': remove the failed member, forget the failed node, delete its etcd"
-                + " certificates, replace its Machine, approve certificate requests, wait for the"
+                + " certificates, replace its Machine, wait for the"
                 + " node, grow etcd by its operator");
   }
 

@@ -97,7 +97,7 @@ class RecoverySiteTest {
     SitePlatform openShift = OpenShift4Platform.scripts();
     String growth =
         "approve certificate requests, wait for the nodes, grow etcd by its operator, redeploy"
-            + " operators, clean the cluster";
+            + " operators, clean the cluster, renew OVN-Kubernetes on the workers";
     assertThat(steps(described(openShift).masters(NEW)))
         .isEqualTo(
             RESTORED + "wait for the API, forget lost masters, renew OVN-Kubernetes, " + growth);

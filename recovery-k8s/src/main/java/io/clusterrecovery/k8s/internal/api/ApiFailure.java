@@ -2,6 +2,8 @@ package io.clusterrecovery.k8s.internal.api;
 
 import io.clusterrecovery.FailureText;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A call to the Kubernetes API that did not give what it should; never leaves this module. */
@@ -83,5 +85,20 @@ public final class ApiFailure extends RuntimeException {
   /** {@return whether a few attempts within seconds may help} */
   static boolean isShort(Throwable failure) {
     return failure instanceof ApiFailure api && api.passing() && !api.busy();
+  }
+
+  /**
+   * {@return what a call reads; empty if the client has no permission for it} For reads that a step
+   * can do without.
+   */
+  public static <T> Optional<T> ifAllowed(Supplier<T> read) {
+    try {
+      return Optional.of(read.get());
+    } catch (ApiFailure e) {
+      if (e.status() != 403) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 }

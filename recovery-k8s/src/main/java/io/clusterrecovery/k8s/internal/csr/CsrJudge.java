@@ -1,7 +1,12 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.k8s.CsrKind;
+import io.clusterrecovery.k8s.CsrState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Judges what was seen: a pure function of the settings and of one look at the world.
@@ -33,9 +38,35 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
   }
 
   private NodeProgress progress(String node, List<JudgedCsr> judged, CsrObservation observation) {
-    ServingNeed need = ServingNeed.of(ServingSigns.of(node, settings, judged, observation));
     KubeletLook kubelet = observation.kubelets().getOrDefault(node, NO_HOST);
-    return new NodeProgress(node, requester.asksForClient(), need, kubelet, judged);
+    Optional<LivingNode> joined =
+        asksForClient(node, judged, kubelet) ? Optional.empty() : joined(node, observation);
+    ServingSigns signs = ServingSigns.of(node, settings, judged, observation);
+    ServingNeed need =
+        !signs.requested() && joined.filter(LivingNode::settled).isPresent()
+            ? ServingNeed.SETTLED
+            : ServingNeed.of(signs);
+    return new NodeProgress(
+        node, requester.asksForClient() && joined.isEmpty(), need, kubelet, judged);
+  }
+
+  /** Then the living Node is not the whole story: its host may have been installed again. */
+  private static boolean asksForClient(String node, List<JudgedCsr> judged, KubeletLook kubelet) {
+    return (kubelet instanceof KubeletLook.Running running && running.lacksCertificate())
+        || judged.stream()
+            .anyMatch(
+                j ->
+                    j.concerns(node, CsrKind.CLIENT)
+                        && j.countsAsAsked()
+                        && j.request().state() != CsrState.ISSUED);
+  }
+
+  private Optional<LivingNode> joined(String node, CsrObservation observation) {
+    ExpectedNode expected = requireNonNull(settings.nodes().get(node));
+    return observation.objects().getOrDefault(node, List.of()).stream()
+        .flatMap(object -> object.living().stream())
+        .filter(living -> living.is(expected, createdAfter))
+        .findFirst();
   }
 
   private static JudgedCsr byItself(CertificateRequest request, Evidence evidence) {

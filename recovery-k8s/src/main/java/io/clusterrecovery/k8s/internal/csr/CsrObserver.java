@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Looks at the certificate requests of a cluster; remembers when it first saw each. */
 public final class CsrObserver implements AutoCloseable {
-  /** Old objects may be deleted meanwhile, so that what was held for them is not any more. */
+  /**
+   * Old objects may be deleted meanwhile, so that what was held for them is not any more; and new
+   * nodes come.
+   */
   private static final Duration OBJECTS_FRESH = Duration.ofSeconds(5);
 
   private static final Duration SETTING_FRESH = Duration.ofSeconds(5);
@@ -116,7 +119,7 @@ public final class CsrObserver implements AutoCloseable {
     firstSeen.keySet().retainAll(seenFor.keySet());
     return new CsrObservation(
         requests,
-        objects(requests),
+        objects(),
         hosts.looks(requests, serverTime(), silentToo),
         setting(),
         seenFor,
@@ -158,11 +161,11 @@ public final class CsrObserver implements AutoCloseable {
     return known;
   }
 
-  private Map<String, List<OldObject>> objects(List<CertificateRequest> requests) {
-    boolean asked = requests.stream().anyMatch(r -> r.state() == CsrState.PENDING);
+  private Map<String, List<OldObject>> objects() {
+
     Duration now = clock.elapsed();
-    if (objectsRead == null || (asked && now.minus(objectsRead).compareTo(OBJECTS_FRESH) > 0)) {
-      found = objects.read();
+    if (objectsRead == null || now.minus(objectsRead).compareTo(OBJECTS_FRESH) > 0) {
+      found = objects.read(serverTime().now(clock));
       objectsRead = now;
     }
     return found;

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * How far one expected node has come.
  *
- * @param asksForClient whether it asks for its client certificate by a request
+ * @param asksForClient whether it still has to get its client certificate by a request
  * @param serving whether a request for its serving certificate is awaited
  * @param kubelet what was seen on its host
  * @param requests all that was judged

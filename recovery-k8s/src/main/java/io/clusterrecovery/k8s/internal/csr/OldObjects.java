@@ -28,12 +28,22 @@ final class OldObjects {
     this.nodes = Set.copyOf(nodes);
   }
 
-  /** {@return for each expected node that has any, its objects} */
-  Map<String, List<OldObject>> read() {
+  /**
+   * {@return for each expected node that has any, its objects}
+   *
+   * @param now by the API server's clock
+   */
+  Map<String, List<OldObject>> read(Instant now) {
     Map<String, List<OldObject>> found = new HashMap<>();
     for (String node : nodes) {
       api.find("/api/v1/nodes/" + node)
-          .ifPresent(r -> add(found, node, new OldObject("Node object", created(r.body()))));
+          .ifPresent(
+              r ->
+                  add(
+                      found,
+                      node,
+                      new OldObject(
+                          "Node object", created(r.body()), LivingNode.read(api, r.body(), now))));
     }
     for (JsonObject machine : machines()) {
       String name = "Machine " + PrintableText.text(JsonDocument.name(machine));

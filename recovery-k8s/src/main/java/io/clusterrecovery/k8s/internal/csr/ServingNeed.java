@@ -11,6 +11,10 @@ import java.time.Duration;
  * @param why how that is known, as the end of a sentence
  */
 record ServingNeed(Answer answer, String why) {
+  /** Kubernetes deletes a pending request only after a day, and the kubelet then asks again. */
+  static final ServingNeed SETTLED =
+      new ServingNeed(Answer.NOT_AWAITED, "the node has joined, and no request of it is left");
+
   /** What is known. */
   enum Answer {
     AWAITED,

@@ -26,6 +26,7 @@
  *   <li>{@link PublicKeys} tells strong keys.
  *   <li>{@link OldObjects} finds objects that go by the names of expected nodes.
  *   <li>{@link OldObject} is one of them.
+ *   <li>{@link LivingNode} is a Node whose kubelet reports.
  *   <li>{@link KubeletHosts} looks at kubelets on their hosts.
  *   <li>{@link KubeletScript} is that look.
  *   <li>{@link KubeletLook} is what it says.
@@ -49,6 +50,7 @@
  *   <li>{@link Approval} marks an approval as this run's.
  *   <li>{@link IssuedCertificates} compares what was issued with what was asked for.
  *   <li>{@link CsrHistory} tells each change once.
+ *   <li>{@link AskingNodes} tells others which nodes have asked.
  * </ol>
  */
 @NullMarked

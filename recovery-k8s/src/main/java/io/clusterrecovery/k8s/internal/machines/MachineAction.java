@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
+import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
 import java.util.Optional;
 
 /**
@@ -16,7 +17,7 @@ record MachineAction(Master master, Optional<JsonObject> old, Optional<JsonObjec
 
   /** {@return the deletion, unless it has begun} */
   Optional<Change> deletion() {
-    return old.filter(machine -> !JsonDocument.has(machine, "metadata", "deletionTimestamp"))
+    return old.filter(machine -> !MachineDocuments.isDeleted(machine))
         .map(
             machine ->
                 Change.of(

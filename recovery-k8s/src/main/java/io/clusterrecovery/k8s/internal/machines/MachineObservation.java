@@ -3,10 +3,8 @@ package io.clusterrecovery.k8s.internal.machines;
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.k8s.Machine;
-import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.Pages;
 import io.clusterrecovery.k8s.internal.nodes.LostNode;
 import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
 import java.time.Instant;
@@ -23,8 +21,6 @@ import java.util.Set;
  * @param alive the names of lost nodes whose kubelets still report
  */
 record MachineObservation(List<JsonObject> documents, boolean managed, Set<String> alive) {
-  private static final ApiResource SETS =
-      new ApiResource("machine.openshift.io", "v1", "controlplanemachinesets");
 
   static MachineObservation of(KubeApi api, ReplacementSettings settings, Instant restoredAt) {
     Set<String> alive = new HashSet<>();
@@ -33,22 +29,8 @@ record MachineObservation(List<JsonObject> documents, boolean managed, Set<Strin
         alive.add(master.name());
       }
     }
-    return new MachineObservation(machines(api), isManaged(api), alive);
-  }
-
-  static List<JsonObject> machines(KubeApi api) {
-    List<JsonObject> all =
-        ApiResource.MACHINES.isOn(api) ? Pages.all(api, ApiResource.MACHINES.path()) : List.of();
-    return all.stream()
-        .filter(machine -> MachineDocuments.ofControlPlane(machine).isPresent())
-        .toList();
-  }
-
-  /** Only an active one acts; see {@code machine/v1} of openshift/api. */
-  private static boolean isManaged(KubeApi api) {
-    return SETS.isOn(api)
-        && Pages.all(api, SETS.path()).stream()
-            .anyMatch(set -> JsonDocument.text(set, "spec", "state").equals("Active"));
+    return new MachineObservation(
+        MachineDocuments.list(api), MachineSet.active(api).isPresent(), alive);
   }
 
   /** {@return the Machine of that master from before the restore} */
@@ -62,6 +44,7 @@ record MachineObservation(List<JsonObject> documents, boolean managed, Set<Strin
   /** {@return the Machines that were made after the restore} */
   List<Machine> fresh(Instant restoredAt) {
     return documents.stream()
+        .filter(machine -> !MachineDocuments.isDeleted(machine))
         .map(MachineDocuments::read)
         .filter(machine -> !machine.created().isBefore(restoredAt))
         .toList();
@@ -73,6 +56,7 @@ record MachineObservation(List<JsonObject> documents, boolean managed, Set<Strin
 
   static boolean isOf(JsonObject document, Master master) {
     Machine machine = MachineDocuments.read(document);
-    return machine.node().equals(master.name()) || machine.internalIps().contains(master.address());
+    return machine.node().equals(master.name())
+        || master.addresses().stream().anyMatch(machine.internalIps()::contains);
   }
 }

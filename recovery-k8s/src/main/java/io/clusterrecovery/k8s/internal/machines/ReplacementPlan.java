@@ -34,6 +34,12 @@ public record ReplacementPlan(KubeApi api, ReplacementSettings settings) {
         "new Machines are made by",
         observation.managed() ? "the ControlPlaneMachineSet" : "this step, like the lost ones");
     rules.refusals().forEach(plan::refuse);
+    if (!actions.isEmpty()) {
+      calls
+          .read("read the BareMetalHosts", () -> BareMetalHosts.of(api))
+          .refusal(actions)
+          .ifPresent(plan::refuse);
+    }
     for (MachineAction action : actions) {
       action.deletion().ifPresent(plan::change);
       action.creation().ifPresent(plan::change);
@@ -44,7 +50,8 @@ public record ReplacementPlan(KubeApi api, ReplacementSettings settings) {
     return new Prepared<>(
         plan.build(),
         own ->
-            new ReplacementRun(api, settings, restoredAt, own.at("the Machine API")).all(actions));
+            new ReplacementRun(api, settings, restoredAt, own.at("the Machine API"))
+                .all(actions, observation.managed()));
   }
 
   private static Optional<JsonObject> template(Master master, RunContext run) {

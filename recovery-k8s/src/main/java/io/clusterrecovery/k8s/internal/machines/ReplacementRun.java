@@ -17,10 +17,8 @@ import io.clusterrecovery.k8s.internal.openshift.MachineSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
-/** Replaces one Machine after the other. */
+/** Replaces the Machines of lost masters. */
 final class ReplacementRun {
   private static final Duration PACE = Duration.ofSeconds(2);
 
@@ -43,14 +41,21 @@ final class ReplacementRun {
     return "new-machine/" + master;
   }
 
-  List<Machine> all(List<MachineAction> actions) {
+  /**
+   * A ControlPlaneMachineSet does nothing while any Machine names a Node that is gone ({@code
+   * isMachineReady} in openshift/cluster-control-plane-machine-set-operator). So all lost Machines
+   * are deleted before the wait. Without a set, one is replaced after the other.
+   */
+  List<Machine> all(List<MachineAction> actions, boolean managed) {
     int there = settings.lost().size() - actions.size();
     for (MachineAction action : actions) {
       replace(action);
       there++;
-      await(there);
+      if (!managed && there < settings.lost().size()) {
+        await(there, false);
+      }
     }
-    return actions.isEmpty() ? await(settings.lost().size()) : await(there);
+    return await(there, managed);
   }
 
   /** The new one is remembered first: once the old one is gone, nothing else tells what it was. */
@@ -121,34 +126,13 @@ final class ReplacementRun {
             denials.around(
                 () ->
                     api.find(path(machine))
-                        .map(reply -> Poll.<Boolean>notYet(shown(reply.body())))
+                        .map(reply -> Poll.<Boolean>notYet(ReplacementWait.state(reply.body())))
                         .orElseGet(() -> Poll.done(true))));
   }
 
-  /** {@return what keeps it, as far as it tells} */
-  static String shown(JsonObject machine) {
-    String hooks =
-        JsonDocument.objects(machine, "spec", "lifecycleHooks", "preDrain").stream()
-            .map(hook -> JsonDocument.text(hook, "owner"))
-            .collect(Collectors.joining(", "));
-    String phase = JsonDocument.text(machine, "status", "phase");
-    return "its phase is %s%s"
-        .formatted(
-            phase.isEmpty() ? "unknown" : phase, hooks.isEmpty() ? "" : "; it is held by " + hooks);
-  }
-
-  private List<Machine> await(int count) {
+  private List<Machine> await(int count, boolean managed) {
     MachineSettings wanted = new MachineSettings(restoredAt, count, false, settings.limit());
-    Denials denials = new Denials(run.clock());
-    return run.await(
-        Wait.named(wanted.shown(), settings.limit()).every(PACE),
-        () ->
-            denials.around(
-                () ->
-                    wanted.judge(
-                        new MachineObservation(MachineObservation.machines(api), false, Set.of())
-                            .fresh(restoredAt),
-                        restoredAt)));
+    return new ReplacementWait(api, wanted, managed, run).await();
   }
 
   private static String path(JsonObject machine) {

@@ -37,6 +37,10 @@ public record GrowthPlan(
       plan.change(GrowthRun.change(missing));
       plan.note("Now: " + view.shown(masters) + ".");
     }
+    GrowthMachines machines =
+        new ApiCalls(api, run).read("read the Machines", () -> GrowthMachines.of(api));
+    machines.refusal(missing).ifPresent(plan::refuse);
+    machines.task().ifPresent(plan::remains);
     if (!missing.isEmpty() && operator.isEmpty()) {
       plan.refuse(
           Code.OPERATOR_STALLED,

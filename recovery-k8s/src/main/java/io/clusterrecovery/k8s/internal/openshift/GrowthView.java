@@ -58,10 +58,7 @@ record GrowthView(List<MemberList.Entry> members, JsonObject operator) {
 
   /** {@return why the operator will not do it, whatever the time} */
   Optional<String> idle() {
-    String state = JsonDocument.text(operator, "spec", "managementState");
-    return state.isEmpty() || state.equals("Managed") || state.equals("Force")
-        ? Optional.empty()
-        : Optional.of(state);
+    return new OperatorStatus(operator).idle();
   }
 
   /** {@return what to do if it does not get any further} */

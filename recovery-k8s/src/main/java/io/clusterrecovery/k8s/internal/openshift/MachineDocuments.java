@@ -1,8 +1,12 @@
 package io.clusterrecovery.k8s.internal.openshift;
 
 import com.google.gson.JsonObject;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.k8s.Machine;
+import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
+import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.api.Pages;
 import io.clusterrecovery.k8s.internal.csr.DnsName;
 import java.time.Instant;
 import java.util.List;
@@ -12,12 +16,13 @@ import java.util.Optional;
 public final class MachineDocuments {
   private static final String ROLE = "machine.openshift.io/cluster-api-machine-role";
 
+  private static final int LONGEST_HOST_NAME = 63;
+
   private MachineDocuments() {}
 
   public static Machine read(JsonObject machine) {
     String registered = JsonDocument.text(machine, "status", "nodeRef", "name");
-    List<String> names = JsonDocument.addresses(machine, "InternalDNS");
-    String told = names.isEmpty() ? "" : DnsName.normalized(names.get(0));
+    String told = names(machine).stream().findFirst().map(MachineDocuments::hostName).orElse("");
     return new Machine(
         JsonDocument.namespace(machine),
         JsonDocument.name(machine),
@@ -25,7 +30,38 @@ public final class MachineDocuments {
         JsonDocument.text(machine, "status", "phase"),
         registered.isEmpty() ? told : registered,
         !registered.isEmpty(),
-        JsonDocument.addresses(machine, "InternalIP"));
+        JsonDocument.addresses(machine, "InternalIP").stream()
+            .filter(Master::isIpAddress)
+            .toList());
+  }
+
+  /** {@return the names that its node can have} */
+  public static List<String> names(JsonObject machine) {
+    return JsonDocument.addresses(machine, "InternalDNS").stream()
+        .map(DnsName::normalized)
+        .filter(name -> !name.isEmpty())
+        .toList();
+  }
+
+  /**
+   * A host with a longer name takes its first label: usr-local-bin-mco-hostname.yaml of
+   * openshift/machine-config-operator.
+   */
+  private static String hostName(String name) {
+    return name.length() > LONGEST_HOST_NAME ? name.replaceFirst("\\..*", "") : name;
+  }
+
+  /**
+   * {@return the documents of the control plane's Machines; none if the cluster has no such API}
+   */
+  public static List<JsonObject> list(KubeApi api) {
+    List<JsonObject> all =
+        ApiResource.MACHINES.isOn(api) ? Pages.all(api, ApiResource.MACHINES.path()) : List.of();
+    return all.stream().filter(machine -> ofControlPlane(machine).isPresent()).toList();
+  }
+
+  public static boolean isDeleted(JsonObject machine) {
+    return JsonDocument.has(machine, "metadata", "deletionTimestamp");
   }
 
   /** {@return the machine, if its labels say that it is of the control plane} */

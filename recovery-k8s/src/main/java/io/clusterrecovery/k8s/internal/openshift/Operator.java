@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,9 +18,15 @@ import java.util.stream.Stream;
  * @param current the revisions that the hosts have
  * @param settled whether it says itself that it is done, having seen what it was told last
  * @param said what it says itself about rolling out, and about troubles
+ * @param idle its management state, if that keeps it from doing anything
  */
 public record Operator(
-    String reason, int latest, List<Integer> current, boolean settled, String said) {
+    String reason,
+    int latest,
+    List<Integer> current,
+    boolean settled,
+    String said,
+    Optional<String> idle) {
   private static final String PROGRESSING = "NodeInstallerProgressing";
 
   public Operator {
@@ -38,7 +45,8 @@ public record Operator(
             .map(host -> number(host, "currentRevision").orElse(0))
             .toList(),
         seen && JsonDocument.text(progressing, "status").equals("False"),
-        said(operator, progressing));
+        said(operator, progressing),
+        new OperatorStatus(operator).idle());
   }
 
   /** How far it is, and what else keeps it busy: that may be why it does not get any further. */
@@ -62,6 +70,11 @@ public record Operator(
         && latest > before
         && !current.isEmpty()
         && current.stream().allMatch(revision -> revision == latest);
+  }
+
+  /** {@return whether a rollout has not reached every host} */
+  public boolean isRollingOut() {
+    return !isRolledOutAfter(0);
   }
 
   private static OptionalInt number(JsonObject from, String... path) {

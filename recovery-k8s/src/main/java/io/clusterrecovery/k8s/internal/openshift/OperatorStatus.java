@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,14 @@ record OperatorStatus(JsonObject operator) {
     return conditions()
         .map(each -> JsonDocument.text(each, "type") + JsonDocument.text(each, "reason"))
         .toList();
+  }
+
+  /** {@return why the operator does nothing, whatever the time} */
+  Optional<String> idle() {
+    String state = JsonDocument.text(operator, "spec", "managementState");
+    return state.isEmpty() || state.equals("Managed") || state.equals("Force")
+        ? Optional.empty()
+        : Optional.of(PrintableText.text(state));
   }
 
   boolean say(String words) {

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.openshift;
 
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.Redeployed;
@@ -77,14 +78,22 @@ public final class RedeployRun {
     KnownObjects<Operator> known = new KnownObjects<>(o -> Optional.of(Operator.read(o)));
     try (ObjectFeed feed = new WatchedObjects(api, run.clock(), kind.path(), known)) {
       return new Listening(run, feed)
-          .await(kind + " rolled out on every host", limit, () -> judge(known, before));
+          .await(kind + " rolled out on every host", limit, () -> judge(kind, known, before));
     }
   }
 
-  private static Poll<Integer> judge(KnownObjects<Operator> known, int before) {
+  private static Poll<Integer> judge(ApiResource kind, KnownObjects<Operator> known, int before) {
     Optional<Operator> now = known.all().stream().findFirst();
     if (now.filter(operator -> operator.isRolledOutAfter(before)).isPresent()) {
       return Poll.done(now.get().latest());
+    }
+    Optional<String> idle = now.flatMap(Operator::idle);
+    if (idle.isPresent()) {
+      return Poll.never(
+          Code.OPERATOR_STALLED,
+          "The operator %s is %s, so it rolls nothing out.".formatted(kind, idle.get()),
+          "Set spec.managementState of %s/cluster to Managed, then run the step again."
+              .formatted(kind.plural()));
     }
     return Poll.notYet(now.map(Operator::toString).orElse("the operator object does not exist"));
   }

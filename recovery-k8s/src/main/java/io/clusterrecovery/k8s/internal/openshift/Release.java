@@ -9,15 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The release of OpenShift 4 that a cluster runs, or is being updated to.
+ * The release of OpenShift, 4 or later, that a cluster runs, or is being updated to.
  *
  * @param version such as {@code 4.18.3}
+ * @param major such as 4
  * @param minor such as 18
  */
-public record Release(String version, int minor) {
-  private static final Pattern FOUR = Pattern.compile("4\\.(\\d{1,4})(\\D.*)?");
+public record Release(String version, int major, int minor) {
+  private static final Pattern VERSION = Pattern.compile("([4-9])\\.(\\d{1,4})(\\D.*)?");
 
-  /** {@return it, unless this is not OpenShift 4} */
+  /** {@return it, unless this is not OpenShift 4 or later} */
   public static Optional<Release> of(KubeApi api) {
     return ApiResource.CLUSTER_VERSIONS.isOn(api)
         ? api.find(ApiResource.CLUSTER_VERSIONS.path() + "/version")
@@ -37,10 +38,17 @@ public record Release(String version, int minor) {
   }
 
   private static Optional<Release> of(String version) {
-    Matcher four = FOUR.matcher(version);
-    return four.matches()
-        ? Optional.of(new Release(version, Integer.parseInt(four.group(1))))
+    Matcher parts = VERSION.matcher(version);
+    return parts.matches()
+        ? Optional.of(
+            new Release(
+                version, Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2))))
         : Optional.empty();
+  }
+
+  /** {@return whether it is older than OpenShift 4 with this minor number} */
+  public boolean isBefore(int minorOf4) {
+    return major == 4 && minor < minorOf4;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.openshift;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
@@ -11,6 +12,7 @@ import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Pages;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Waits until all operators have been stable for a while. */
@@ -34,8 +36,10 @@ public final class StabilityRun {
    * @param stableFor how long they must be stable without a break
    * @param limit for the whole wait
    * @param stallLimit how long nothing may change while they are not stable
+   * @param awaited whether the operator of a name is waited for
    */
-  public record Settings(Duration stableFor, Duration limit, Duration stallLimit) {}
+  public record Settings(
+      Duration stableFor, Duration limit, Duration stallLimit, Predicate<String> awaited) {}
 
   private final KubeApi api;
   private final Settings settings;
@@ -56,16 +60,20 @@ public final class StabilityRun {
             .orElse(null);
   }
 
-  /** {@return whether they are stable at this moment} */
-  public static boolean isStable(KubeApi api) {
-    return look(api).isStable();
+  /** Adds to a plan what the operators say now, and tells whether the awaited ones are stable. */
+  public static boolean describe(KubeApi api, Settings settings, Plan.Builder plan) {
+    StabilityView all = look(api);
+    all.of(settings.awaited().negate())
+        .unstable()
+        .forEach(words -> plan.warn("Not waited for: the operator " + words + "."));
+    return all.of(settings.awaited()).isStable();
   }
 
   /** {@return the names of the operators} */
   public List<String> await() {
     return run.await(
-        Wait.named("all operators are stable", settings.limit()).every(PACE),
-        () -> denials.around(() -> judge(look(api))));
+        Wait.named("the operators are stable", settings.limit()).every(PACE),
+        () -> denials.around(() -> judge(look(api).of(settings.awaited()))));
   }
 
   private static StabilityView look(KubeApi api) {
@@ -88,7 +96,9 @@ public final class StabilityRun {
     Duration since = stableSince == null ? now : stableSince;
     stableSince = since;
     if (now.minus(since).compareTo(settings.stableFor()) < 0) {
-      return Poll.notYet("all operators are stable; they have to stay so");
+      return Poll.notYet(
+          "they are stable, and have to stay so for %s min"
+              .formatted(settings.stableFor().toMinutes()));
     }
     run.once(STABLE, () -> "yes");
     return Poll.done(view.names());

@@ -6,6 +6,7 @@ import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -18,6 +19,12 @@ import java.util.stream.Collectors;
 record StabilityView(List<JsonObject> operators) {
   private static final Map<String, String> STABLE =
       Map.of("Available", "True", "Progressing", "False", "Degraded", "False");
+
+  /** {@return the view of the operators whose names pass} */
+  StabilityView of(Predicate<String> names) {
+    return new StabilityView(
+        operators.stream().filter(operator -> names.test(JsonDocument.name(operator))).toList());
+  }
 
   boolean isStable() {
     return !operators.isEmpty() && unstable().isEmpty();

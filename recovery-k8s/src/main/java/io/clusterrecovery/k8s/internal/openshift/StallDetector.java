@@ -4,13 +4,13 @@ import io.clusterrecovery.Clock;
 import java.time.Duration;
 
 /** Detects a stall: an observed state that has not changed for longer than a limit. */
-final class StallDetector {
+public final class StallDetector {
   private final Clock clock;
   private final Duration limit;
   private String last = "";
   private Duration since;
 
-  StallDetector(Clock clock, Duration limit) {
+  public StallDetector(Clock clock, Duration limit) {
     this.clock = clock;
     this.limit = limit;
     this.since = clock.elapsed();
@@ -21,7 +21,7 @@ final class StallDetector {
   }
 
   /** {@return whether it has looked like this since the limit} */
-  boolean since(String look) {
+  public boolean since(String look) {
     if (!look.equals(last)) {
       last = look;
       since = clock.elapsed();

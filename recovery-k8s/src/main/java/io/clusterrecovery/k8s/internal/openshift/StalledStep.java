@@ -9,14 +9,20 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A step that waits for operators, and another one that helps if they do nothing.
  *
  * @param waiting ends with {@link Code#OPERATOR_STALLED} if nothing moves
- * @param help is carried out only then, at most once
+ * @param help all that may be carried out then
+ * @param needed gives the part of the help that is needed at that time, if any
  */
-public record StalledStep<R>(RecoveryStep<R> waiting, RecoveryStep<?> help)
+public record StalledStep<R>(
+    RecoveryStep<R> waiting,
+    RecoveryStep<?> help,
+    Function<RunContext, Optional<? extends RecoveryStep<?>>> needed)
     implements RecoveryStep<R> {
 
   @Override
@@ -54,9 +60,10 @@ public record StalledStep<R>(RecoveryStep<R> waiting, RecoveryStep<?> help)
       if (e.code() != Code.OPERATOR_STALLED) {
         throw e;
       }
-      run.line(e.found() + " So the next change is to: " + help.operation() + ".");
+      RecoveryStep<?> now = needed.apply(run).orElseThrow(() -> e);
+      run.line(e.found() + " So the next change is to: " + now.operation() + ".");
+      run.carryOut(now);
     }
-    run.carryOut(help);
     return run.carryOut(waiting);
   }
 

@@ -1,5 +1,7 @@
 package io.clusterrecovery.k8s.internal.ovn;
 
+import io.clusterrecovery.k8s.internal.openshift.Release;
+
 /**
  * What OVN-Kubernetes is like in a release, by the documentation of that release: "Restoring to a
  * previous cluster state" in openshift/openshift-docs.
@@ -14,8 +16,8 @@ record OvnFacts(String controlPlane, String databases, boolean everyNode) {
   /** Since 4.14, each node is a zone with databases of its own. */
   private static final int ZONES = 14;
 
-  static OvnFacts of(int minor) {
-    return minor < ZONES
+  static OvnFacts of(Release release) {
+    return release.isBefore(ZONES)
         ? new OvnFacts("ovnkube-master", "/var/lib/ovn/etc", false)
         : new OvnFacts("ovnkube-control-plane", "/var/lib/ovn-ic/etc", true);
   }

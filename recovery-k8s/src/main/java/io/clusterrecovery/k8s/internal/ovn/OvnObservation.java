@@ -1,9 +1,13 @@
 package io.clusterrecovery.k8s.internal.ovn;
 
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.openshift.Release;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,37 +15,61 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * One observation of the nodes on which OVN-Kubernetes runs.
+ * One observation of the nodes on which OVN-Kubernetes runs. It has no lost nodes, and none outside
+ * the step's scope.
  *
- * @param controllers the nodes with pods of its control plane, without lost ones
- * @param nodes the nodes with its other pods, without lost ones
+ * @param controllers the nodes with pods of its control plane, without dead ones
+ * @param nodes the nodes with its other pods, without dead ones
+ * @param dead the nodes with such pods whose kubelets do not report; no new pod can start there
+ * @param hosts the hosts that were given, by their nodes
  */
-record OvnObservation(Release release, Set<String> controllers, Set<String> nodes) {
+record OvnObservation(
+    Release release,
+    Set<String> controllers,
+    Set<String> nodes,
+    Set<String> dead,
+    Map<String, RemoteHost> hosts) {
   private static final ApiResource NETWORKS =
       new ApiResource("config.openshift.io", "v1", "networks");
 
   OvnFacts facts() {
-    return OvnFacts.of(release.minor());
+    return OvnFacts.of(release);
   }
 
   /** {@return it, unless the cluster has another network} */
-  static Optional<OvnObservation> of(KubeApi api, Set<String> lost) {
-    return usesOvn(api)
-        ? Release.of(api).map(release -> read(api, release, lost))
+  static Optional<OvnObservation> of(OvnPlan plan) {
+    return usesOvn(plan.api())
+        ? Release.of(plan.api()).map(release -> read(plan, release))
         : Optional.empty();
   }
 
-  private static OvnObservation read(KubeApi api, Release release, Set<String> lost) {
-    OvnPods pods = new OvnPods(api);
-    Predicate<String> there = node -> !node.isEmpty() && !lost.contains(node);
+  private static OvnObservation read(OvnPlan plan, Release release) {
+    OvnPods pods = new OvnPods(plan.api());
+    OvnNodes known = OvnNodes.of(plan.api());
+    Predicate<String> wanted =
+        node ->
+            !node.isEmpty()
+                && !plan.lost().contains(node)
+                && plan.scope().has(known.isWorker(node));
+    // A master that the caller reaches may not have reported since the restore.
+    Predicate<String> dead =
+        node ->
+            known.isDead(node)
+                && (known.isWorker(node) || !plan.settings().hosts().containsKey(node));
+    Predicate<String> alive = wanted.and(dead.negate());
+    List<String> nodes = pods.nodes(OvnFacts.NODE);
+    Map<String, RemoteHost> hosts = new LinkedHashMap<>(plan.settings().hosts());
+    hosts.keySet().removeIf(node -> dead.test(node) || !plan.scope().has(known.isWorker(node)));
     return new OvnObservation(
         release,
-        pods.nodes(OvnFacts.of(release.minor()).controlPlane()).stream()
-            .filter(there)
-            .collect(Collectors.toCollection(TreeSet::new)),
-        pods.nodes(OvnFacts.NODE).stream()
-            .filter(there)
-            .collect(Collectors.toCollection(TreeSet::new)));
+        sorted(pods.nodes(OvnFacts.of(release).controlPlane()), alive),
+        sorted(nodes, alive),
+        sorted(nodes, wanted.and(dead)),
+        hosts);
+  }
+
+  private static Set<String> sorted(List<String> nodes, Predicate<String> chosen) {
+    return nodes.stream().filter(chosen).collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static boolean usesOvn(KubeApi api) {

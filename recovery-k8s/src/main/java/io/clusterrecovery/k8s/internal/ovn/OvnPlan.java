@@ -12,13 +12,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Looks at OVN-Kubernetes, and plans its renewal. */
-public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost) {
+public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost, OvnScope scope) {
   public static final String OPERATION = "renew OVN-Kubernetes";
+
+  public OvnPlan on(OvnScope nodes) {
+    return new OvnPlan(api, settings, lost, nodes);
+  }
 
   public Prepared<List<Change>> prepared(RunContext run) {
     Optional<OvnObservation> observation =
-        new ApiCalls(api, run)
-            .read("read the cluster's network", () -> OvnObservation.of(api, lost));
+        new ApiCalls(api, run).read("read the cluster's network", () -> OvnObservation.of(this));
     Plan.Builder plan = Plan.of(OPERATION, api.address());
     if (observation.isEmpty()) {
       plan.fact("OVN-Kubernetes", "not on this cluster");
@@ -32,6 +35,7 @@ public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost) {
     return new Prepared<>(
         plan.build(),
         own -> {
+          observation.get().nodes().forEach(node -> own.resolved(rules.taskOfDead(node)));
           actions.forEach(action -> action.carryOut(own.at("OVN-Kubernetes")));
           return own.changed();
         });
@@ -43,6 +47,12 @@ public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost) {
       if (!settings.does(action)) {
         plan.forced("without(" + action + ")");
       }
+    }
+    if (!observation.dead().isEmpty()) {
+      plan.warn(
+          "These nodes are skipped, because their kubelets do not report: %s."
+              .formatted(String.join(", ", observation.dead())));
+      observation.dead().forEach(node -> plan.remains(rules.taskOfDead(node)));
     }
     if (!rules.left().isEmpty()) {
       plan.warn(

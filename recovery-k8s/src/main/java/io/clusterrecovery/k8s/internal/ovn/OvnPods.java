@@ -10,10 +10,13 @@ import io.clusterrecovery.k8s.internal.api.Denials;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Pages;
+import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The pods of OVN-Kubernetes. They are deleted; those who made them make new ones. */
 record OvnPods(KubeApi api) {
@@ -36,8 +39,14 @@ record OvnPods(KubeApi api) {
     return JsonDocument.text(pod, "spec", "nodeName");
   }
 
-  /** Deletes them, and waits until as many new ones are ready. */
-  void renew(String app, Set<String> nodes, Duration limit, RunContext run) {
+  /**
+   * Deletes them, and waits until as many new ones are ready.
+   *
+   * @param mayBeDead whether the wait for a node ends when its kubelet does not report
+   * @return the nodes that were given up for that reason
+   */
+  Set<String> renew(
+      String app, Set<String> nodes, Predicate<String> mayBeDead, Duration limit, RunContext run) {
     List<JsonObject> old =
         new ApiCalls(api, run).read("read the pods " + app, () -> of(app, nodes));
     Set<String> gone = old.stream().map(pod -> JsonDocument.uid(pod)).collect(Collectors.toSet());
@@ -46,9 +55,18 @@ record OvnPods(KubeApi api) {
     }
     Denials denials = new Denials(run.clock());
     String name = "new pods %s are ready on %s".formatted(app, String.join(", ", nodes));
-    run.await(
+    return run.await(
         Wait.named(name, limit).every(PACE),
-        () -> denials.around(() -> judge(of(app, nodes), gone, old.size())));
+        () ->
+            denials.around(
+                () -> {
+                  Set<String> dead =
+                      nodes.stream()
+                          .filter(mayBeDead.and(node -> OvnNodes.of(api, node).isDead(node)))
+                          .collect(Collectors.toSet());
+                  long count = old.stream().filter(pod -> !dead.contains(node(pod))).count();
+                  return judge(of(app, nodes), gone, count, dead);
+                }));
   }
 
   private boolean delete(JsonObject pod) {
@@ -64,7 +82,8 @@ record OvnPods(KubeApi api) {
     }
   }
 
-  private static Poll<Boolean> judge(List<JsonObject> now, Set<String> gone, int count) {
+  private static Poll<Set<String>> judge(
+      List<JsonObject> now, Set<String> gone, long count, Set<String> dead) {
     List<JsonObject> fresh =
         now.stream().filter(pod -> !gone.contains(JsonDocument.uid(pod))).toList();
     long ready =
@@ -74,8 +93,28 @@ record OvnPods(KubeApi api) {
                     JsonDocument.text(JsonDocument.condition(pod, "Ready"), "status")
                         .equals("True"))
             .count();
+    String reasons =
+        fresh.stream()
+            .flatMap(OvnPods::reasons)
+            .map(words -> "; " + words)
+            .collect(Collectors.joining());
     return ready >= count
-        ? Poll.done(true)
-        : Poll.notYet("%s of %s new pods are ready".formatted(ready, count));
+        ? Poll.done(dead)
+        : Poll.notYet("%s of %s new pods are ready%s".formatted(ready, count, reasons));
+  }
+
+  /** {@return why the containers of a pod wait, in the kubelet's words} */
+  private static Stream<String> reasons(JsonObject pod) {
+    return Stream.of("initContainerStatuses", "containerStatuses")
+        .flatMap(kind -> JsonDocument.objects(pod, "status", kind).stream())
+        .filter(container -> JsonDocument.has(container, "state", "waiting"))
+        .map(
+            container ->
+                PrintableText.text(
+                    "%s: %s %s"
+                        .formatted(
+                            JsonDocument.text(container, "name"),
+                            JsonDocument.text(container, "state", "waiting", "reason"),
+                            JsonDocument.text(container, "state", "waiting", "message"))));
   }
 }

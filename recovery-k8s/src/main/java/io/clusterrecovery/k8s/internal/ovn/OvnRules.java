@@ -41,7 +41,7 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation observation) {
     Set<String> left =
         new TreeSet<>(
             observation.facts().everyNode() ? observation.nodes() : observation.controllers());
-    left.removeAll(settings.hosts().keySet());
+    left.removeAll(observation.hosts().keySet());
     return settings.does(OvnAction.DATABASES) ? left : Set.of();
   }
 
@@ -50,7 +50,7 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation observation) {
    * restored snapshot is such a node until it registers again, and its databases are old too.
    */
   Set<String> withoutPods() {
-    Set<String> without = new TreeSet<>(settings.hosts().keySet());
+    Set<String> without = new TreeSet<>(observation.hosts().keySet());
     without.removeAll(observation.nodes());
     return without;
   }
@@ -63,15 +63,22 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation observation) {
         : remove;
   }
 
+  String taskOfDead(String node) {
+    String databases =
+        observation.facts().everyNode() ? "run on its host: " + byHand() + ". Then " : "";
+    return "The node %s is down. If it comes back and its pods have no network, %sdelete its pod %s."
+        .formatted(node, databases, OvnFacts.NODE);
+  }
+
   /** Given hosts come first, in the caller's order: the recovery host is to be the first. */
   private List<String> order() {
-    Set<String> order = new LinkedHashSet<>(settings.hosts().keySet());
+    Set<String> order = new LinkedHashSet<>(observation.hosts().keySet());
     order.addAll(observation.nodes());
     return List.copyOf(order);
   }
 
   private Map<String, RemoteHost> hosts() {
-    return settings.does(OvnAction.DATABASES) ? settings.hosts() : Map.of();
+    return settings.does(OvnAction.DATABASES) ? observation.hosts() : Map.of();
   }
 
   private OvnRenewalAction databases(String node, RemoteHost host) {
@@ -97,6 +104,11 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation observation) {
                 "new")
             .withoutUndo();
     return new OvnRenewalAction(
-        change, run -> new OvnPods(api).renew(app, nodes, settings.limit(), run));
+        change,
+        run ->
+            new OvnPods(api)
+                .renew(
+                    app, nodes, node -> !settings.hosts().containsKey(node), settings.limit(), run)
+                .forEach(node -> run.remains(taskOfDead(node))));
   }
 }

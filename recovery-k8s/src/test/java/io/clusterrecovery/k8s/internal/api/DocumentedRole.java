@@ -8,6 +8,7 @@ import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.util.Yaml;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,29 +18,36 @@ import java.util.List;
  *
  * @param without what was taken out; "" for nothing
  * @param lacking the first kind of object that it says less about; "" for none
+ * @param required how many of its rules come before the first whose comment begins with "Optional"
  */
-public record DocumentedRole(JsonObject role, String without, String lacking) {
+public record DocumentedRole(JsonObject role, String without, String lacking, int required) {
   private static final List<String> PARTS = List.of("verbs", "resources", "resourceNames");
 
   public static DocumentedRole of(String file) {
     try {
-      Object role = Yaml.load(Path.of("..", "docs", "permissions", file).toFile());
+      Path path = Path.of("..", "docs", "permissions", file);
+      Object role = Yaml.load(path.toFile());
+      long required =
+          Files.readAllLines(path).stream()
+              .takeWhile(line -> !line.startsWith("# Optional"))
+              .filter(line -> line.startsWith("- apiGroups"))
+              .count();
       return new DocumentedRole(
-          JsonParser.parseString(JSON.serialize(role)).getAsJsonObject(), "", "");
+          JsonParser.parseString(JSON.serialize(role)).getAsJsonObject(), "", "", (int) required);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /**
-   * {@return for each word in each of its rules, the role without that word}
+   * {@return for each word in each of its required rules, the role without that word}
    *
    * @param optional verbs; rules with nothing but these stay as they are
    */
   public List<DocumentedRole> lesser(String... optional) {
     List<DocumentedRole> lesser = new ArrayList<>();
     JsonArray rules = role.getAsJsonArray("rules");
-    for (int rule = 0; rule < rules.size(); rule++) {
+    for (int rule = 0; rule < required; rule++) {
       if (List.of(optional).containsAll(JsonDocument.texts(rules.get(rule), "verbs"))) {
         continue;
       }
@@ -56,7 +64,7 @@ public record DocumentedRole(JsonObject role, String without, String lacking) {
   public DocumentedRole and(DocumentedRole other) {
     JsonObject both = role.deepCopy();
     both.getAsJsonArray("rules").addAll(other.role().getAsJsonArray("rules").deepCopy());
-    return new DocumentedRole(both, without, lacking);
+    return new DocumentedRole(both, without, lacking, required);
   }
 
   String name() {
@@ -81,7 +89,7 @@ public record DocumentedRole(JsonObject role, String without, String lacking) {
       rule.add(part, left);
     }
     String kind = part.equals("resources") ? word : resources.get(0);
-    return new DocumentedRole(copy, word + " of " + String.join(",", resources), kind);
+    return new DocumentedRole(copy, word + " of " + String.join(",", resources), kind, required);
   }
 
   @Override

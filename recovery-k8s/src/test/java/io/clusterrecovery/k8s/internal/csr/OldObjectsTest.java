@@ -26,8 +26,8 @@ class OldObjectsTest {
 
   @Test
   void read_noneThere_isEmptyAndAsksForMachinesOnce() {
-    assertThat(objects.read()).isEmpty();
-    assertThat(objects.read()).isEmpty();
+    assertThat(objects.read(THEN)).isEmpty();
+    assertThat(objects.read(THEN)).isEmpty();
     assertThat(api.calls).filteredOn(c -> c.endsWith(MACHINES)).hasSize(1);
   }
 
@@ -46,7 +46,7 @@ class OldObjectsTest {
           {"metadata": {"name": "other", "creationTimestamp": "2026-01-01T00:00:00Z"},
            "status": {"addresses": [{"type": "InternalIP", "address": "b"}]}}]}
         """);
-    assertThat(objects.read())
+    assertThat(objects.read(THEN))
         .isEqualTo(
             Map.of(
                 "b",
@@ -58,7 +58,8 @@ class OldObjectsTest {
   @Test
   void read_nodeObject_isFoundWithItsTime() {
     put("/api/v1/nodes/b", "{\"metadata\": {\"creationTimestamp\": \"2026-01-01T00:00:00Z\"}}");
-    assertThat(objects.read()).isEqualTo(Map.of("b", List.of(new OldObject("Node object", THEN))));
+    assertThat(objects.read(THEN))
+        .isEqualTo(Map.of("b", List.of(new OldObject("Node object", THEN))));
   }
 
   private void put(String path, String json) {

@@ -1,0 +1,71 @@
+package io.clusterrecovery.k8s;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.k8s.internal.csr.RequestFixture;
+import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
+import io.clusterrecovery.testkit.FakeClock;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A node has joined, and Kubernetes has deleted its issued requests. */
+class JoinedNodeTest extends ApproverSetup {
+
+  /** The times are minutes after the start of the recovery, which is 90 minutes ago. */
+  @ParameterizedTest
+  @CsvSource({
+    "joined an hour ago,               20, 90, 10.0.1.13, true",
+    "is a Node of the snapshot,        -9, -1, 10.0.1.13, false",
+    "is the old host and still runs,   -9, 90, 10.0.1.13, false",
+    "has joined and died,              20, 40, 10.0.1.13, false",
+    "has the name but another address, 20, 90, 10.0.9.99, false",
+    "will ask for serving in a moment, 90, 90, 10.0.1.13, false",
+  })
+  void plan_noRequestIsLeft_isSatisfiedOnlyByTheLivingNewNode(
+      String node, int created, int renewed, String address, boolean done)
+      throws InterruptedException {
+    node(created, renewed, address);
+
+    assertThat(run().plan(approver().awaitServing().build()).satisfied()).as(node).isEqualTo(done);
+  }
+
+  @Test
+  void approve_joinedAnHourAgo_endsAtOnce() throws InterruptedException {
+    node(20, 90, IP);
+
+    assertThat(run().carryOut(approver().build()).approved()).isEmpty();
+    assertThat(clock.elapsed()).isLessThan(Duration.ofMinutes(91));
+  }
+
+  @Test
+  void approve_onlyTheClientRequestIsGone_approvesTheServingOne() throws InterruptedException {
+    node(20, 90, IP);
+    api.afterApproval = csr -> api.issue("serving");
+    api.add(
+        RequestFixture.serving(NODE, Keys.p256(), Pkcs10s.dns(NODE), Pkcs10s.ip(IP))
+            .named("serving"));
+
+    run().carryOut(approver().build());
+
+    assertThat(api.approved()).containsExactly("serving");
+  }
+
+  private void node(int created, int renewed, String address) throws InterruptedException {
+    clock.pause(Duration.ofMinutes(90));
+    api.objects.put(
+        "/api/v1/nodes/" + NODE,
+        FakeCluster.json(
+            "{'metadata': {'name': '%s', 'creationTimestamp': '%s'}, 'status': {'addresses': [{'type': 'InternalIP', 'address': '%s'}]}}"
+                .formatted(NODE, at(created), address)));
+    api.objects.put(
+        "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/" + NODE,
+        FakeCluster.json("{'spec': {'renewTime': '%s'}}".formatted(at(renewed))));
+  }
+
+  private static Instant at(int minutes) {
+    return FakeClock.START.plus(Duration.ofMinutes(minutes));
+  }
+}

@@ -1,0 +1,119 @@
+package io.clusterrecovery.k8s;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.k8s.internal.api.ApiResource;
+import io.clusterrecovery.k8s.internal.api.CsrApi;
+import io.clusterrecovery.k8s.internal.csr.RequestFixture;
+import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
+import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
+import io.clusterrecovery.testkit.FakeClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Machines list addresses and names as their providers do. */
+class MachinesAsMastersTest {
+  private static final String MACHINES =
+      "/apis/machine.openshift.io/v1beta1/namespaces/openshift-machine-api/machines/";
+  private static final String LONG =
+      "m3.europe-west1-b.c.a-project-whose-name-is-rather-long.internal";
+
+  private final FakeCluster cluster = new FakeCluster().knows(ApiResource.MACHINES);
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  @Test
+  void asMasters_bareMetal_hasEachCardThatHasAnAddressOfItsOwn() {
+    machine(
+        "m3",
+        "",
+        "InternalIP=",
+        "InternalIP=169.254.3.1",
+        "InternalIP=172.22.0.3",
+        "InternalIP=10.0.0.13",
+        "InternalDNS=m3");
+    machine("m4", "", "InternalIP=169.254.3.1", "InternalIP=10.0.0.14", "InternalDNS=m4");
+
+    assertThat(masters(waiting()))
+        .extracting(Master::addresses)
+        .containsExactly(List.of("172.22.0.3", "10.0.0.13", "m3"), List.of("10.0.0.14", "m4"));
+  }
+
+  @Test
+  void asMasters_registered_takesNameAndAddressFromTheNode() {
+    machine(
+        "m3",
+        "m3",
+        "InternalIP=172.22.0.3",
+        "InternalIP=fd00::13",
+        "InternalIP=10.0.0.13",
+        "InternalDNS=" + LONG,
+        "ExternalIP=203.0.113.3");
+    cluster.put(
+        "/api/v1/nodes/m3",
+        "{'status': {'addresses': [{'type': 'InternalIP', 'address': '10.0.0.13'}]}}");
+
+    Master master = masters(waiting().registered()).get(0);
+
+    assertThat(master).isEqualTo(new Master("m3", "10.0.0.13"));
+    assertThat(master.addresses()).contains("172.22.0.3", "fd00::13", "203.0.113.3", LONG);
+  }
+
+  @Test
+  void asMasters_severalNames_waitsForTheKubeletToTellItsOwn() {
+    machine("m3", "", "InternalIP=10.0.0.13", "InternalDNS=m3.example.com", "InternalDNS=m3");
+
+    assertThatThrownBy(() -> masters(waiting()))
+        .hasMessageContaining("the kubelet of m3 has not asked for a certificate yet");
+
+    cluster.objects.put(CsrApi.V1.path("request"), RequestFixture.client("m3").document());
+    assertThat(masters(waiting())).extracting(Master::name).containsExactly("m3");
+  }
+
+  @Test
+  void read_firstNameIsTooLongForAHost_hasTheShortOne() {
+    machine("m3", "", "InternalIP=", "InternalIP=10.0.0.13", "InternalDNS=" + LONG);
+
+    Machine machine = MachineDocuments.read(cluster.at(MACHINES + "m3"));
+
+    assertThat(machine.node()).isEqualTo("m3");
+    assertThat(machine.internalIps()).containsExactly("10.0.0.13");
+  }
+
+  private Machines.Builder waiting() {
+    return Machines.on(cluster.client()).createdAfter(Instant.EPOCH).count(1);
+  }
+
+  private static List<Master> masters(Machines.Builder machines) {
+    return RunContext.builder()
+        .clock(new FakeClock())
+        .build()
+        .carryOut(machines.limit(Duration.ofSeconds(10)).build().asMasters());
+  }
+
+  private void machine(String name, String node, String... addresses) {
+    String listed =
+        Stream.of(addresses)
+            .map(each -> "{'type': '%s'}".formatted(each.replace("=", "', 'address': '")))
+            .collect(Collectors.joining(", "));
+    cluster.put(
+        MACHINES + name,
+        """
+        {'metadata': {'name': '%s', 'creationTimestamp': '2020-01-01T00:00:00Z',
+          'labels': {'machine.openshift.io/cluster-api-machine-role': 'master'}},
+         'status': {'nodeRef': {'name': '%s'}, 'addresses': [%s]}}
+        """
+            .formatted(name, node, listed));
+  }
+}
