@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.testkit.Lab;
@@ -50,6 +51,11 @@ interface DrillPlatform {
 
   /** {@return what the SDK has to know of the platform in that lab} */
   SitePlatform onSite(DrillSite lab);
+
+  /** {@return a new master with all that its certificate may contain} */
+  default Master described(Master host) {
+    return host;
+  }
 
   /** {@return a client as a kubelet has it that asks for its first certificate} */
   default ApiClient bootstrapping(ApiClient administrator) {

@@ -3,6 +3,7 @@ package io.clusterrecovery.drill;
 import io.clusterrecovery.Confirmation;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsUpdater;
@@ -13,6 +14,7 @@ import io.clusterrecovery.site.RecoverySiteBuilder;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The recovery of a drill's lab, through the SDK's public API alone. */
 final class DrillRecovery implements AutoCloseable {
@@ -27,7 +29,7 @@ final class DrillRecovery implements AutoCloseable {
         RecoverySite.on(platform.onSite(lab))
             .survivor(lab.survivor())
             .lost(DrillLab.LOST.stream().map(lab::host).toArray(Master[]::new))
-            .masters(lab, DrillLab.NEW.toArray(String[]::new))
+            .masters(provisioner(lab, platform), DrillLab.NEW.toArray(String[]::new))
             .hosts(lab::ssh)
             .etcd(lab.etcd())
             .kubernetes(LabApi.client(lab.facts().kubeconfig()))
@@ -49,6 +51,20 @@ final class DrillRecovery implements AutoCloseable {
                   .build();
           case OWN_DATA -> description.restoring(QuorumRestorerBuilder::fromOwnData).build();
         };
+  }
+
+  private static Provisioner provisioner(DrillSite lab, DrillPlatform platform) {
+    return new Provisioner() {
+      @Override
+      public Optional<Master> find(String name) {
+        return lab.find(name).map(platform::described);
+      }
+
+      @Override
+      public Master make(String name) {
+        return platform.described(lab.make(name));
+      }
+    };
   }
 
   /** The lab's resolver keeps no answers, so there is nothing to wait for after the change. */

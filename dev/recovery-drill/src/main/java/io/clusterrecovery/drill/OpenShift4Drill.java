@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.site.OpenShift4Platform;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.ssh.SshHost;
@@ -72,6 +73,11 @@ class OpenShift4Drill implements DrillPlatform {
         administrator, "system:serviceaccount:" + MACHINE_CONFIG + ":node-bootstrapper", groups);
   }
 
+  @Override
+  public Master described(Master host) {
+    return host.alsoAt(layout().secondAddress(host.address()));
+  }
+
   /** Members reach each other by addresses. */
   @Override
   public boolean namesMembers() {
@@ -89,6 +95,7 @@ class OpenShift4Drill implements DrillPlatform {
     return List.of(
         "/home/core/assets*",
         "/home/core/backup*",
+        "/var/lib/ovn-ic*",
         "/var/lib/etcd-backup*",
         "/var/lib/openshift-operators*",
         "/etc/kubernetes/static-pod-resources*");

@@ -43,7 +43,7 @@ class RecoverOpenShift4IT {
           RecoverySite.on(OpenShift4Platform.scripts())
               .survivor(master(survivor))
               .lost(lost)
-              .masters(provisioner(lab), "master-3", "master-4")
+              .masters(provisioner(lab, layout), "master-3", "master-4")
               .hosts(host -> tools.ssh(lab.host(host.name())))
               .etcd(tools.etcd(survivor))
               .kubernetes(LabApi.client(lab.kubeconfig(survivor)))
@@ -74,19 +74,20 @@ class RecoverOpenShift4IT {
     return new Master(host.name(), host.address());
   }
 
-  private static Provisioner provisioner(Lab lab) {
+  private static Provisioner provisioner(Lab lab, OpenShift4Layout layout) {
     return new Provisioner() {
       @Override
       public Optional<Master> find(String name) {
         return lab.hosts().stream()
             .filter(host -> host.name().equals(name))
             .findFirst()
-            .map(RecoverOpenShift4IT::master);
+            .map(host -> master(host).alsoAt(layout.secondAddress(host.address())));
       }
 
       @Override
       public Master make(String name) {
-        return master(lab.create(name));
+        lab.create(name);
+        return find(name).orElseThrow();
       }
     };
   }

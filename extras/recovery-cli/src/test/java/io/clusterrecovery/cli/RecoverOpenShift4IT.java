@@ -11,6 +11,7 @@ import io.clusterrecovery.testkit.OpenShift4Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -31,6 +32,22 @@ class RecoverOpenShift4IT {
   private static final String ASIDE =
       "until ls /var/lib/cluster-recovery/*/manifests/etcd-pod.yaml; do sleep 0.1; done 2> /dev/null";
 
+  private static final String KUBECTL = "export KUBECONFIG=/etc/kubernetes/admin.conf; ";
+  private static final String FORGOTTEN =
+      KUBECTL
+          + "until nodes=$(kubectl get nodes --request-timeout=2s) && ! echo $nodes | grep -q master-2; do sleep 1; done 2> /dev/null";
+
+  /** As OpenShift's approver, and an hour later Kubernetes' cleaner of requests. */
+  private static final String JOIN_AND_DELETE_REQUESTS =
+      KUBECTL
+          + """
+      until [ "$(kubectl get csr | grep -c 'kubelet-serving.*master-[34].*Issued')" -ge 2 ]; do
+        kubectl get csr -o name | xargs -r kubectl certificate approve
+        sleep 2
+      done
+      kubectl delete csr --all
+      """;
+
   @TempDir Path folder;
 
   @Test
@@ -50,53 +67,110 @@ class RecoverOpenShift4IT {
           .doesNotContain("etcd:\n");
       String[] options = {"site.yaml", "--lost=master-1", "--own-data"};
       typed.recover(with(options, "plan"));
-      assertThat(brokenOff(survivor, () -> typed.status(with(options, "run")))).isEqualTo(5);
+      assertThat(brokenOff(survivor, ASIDE, () -> typed.status(with(options, "run")))).isEqualTo(5);
+
       typed.recover("report");
       typed.recover("resume", typed.out().split(" ", 2)[0]);
 
       assertThat(typed.nodes(survivor))
           .containsPattern("master-0 +Ready")
           .doesNotContain("master-1");
+      assertThat(survivor.script("ls /var/lib/cluster-recovery/*/ovn").orThrow())
+          .contains("ovnnb_db.db");
+      assertThat(tasks(typed))
+          .contains("The node worker-0 is down.")
+          .doesNotContain("optional step");
     }
   }
 
   @ParameterizedTest
   @EnumSource
   @Tag("full")
-  void run_backupAndNewMasters_givesThreeMasters(OpenShift4Layout layout) throws Exception {
+  void run_ownDataAndMachines_givesThreeMasters(OpenShift4Layout layout) throws Exception {
+    try (Lab lab = lab(layout, "master-0", "master-1", "master-2");
+        TypedCommands typed = new TypedCommands(lab, folder)) {
+      loseTwo(lab, typed);
+
+      answering(
+          "yes\n",
+          () ->
+              typed.recover(
+                  "run",
+                  "site.yaml",
+                  "--lost=master-1,master-2",
+                  "--own-data",
+                  "--replace-machines"));
+
+      assertRecovered(lab, typed);
+    }
+  }
+
+  /** While the run is interrupted, the new masters join, and their requests are deleted. */
+  @ParameterizedTest
+  @EnumSource
+  @Tag("full")
+  void resume_backupAndNewMasters_givesThreeMasters(OpenShift4Layout layout) throws Exception {
     try (Lab lab = lab(layout, "master-0", "master-1", "master-2");
         TypedCommands typed = new TypedCommands(lab, folder)) {
       LabHost survivor = lab.host("master-0");
       String snapshot = backup(lab, survivor);
-      lab.host("master-1").powerOff();
-      lab.host("master-2").powerOff();
+      loseTwo(lab, typed);
       LabHost third = lab.create("master-3");
       LabHost fourth = lab.create("master-4");
-
-      typed.recover("init", "master-0", "-o", "site.yaml");
       String[] options = {
         "site.yaml",
         "--lost=master-1,master-2",
         "--snapshot=" + snapshot,
         "--static-resources=elsewhere/files.tar.gz",
-        "--new=master-3=" + third.address(),
-        "--new=master-4=" + fourth.address(),
+        "--new=master-3=" + third.address() + "+" + layout.secondAddress(third.address()),
+        "--new=master-4=" + fourth.address() + "+" + layout.secondAddress(fourth.address()),
       };
-      answering("yes\n", () -> typed.recover(with(options, "run")));
+      assertThat(brokenOff(survivor, FORGOTTEN, () -> typed.status(with(options, "run"))))
+          .isEqualTo(5);
+      survivor.run(LIMIT, "sh", "-c", JOIN_AND_DELETE_REQUESTS).orThrow();
 
-      assertThat(typed.nodes(survivor))
-          .containsPattern("master-0 +Ready")
-          .containsPattern("master-3 +Ready")
-          .containsPattern("master-4 +Ready");
+      typed.recover("report");
+      typed.recover("resume", typed.out().split(" ", 2)[0]);
+
+      assertThat(tasks(typed)).contains("delete machine lab-master-1 lab-master-2");
+      assertRecovered(lab, typed);
     }
   }
 
-  /** {@return the status of a run that is interrupted when it has moved the manifests aside} */
-  private static int brokenOff(LabHost survivor, Callable<Integer> run) throws Exception {
+  private void loseTwo(Lab lab, TypedCommands typed) throws IOException {
+    lab.host("master-1").powerOff();
+    lab.host("master-2").powerOff();
+    typed.recover("init", "master-0", "-o", "site.yaml");
+    Files.writeString(folder.resolve("site.yaml"), "backups: kept\n", StandardOpenOption.APPEND);
+  }
+
+  private void assertRecovered(Lab lab, TypedCommands typed) throws Exception {
+    LabHost survivor = lab.host("master-0");
+    assertThat(typed.out()).containsPattern("take a fresh backup +DONE");
+    assertThat(tasks(typed)).contains("ingress").doesNotContain("optional step");
+    assertThat(typed.nodes(survivor))
+        .containsPattern("master-0 +Ready")
+        .containsPattern("master-3 +Ready")
+        .containsPattern("master-4 +Ready");
+    assertThat(survivor.script(KUBECTL + "kubectl get etcd cluster -o yaml").orThrow())
+        .contains("3 of 3 members are available")
+        .doesNotContain("useUnsupportedUnsafe");
+  }
+
+  private static String tasks(TypedCommands typed) {
+    return typed
+        .out()
+        .substring(typed.out().lastIndexOf("What remains to do:"))
+        .replaceAll("\\s+", " ");
+  }
+
+  /** {@return the status of a run that is interrupted when the script ends} */
+  private static int brokenOff(LabHost survivor, String script, Callable<Integer> run)
+      throws Exception {
     FutureTask<Integer> running = new FutureTask<>(run);
     Thread person = new Thread(() -> answering("yes\n", running));
     person.start();
-    survivor.run(LIMIT, "sh", "-c", ASIDE).orThrow();
+    survivor.run(LIMIT, "sh", "-c", script).orThrow();
     person.interrupt();
     return running.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }

@@ -4,6 +4,7 @@ import io.clusterrecovery.testkit.internal.lab.EtcdSeed;
 import io.clusterrecovery.testkit.internal.lab.Kubeadm;
 import io.clusterrecovery.testkit.internal.lab.LabAws;
 import io.clusterrecovery.testkit.internal.lab.LabClients;
+import io.clusterrecovery.testkit.internal.lab.LabControllers;
 import io.clusterrecovery.testkit.internal.lab.LabEnv;
 import io.clusterrecovery.testkit.internal.lab.LabFrame;
 import io.clusterrecovery.testkit.internal.lab.LabHosts;
@@ -30,6 +31,7 @@ public final class Lab implements AutoCloseable {
   private final Kubeadm kubeadm;
   private final LabAws aws;
   private final LabClients clients;
+  private final LabControllers controllers;
 
   Lab(StartedLab started) {
     this.plan = started.plan();
@@ -38,6 +40,7 @@ public final class Lab implements AutoCloseable {
     this.kubeadm = started.kubeadm();
     this.aws = started.aws();
     this.clients = started.clients();
+    this.controllers = started.controllers();
   }
 
   /** {@return a builder with the defaults it documents} */
@@ -76,7 +79,7 @@ public final class Lab implements AutoCloseable {
    * own. Its etcd is set up but not started, and is not told of any cluster; its kubelet asks for a
    * certificate by itself, and its API server uses the etcd that the zone names. In a lab made by
    * kubeadm all of that waits for {@link #startJoin}; in one of OpenShift 4 the operators put all
-   * of it on the host once it is a node.
+   * of it on the host once it is a node, and it gets a Machine as one that was made by hand.
    *
    * @param name its host name, which no other host of the lab may have
    * @return the host, taking SSH connections
@@ -86,8 +89,8 @@ public final class Lab implements AutoCloseable {
     if (plan.etcd().isEmpty()) {
       throw new IllegalStateException("this lab has no control plane; use createBare");
     }
-    LabHost host = hosts.later(name, frame.newAddress());
-    host.boot();
+    LabHost host = hosts.create(name);
+    controllers.adopt(host);
     return host;
   }
 
@@ -264,6 +267,7 @@ public final class Lab implements AutoCloseable {
    */
   @Override
   public void close() {
+    controllers.close();
     if (plan.keep()) {
       LabRemoval.keep(id());
     } else {

@@ -138,7 +138,13 @@ public final class LabBuilder {
    * manager and scheduler are static pods; their operators, {@code crictl}, {@code podman}, {@code
    * oc} and the recovery scripts are stand-ins. Kubernetes is the lab's own. A host that {@link
    * Lab#create} makes asks to join, and the operators put the control plane on it once its
-   * certificate is approved. The simulated AWS comes up beside them unless it is not wanted.
+   * certificate is approved.
+   *
+   * <p>The cluster is untidy, as real ones are. It has OVN-Kubernetes, a dead worker and a degraded
+   * operator {@code ingress}. Each master has a {@linkplain OpenShift4Layout#secondAddress second
+   * address}, and a Machine under an active ControlPlaneMachineSet. The Machine API makes hosts
+   * {@code master-N} until the lab is closed. The simulated AWS comes up beside them unless it is
+   * not wanted.
    *
    * @param layout which releases' masters they are like
    * @return this builder

@@ -57,14 +57,23 @@ public final class KubeApi {
   }
 
   /** Whether it says that it is ready; no answer is a no. */
-  boolean isReady() {
+  public boolean isReady() {
     return request("GET", "/readyz", "", READY_LIMIT)
         .filter(answer -> answer.statusCode() == 200)
         .isPresent();
   }
 
-  JsonNode get(String path) {
+  public JsonNode get(String path) {
     return call("GET", path, "");
+  }
+
+  /** Merges a patch into an object. */
+  public void patch(String path, String patch) {
+    call("PATCH", path, patch);
+  }
+
+  public void delete(String path) {
+    call("DELETE", path, "");
   }
 
   /** Creates an object; one that is there already is left as it is. */
@@ -96,7 +105,9 @@ public final class KubeApi {
     HttpRequest request =
         HttpRequest.newBuilder(server.resolve(path))
             .timeout(limit)
-            .header("Content-Type", "application/json")
+            .header(
+                "Content-Type",
+                method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
             .method(method, HttpRequest.BodyPublishers.ofString(body))
             .build();
     try {

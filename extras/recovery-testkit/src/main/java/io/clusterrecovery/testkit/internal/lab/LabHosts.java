@@ -70,16 +70,19 @@ public final class LabHosts {
   }
 
   /**
-   * A host that comes later: etcd waits to be told its part, kubelet asks to join by itself; or all
-   * of it waits for kubeadm.
+   * Makes and boots a host that comes later: etcd waits to be told its part, kubelet asks to join
+   * by itself; or all of it waits for kubeadm.
    */
-  public LabHost later(String name, String address) {
+  public LabHost create(String name) {
     check(name);
+    String address = frame.newAddress();
     HostSeed seed = controlPlane(name, address);
     if (plan.platform().kubernetes()) {
       seed.enable("kubelet.service");
     }
-    return addControlPlane(name, address);
+    LabHost host = addControlPlane(name, address);
+    host.boot();
+    return host;
   }
 
   private HostSeed controlPlane(String name, String address) {

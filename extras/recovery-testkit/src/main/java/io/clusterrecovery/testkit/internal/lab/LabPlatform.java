@@ -1,6 +1,8 @@
 package io.clusterrecovery.testkit.internal.lab;
 
+import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.machine.LabKubernetesVersions;
+import java.util.function.Function;
 
 /** How the masters of a lab are set up and started: one class for each platform. */
 public interface LabPlatform {
@@ -34,4 +36,15 @@ public interface LabPlatform {
 
   /** Brings Kubernetes up on the first masters, once they take SSH connections. */
   void start(LabStarting lab);
+
+  /**
+   * Starts the controllers that act on the lab's hosts; none by default.
+   *
+   * @param api gives the API server at an address
+   * @param create makes and boots a master of that name
+   */
+  default LabControllers control(
+      LabHosts hosts, Function<String, KubeApi> api, Function<String, LabHost> create) {
+    return () -> {};
+  }
 }

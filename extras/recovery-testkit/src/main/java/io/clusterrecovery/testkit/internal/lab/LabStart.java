@@ -93,7 +93,13 @@ public final class LabStart {
     Parallel.join(simulator);
     say("the lab is up");
     return new StartedLab(
-        plan, frame, hosts, kubeadm, aws, LabClients.write(plan, frame, pki, kubernetes));
+        plan,
+        frame,
+        hosts,
+        kubeadm,
+        aws,
+        LabClients.write(plan, frame, pki, kubernetes),
+        plan.platform().control(hosts, this::api, hosts::create));
   }
 
   private CompletableFuture<Void> startServices(List<LabMember> members) {

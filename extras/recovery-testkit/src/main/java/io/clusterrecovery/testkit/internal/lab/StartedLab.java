@@ -7,4 +7,5 @@ public record StartedLab(
     LabHosts hosts,
     Kubeadm kubeadm,
     LabAws aws,
-    LabClients clients) {}
+    LabClients clients,
+    LabControllers controllers) {}

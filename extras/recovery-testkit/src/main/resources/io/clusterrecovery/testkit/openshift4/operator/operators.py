@@ -12,6 +12,9 @@ UNSAFE = "useUnsupportedUnsafeNonHANonProductionUnstableEtcd"
 ROLES = ("node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane")
 # A kubelet renews its lease every 10 s. The cluster takes 40 s to call a node not ready.
 SILENT_SECONDS = 20
+NOT_WORKERS = "/api/v1/nodes?labelSelector=!node-role.kubernetes.io/worker"
+MACHINES = "/apis/machine.openshift.io/v1beta1/namespaces/openshift-machine-api/machines"
+HOOK = {"name": "EtcdQuorumOperator", "owner": "clusteroperator/etcd"}
 
 
 def address(node):
@@ -19,8 +22,8 @@ def address(node):
 
 
 def label_masters(api):
-    """All nodes of the lab are masters; kubelets may not say so themselves."""
-    for node in api.get("/api/v1/nodes")["items"]:
+    """All hosts of the lab are masters; kubelets may not say so themselves."""
+    for node in api.get(NOT_WORKERS)["items"]:
         if not all(role in node["metadata"]["labels"] for role in ROLES):
             patch = {"metadata": {"labels": {role: "" for role in ROLES}}}
             api.request("PATCH", "/api/v1/nodes/" + node["metadata"]["name"], patch, "application/merge-patch+json")
@@ -31,7 +34,7 @@ class Cluster:
 
     def __init__(self, api):
         self.api = api
-        nodes = [each for each in api.get("/api/v1/nodes")["items"] if each["status"].get("addresses")]
+        nodes = [each for each in api.get(NOT_WORKERS)["items"] if each["status"].get("addresses")]
         self.nodes = {each["metadata"]["name"]: address(each) for each in nodes}
         leases = api.get("/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases")["items"]
         heard = {each["metadata"]["name"] for each in leases if leader.age(each["spec"]["renewTime"]) < SILENT_SECONDS}
@@ -105,6 +108,28 @@ def of_members(known):
             conditions.condition("EtcdMembersDegraded", bool(unhealthy), "UnhealthyMembers" if unhealthy else "AsExpected", text)]
 
 
+def admitted(api: kube.Api, known: members.Members, waiting: list[str]) -> list[str]:
+    """Gives the addresses that may join, and keeps the hook on each Machine that has a member or may get one.
+
+    While a master's Machine is Running, a node without a Machine is ignored without a word. As getEtcdPeerURLToAdd in
+    pkg/operator/clustermembercontroller, and pkg/operator/machinedeletionhooks, of cluster-etcd-operator at 3af8b9d6c.
+    """
+    machines = api.get(MACHINES)["items"]
+    urls = {url for each in known.all for url in each["peerURLs"]}
+    hooked = []
+    for machine in machines:
+        own = [each["address"] for each in machine.get("status", {}).get("addresses", [])]
+        deleted = "deletionTimestamp" in machine["metadata"]
+        hooks = [HOOK] if not deleted or any(f"https://{each}:2380" in urls for each in own) else []
+        if hooks != machine["spec"].get("lifecycleHooks", {}).get("preDrain", []):
+            api.request("PATCH", f"{MACHINES}/{machine['metadata']['name']}",
+                        {"spec": {"lifecycleHooks": {"preDrain": hooks}}}, "application/merge-patch+json")
+        elif not deleted:
+            hooked += own
+    running = any(each.get("status", {}).get("phase") == "Running" for each in machines)
+    return [each for each in waiting if each in hooked or not running]
+
+
 def look_after_etcd(cluster):
     """Gives the masters that have etcd."""
     etcd = Rollout(cluster.api, "etcd")
@@ -119,7 +144,8 @@ def look_after_etcd(cluster):
                 revise_etcd(cluster, known, etcd, able)
             etcd.advance(cluster.nodes, [name for name in able if name in cluster.ready], cluster.pods)
             etcd.report(cluster.absent, [signing, *of_members(known)])
-            known.take_in([cluster.nodes[name] for name in cluster.ready if waits(cluster.pods.get("etcd-" + name))])
+            waiting = [cluster.nodes[name] for name in cluster.ready if waits(cluster.pods.get("etcd-" + name))]
+            known.take_in(admitted(cluster.api, known, waiting))
     return [name for name, entry in etcd.entries.items() if entry["currentRevision"] and name in cluster.ready]
 
 

@@ -1,11 +1,16 @@
 package io.clusterrecovery.testkit.internal.platform.openshift4;
 
+import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.OpenShift4Layout;
 import io.clusterrecovery.testkit.internal.lab.HostSeed;
+import io.clusterrecovery.testkit.internal.lab.KubeApi;
+import io.clusterrecovery.testkit.internal.lab.LabControllers;
+import io.clusterrecovery.testkit.internal.lab.LabHosts;
 import io.clusterrecovery.testkit.internal.lab.LabMember;
 import io.clusterrecovery.testkit.internal.lab.LabPlatform;
 import io.clusterrecovery.testkit.internal.lab.LabStarting;
 import io.clusterrecovery.testkit.internal.lab.MasterParts;
+import java.util.function.Function;
 
 /**
  * The static pods of OpenShift 4, with or without the operators that look after them.
@@ -52,6 +57,20 @@ public record OpenShift4Platform(OpenShift4Layout layout, boolean operators)
     founding.publish();
     lab.cluster().awaitBalancer();
     lab.awaitNodes();
+    if (operators) {
+      UntidyCluster.publish(lab.first(), lab.hosts());
+    }
     founding.complete();
+  }
+
+  @Override
+  public LabControllers control(
+      LabHosts hosts, Function<String, KubeApi> api, Function<String, LabHost> create) {
+    return operators ? MachineApi.start(hosts, api, create) : () -> {};
+  }
+
+  /** {@return the IPv6 address of the master at this address} */
+  public static String secondAddress(String address) {
+    return "fd00:1ab::" + address.substring(address.lastIndexOf('.') + 1);
   }
 }

@@ -90,8 +90,32 @@ final class OpenShift4Seed {
         .file("/etc/kubernetes/manifests/.keep", "")
         .file("/etc/systemd/system/kubelet.service.d/restarts.conf", QUICK_RESTARTS);
     programs(seed);
+    if (operators) {
+      network(seed, name, address);
+    }
     operators(seed, parts.kubernetes().values(name, address));
     parts.scripts().ifPresent(own -> overlay(seed, own));
+  }
+
+  /** Both address families, and the host's part of OVN-Kubernetes. */
+  private void network(HostSeed seed, String name, String address) {
+    String second = OpenShift4Platform.secondAddress(address);
+    seed.template(
+            "/etc/systemd/system/kubelet.service",
+            "host/kubelet.service",
+            parts.kubernetes().values(name, address + "," + second))
+        .file(
+            "/etc/systemd/system/kubelet.service.d/address.conf",
+            "[Service]\nExecStartPre=/bin/ip address replace %s/128 dev lo\n".formatted(second));
+    for (String database : List.of("ovnnb_db.db", "ovnsb_db.db")) {
+      seed.file("/var/lib/ovn-ic/etc/" + database, "of " + name + "\n");
+    }
+    for (String unit : List.of("ovs-vswitchd.service", "ovsdb-server.service")) {
+      seed.file(
+              "/etc/systemd/system/" + unit,
+              "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n")
+          .enable(unit);
+    }
   }
 
   private static void programs(HostSeed seed) {
