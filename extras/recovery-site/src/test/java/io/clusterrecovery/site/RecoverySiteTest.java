@@ -96,15 +96,18 @@ class RecoverySiteTest {
   void runbook_openShift4_letsOperatorsGrowEtcd() {
     SitePlatform openShift = OpenShift4Platform.scripts();
     String growth =
-        "approve certificate requests, wait for the nodes, grow etcd by its operator, redeploy"
+        "wait for the nodes, grow etcd by its operator, redeploy"
             + " operators, clean the cluster, renew OVN-Kubernetes on the workers";
     assertThat(steps(described(openShift).masters(NEW)))
         .isEqualTo(
-            RESTORED + "wait for the API, forget lost masters, renew OVN-Kubernetes, " + growth);
+            RESTORED
+                + "wait for the API, forget lost masters, renew OVN-Kubernetes, approve certificate requests, "
+                + growth);
     assertThat(steps(described(openShift).replacingMachines()))
         .endsWith("renew OVN-Kubernetes, get new masters, " + growth);
     assertThat(steps(described(openShift).withoutNewMasters()))
-        .endsWith("renew OVN-Kubernetes, wait for the nodes, clean the cluster");
+        .endsWith(
+            "renew OVN-Kubernetes, wait for the nodes, clean the cluster, renew OVN-Kubernetes on the workers");
   }
 
   @Test

@@ -38,9 +38,8 @@ final class DegradedOperators implements ClusterCheck<OnCluster<List<JsonObject>
     return troubles.isEmpty()
         ? Diagnosis.well("all %s operators are available".formatted(operators.get().size()))
         : Diagnosis.troubled(
-            "%s operators are degraded or not available".formatted(troubles.size()),
-            "read the conditions of these operators; if operators of the control plane do not"
-                + " recover, redeploy them",
+            String.join("; ", troubles),
+            "read why with 'oc describe clusteroperator NAME'",
             troubles);
   }
 
