@@ -32,6 +32,7 @@ public final class LabBuilder {
   public static final String ETCD_OF_OPENSHIFT41 = OpenShift41Platform.ETCD_VERSION;
 
   private List<String> hosts = List.of();
+  private Optional<HostSystem> hostSystem = Optional.empty();
   private Optional<String> etcd = Optional.empty();
   private List<EtcdInstallation> installations = List.of();
   private boolean etcdRunning = true;
@@ -52,6 +53,18 @@ public final class LabBuilder {
    */
   public LabBuilder hosts(String... names) {
     hosts = List.of(names);
+    return this;
+  }
+
+  /**
+   * Sets the operating system of all hosts.
+   *
+   * @param system by default the one that the variable {@code LAB_HOST_SYSTEM} names ({@code
+   *     debian-12} or {@code debian-13}), else Debian 12
+   * @return this builder
+   */
+  public LabBuilder hostSystem(HostSystem system) {
+    hostSystem = Optional.of(system);
     return this;
   }
 
@@ -247,6 +260,7 @@ public final class LabBuilder {
     LabPlan plan =
         new LabPlan(
             hosts,
+            hostSystem.orElseGet(HostSystem::ofEnvironment).rootfs(),
             kubernetes ? Optional.of(etcd.orElse(platform.etcdVersion())) : etcd,
             etcdRunning,
             platform,

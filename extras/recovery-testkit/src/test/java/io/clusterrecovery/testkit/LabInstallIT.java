@@ -57,7 +57,7 @@ class LabInstallIT {
     String script =
         """
         cd "$1"
-        cp -r --parents bin/lab-install %1$s %2$s "$2"
+        cp -r --parents bin/lab-install %1$s "$(dirname %2$s)" "$2"
         cd "$2"
         mkdir stubs release cluster-recovery
         for program in %3$s; do echo released > "release/$program"; done
@@ -127,6 +127,26 @@ class LabInstallIT {
     assertThat(kubelet("1.34.3")).doesNotExist();
   }
 
+  @Test
+  void install_secondHostSystem_isMadeBesideTheFirstAndOnlyIfAskedFor() throws IOException {
+    stub("micromamba", PACKAGES);
+    stub("mmdebstrap", "while [ $# -gt 2 ]; do shift; done; echo $1 > $2/release");
+
+    assertThat(install("").out()).doesNotContain("rootfs");
+    Ran ran = install("", "--host-system", "debian-13");
+
+    assertThat(ran.exit()).as(ran.out()).isZero();
+    assertThat(
+            Exec.run(
+                    Duration.ofMinutes(1),
+                    new byte[0],
+                    List.of("sh", "-c", "cat \"$0\"/rootfs-*/release", cache.toString()))
+                .out()
+                .strip())
+        .isEqualTo("trixie");
+    assertThat(install("", "--host-system", "debian-9").exit()).isEqualTo(2);
+  }
+
   private Path kubelet(String version) {
     return cache.resolve("kubernetes-" + version + "/usr/local/bin/kubelet");
   }
@@ -139,6 +159,7 @@ class LabInstallIT {
                 "-u",
                 "KUBEBUILDER_ASSETS",
                 "no_proxy=*",
+                "LAB_HOST_SYSTEM=",
                 "LAB_KUBERNETES=" + named,
                 "XDG_CACHE_HOME=" + folder,
                 "PATH=" + folder.resolve("stubs") + ":" + System.getenv("PATH"),

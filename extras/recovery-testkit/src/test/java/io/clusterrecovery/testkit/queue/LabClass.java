@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.queue;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,6 +12,11 @@ import java.util.regex.Pattern;
  */
 record LabClass(BuiltModule module, String name, String source) {
   private static final Pattern EXTENSION = Pattern.compile("(?m)^@ExtendWith\\((\\w+)\\.class\\)$");
+
+  private static final Pattern LAB =
+      Pattern.compile("OneHost|EtcdLab|SystemdSurvivor|Lab\\.builder");
+  private static final Pattern OTHER_HOSTS =
+      Pattern.compile("KubeadmSurvivor|byKubeadm|[oO]penShift4\\w*(Survivor|\\()|\\.hostSystem\\(");
 
   String simpleName() {
     return name.substring(name.lastIndexOf('.') + 1);
@@ -27,6 +33,14 @@ record LabClass(BuiltModule module, String name, String source) {
 
   boolean needsLab() {
     return name.endsWith("IT");
+  }
+
+  /** Whether it tests SSH, or etcd under systemd, on hosts of the lab's default system. */
+  boolean testsHosts() {
+    return needsLab()
+        && Set.of("recovery-ssh", "recovery-etcd").contains(module.name())
+        && LAB.matcher(source).find()
+        && !OTHER_HOSTS.matcher(source).find();
   }
 
   /** The extension that gives it a lab. Classes with the same one run in one JVM, and share it. */

@@ -75,7 +75,8 @@ final class LabTests {
   }
 
   private Progress runBatches(List<Batch> batches) throws IOException, InterruptedException {
-    Path lastTimes = root.resolve(selection.full() ? "target/lab-times-full" : "target/lab-times");
+    Path lastTimes =
+        root.resolve("target/lab-times" + (selection.full() ? "-full" : "") + selection.suffix());
     screen.printf(
         "%nTests: %d classes in %d JVMs, %d at a time%n",
         batches.stream().mapToInt(each -> each.classes().size()).sum(), batches.size(), AT_ONCE);
@@ -104,7 +105,7 @@ final class LabTests {
   }
 
   private Progress run(Batch each, Progress progress) throws IOException, InterruptedException {
-    Path folder = each.module().folder().resolve("target/lab-tests");
+    Path folder = each.module().folder().resolve("target/lab-tests" + selection.suffix());
     Path output = Files.createDirectories(folder).resolve(each.simpleName() + ".txt");
     long started = System.nanoTime();
     boolean held = forks.run(each, selection.excludedTags(each), output);

@@ -16,8 +16,14 @@ import java.util.stream.IntStream;
  * @param without what this machine lacks: {@code lab}, {@code released}
  * @param only simple names of the classes to run; empty for all
  * @param shard which part of the classes runs, from 1 to {@code shards}
+ * @param hostTests whether only the SSH and systemd tests run, as on a second host system
  */
-record Selection(boolean full, Set<String> without, Set<String> only, int shard, int shards) {
+record Selection(
+    boolean full, Set<String> without, Set<String> only, int shard, int shards, boolean hostTests) {
+  Selection(boolean full, Set<String> without, Set<String> only, int shard, int shards) {
+    this(full, without, only, shard, shards, false);
+  }
+
   /** The first shard also analyses the code and runs the quick tests, on both cores. */
   private static final double SECONDS_BEFORE_THE_FIRST_SHARD = 1_200;
 
@@ -29,7 +35,8 @@ record Selection(boolean full, Set<String> without, Set<String> only, int shard,
         words("without"),
         words("only"),
         Integer.parseInt(shard[0]),
-        Integer.parseInt(shard[1]));
+        Integer.parseInt(shard[1]),
+        Boolean.getBoolean("hostTests"));
   }
 
   private static Set<String> words(String property) {
@@ -41,7 +48,7 @@ record Selection(boolean full, Set<String> without, Set<String> only, int shard,
   /** Every machine gets the same shards: they depend only on the times that classes declare. */
   List<Batch> batches(List<LabClass> classes) {
     double[] seconds = new double[shards];
-    seconds[0] = SECONDS_BEFORE_THE_FIRST_SHARD;
+    seconds[0] = hostTests ? 0 : SECONDS_BEFORE_THE_FIRST_SHARD;
     List<Batch> mine = new ArrayList<>();
     List<Batch> all = Batch.of(classes.stream().filter(this::includes).toList());
     for (Batch batch : Batch.longestFirst(all, Map.of())) {
@@ -56,6 +63,11 @@ record Selection(boolean full, Set<String> without, Set<String> only, int shard,
       }
     }
     return mine;
+  }
+
+  /** What the names of this run's files end with, so that a second run keeps those of the first. */
+  String suffix() {
+    return hostTests ? "-hosts" : "";
   }
 
   /** A class that is asked for by name runs even if all of it is tagged {@code full}. */
@@ -76,6 +88,9 @@ record Selection(boolean full, Set<String> without, Set<String> only, int shard,
     }
     if ((!full && each.isTagged(SlowRule.LONG))
         || (without.contains("released") && each.isTagged("released"))) {
+      return false;
+    }
+    if (hostTests && !each.testsHosts()) {
       return false;
     }
     if (each.needsLab()) {

@@ -94,6 +94,22 @@ class SelectionTest {
   }
 
   @Test
+  void includes_hostTests_areThoseOfSshAndSystemd() throws IOException {
+    Selection hosts = new Selection(true, Set.of(), Set.of(), 1, 1, true);
+
+    assertThat(classesOfThisProject().stream().filter(hosts::includes).map(LabClass::simpleName))
+        .contains(
+            "SudoIT",
+            "TransferIT",
+            "QuorumRestorerIT",
+            "SystemdOwnDataIT",
+            "MemberExpanderIT",
+            "RenamedUnitsIT")
+        .doesNotContain(
+            "KubeadmStaticPodsIT", "OpenShift4ScriptsIT", "ManyHistoriesIT", "SelectionTest");
+  }
+
+  @Test
   void longestFirst_lastRunAndWhatClassesSay_lastRunCountsMore() {
     List<Batch> batches =
         Batch.of(

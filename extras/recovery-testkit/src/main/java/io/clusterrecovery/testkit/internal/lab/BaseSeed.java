@@ -26,6 +26,7 @@ final class BaseSeed {
           "fstrim.timer",
           "getty.target",
           "modprobe@.service",
+          "nftables.service",
           "remote-fs.target",
           "ssh.socket",
           "sys-fs-fuse-connections.mount",

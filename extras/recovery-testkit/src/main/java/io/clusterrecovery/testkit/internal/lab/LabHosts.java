@@ -49,7 +49,7 @@ public final class LabHosts {
             frame.id(),
             ServicesSeed.HOST,
             address,
-            List.of(LabPaths.rootfs()),
+            List.of(plan.rootfs()),
             List.of("--bind=" + frame.services() + ":/srv/lab"),
             false));
   }
@@ -57,8 +57,7 @@ public final class LabHosts {
   public LabHost bare(String name, String address) {
     check(name);
     BaseSeed.write(frame, name, address, frame.servicesAddress(), NO_UNITS);
-    return add(
-        new HostSetup(frame.id(), name, address, List.of(LabPaths.rootfs()), List.of(), false));
+    return add(new HostSetup(frame.id(), name, address, List.of(plan.rootfs()), List.of(), false));
   }
 
   /** One of the first hosts: its etcd belongs to the cluster of all of them. */
@@ -105,7 +104,7 @@ public final class LabHosts {
     if (plan.platform().kubernetes()) {
       layers.add(LabPaths.kubernetes(plan.kubernetesVersion()));
     }
-    layers.add(LabPaths.rootfs());
+    layers.add(plan.rootfs());
     return layers;
   }
 

@@ -9,10 +9,12 @@ import java.util.stream.IntStream;
 /**
  * What a lab shall consist of.
  *
+ * @param rootfs the file system that each host boots from
  * @param servingRequests whether kubelets ask for their serving certificates
  */
 public record LabPlan(
     List<String> hosts,
+    Path rootfs,
     Optional<String> etcd,
     boolean etcdRunning,
     LabPlatform platform,

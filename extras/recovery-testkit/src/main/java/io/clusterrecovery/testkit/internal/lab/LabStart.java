@@ -67,7 +67,7 @@ public final class LabStart {
 
   /** Fails before anything is made when a part is missing. */
   private static void checkParts(LabPlan plan) {
-    LabPaths.rootfs();
+
     plan.etcd().ifPresent(LabPaths::etcd);
     if (plan.platform().kubernetes()) {
       LabPaths.kubernetes(plan.kubernetesVersion());

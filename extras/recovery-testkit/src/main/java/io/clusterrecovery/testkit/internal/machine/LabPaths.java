@@ -26,8 +26,8 @@ public final class LabPaths {
     return base(System.getenv("XDG_STATE_HOME"), ".local/state");
   }
 
-  public static Path rootfs() {
-    return part("rootfs-" + recipeDigest());
+  public static Path rootfs(String recipe) {
+    return part("rootfs-" + Sha256.hex(resource("rootfs/" + recipe), 12));
   }
 
   public static Path kubernetes(String version) {
@@ -86,9 +86,5 @@ public final class LabPaths {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static String recipeDigest() {
-    return Sha256.hex(resource("rootfs/recipe.sh"), 12);
   }
 }
