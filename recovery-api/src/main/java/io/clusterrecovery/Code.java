@@ -71,7 +71,7 @@ public enum Code {
   TUNNEL_REFUSED,
   /** A command on the host failed. */
   COMMAND_FAILED,
-  /** The host lacks a required program, or the program lacks a required flag. */
+  /** The host lacks a required program, or the program cannot run or lacks a required flag. */
   TOOL_MISSING,
   /** A host cannot download what it needs. */
   DOWNLOAD_UNREACHABLE,

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>On every host, one script runs as root, on all hosts at the same time. It reads the clock,
- *       the free space, SELinux, the installed tools and their versions, and the certificates. It
- *       needs a POSIX shell, coreutils, grep, find and sed. It reads only {@code CERTIFICATE}
- *       blocks, no private keys.
+ *       the free space, SELinux, the installed tools and their versions, and the certificates. A
+ *       host that lacks a program of the SDK's scripts is a problem. The script reads only {@code
+ *       CERTIFICATE} blocks, no private keys.
  *   <li>Clocks are compared with four time stamps, as NTP does, so the time of the round trip is
  *       known as the uncertainty. If two hosts certainly differ by more than {@link
  *       Builder#clockSkew}, that is a problem; by more than {@value #WARN_SKEW_SECONDS} s, a

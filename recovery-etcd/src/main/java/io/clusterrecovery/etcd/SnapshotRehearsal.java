@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -18,10 +19,12 @@ import io.clusterrecovery.etcd.internal.serving.ServingRules;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotFacts;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
+import io.clusterrecovery.internal.shared.HostPrograms;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +102,10 @@ public final class SnapshotRehearsal implements RecoveryStep<RehearsalResult> {
     InspectedSnapshot inspected = SnapshotInspection.of(settings.snapshot(), hashed -> {});
     Snapshot snapshot = inspected.snapshot();
     run.atEnd(snapshot::release);
+    Optional<Refusal> lacking = HostPrograms.refusal(host);
+    if (lacking.isPresent()) {
+      throw new RefusedException(List.of(lacking.get()));
+    }
     RehearsalLook look = RehearsalLook.at(host);
     RehearsalChanges changes = new RehearsalChanges(host.name());
     SnapshotFacts.tell(inspected, plan);

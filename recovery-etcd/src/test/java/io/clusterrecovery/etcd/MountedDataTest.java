@@ -39,8 +39,7 @@ class MountedDataTest {
   private static final RecordingHost HOST =
       new RecordingHost("h")
           .prints(
-              "/proc/self/mountinfo",
-              "mount 36 35 8:17 / /var/lib/etcd/member/wal rw - ext4 /dev/sdb1 rw\n")
+              "s/^/mount /", "mount 36 35 8:17 / /var/lib/etcd/member/wal rw - ext4 /dev/sdb1 rw\n")
           .prints("links=$((", "end 0 /var/lib/etcd\n")
           .prints("/proc/[0-9]*/cmdline", "now 100\n")
           .prints("openshift-recovery-tools", OpenShift41Seen.good().text())

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.DetachedCommand;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.Upload;
 import io.clusterrecovery.ssh.internal.shell.LocalShell;
 import java.io.File;
@@ -73,6 +75,20 @@ class PlainHostIT {
     assertThat(result.exitStatus()).isEqualTo(4);
     assertThat(host.start("plain", Command.of("false")).result()).hasValue(result);
     job.remove();
+  }
+
+  @Test
+  void start_hostWithoutAProgramOfTheStart_saysThatItIsMissing() {
+    target.inside("mv /opt/plain/echo /opt/plain/.echo");
+    try {
+      assertThatThrownBy(() -> host.start("lacking", Command.of("true")))
+          .isInstanceOfSatisfying(
+              StepFailedException.class, e -> assertThat(e.code()).isEqualTo(Code.TOOL_MISSING));
+    } finally {
+      target.inside("mv /opt/plain/.echo /opt/plain/echo");
+    }
+    host.start("lacking", Command.of("true")).follow(0, LIMIT, line -> {});
+    host.find("lacking").orElseThrow().remove();
   }
 
   @Test

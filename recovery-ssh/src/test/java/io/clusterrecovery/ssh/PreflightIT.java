@@ -62,7 +62,8 @@ class PreflightIT {
       assertThat(report.hosts().keySet()).containsExactly(one.name(), two.name());
       HostState seen = report.hosts().values().iterator().next();
       assertThat(seen.tools()).containsKeys("systemctl", "gzip", "zstd", "containerd");
-      assertThat(seen.tools().get("systemctl")).startsWith("252");
+      assertThat(seen.tools().get("systemctl"))
+          .startsWith(target.inside("systemctl --version").split(" ", 3)[1]);
       assertThat(seen.selinux()).isEqualTo("off");
       // Both run by the clock of this machine.
       assertThat(seen.clock().ahead().abs().minus(seen.clock().uncertainty()))

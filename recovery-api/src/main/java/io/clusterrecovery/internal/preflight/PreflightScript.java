@@ -7,14 +7,17 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.HostState;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostPrograms;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Asks one host everything in one go. */
@@ -45,15 +48,17 @@ public final class PreflightScript {
           "gzip");
 
   /**
-   * Arguments: tools, number of paths that need room, those paths, places of certificates.
+   * Arguments: those of {@link HostPrograms}, tools, number of paths that need room, those paths,
+   * places of certificates.
    *
    * <p>RHEL's sudo leaves {@code /usr/local/bin} out of the path, and Flatcar has {@code /opt/bin}.
    *
    * <p>kubelet keeps its rotated certificates, which expire by design, under names with a date.
    */
   private static final String SCRIPT =
-      """
-      tools=$1; paths=$2; shift 2
+      HostPrograms.SCRIPT
+          + """
+      tools=$3; paths=$4; shift 4
       PATH=$PATH:/usr/local/sbin:/usr/local/bin:/opt/bin
       echo "@preflight@"
       echo "clock=$(date +%s.%N)"
@@ -119,6 +124,10 @@ public final class PreflightScript {
     Instant sent = ruler();
     CommandResult result = host.run(command());
     Instant received = ruler();
+    Optional<Refusal> lacking = HostPrograms.refusal(host.name(), result.wholeOut());
+    if (lacking.isPresent()) {
+      throw new RefusedException(List.of(lacking.get()));
+    }
     return new PreflightAnswer(host.name(), result.wholeOut())
         .read(sent, received)
         .orElseThrow(() -> notUnderstood(host, result));
@@ -127,7 +136,7 @@ public final class PreflightScript {
   private Command command() {
     Set<String> tools = new LinkedHashSet<>(TOOLS);
     tools.addAll(wants.needs());
-    List<String> all = new ArrayList<>();
+    List<String> all = new ArrayList<>(HostPrograms.ARGUMENTS);
     all.add(String.join(" ", tools));
     all.add("" + wants.room().size());
     all.addAll(wants.room().keySet());

@@ -7,13 +7,26 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Runs commands that must succeed. A failure names the action, such as "copying etcd's data",
  * because the first line of a script tells the operator nothing.
  */
 public final class HostCommands {
+  /** What to do about a program that cannot run. */
+  public static final String MAKE_IT_RUN =
+      "Make sure that the program is installed, executable and built for that host, and that neither a mount with noexec nor a security policy forbids it. Then run the step again.";
+
+  /** A shell's statuses for "not executable", "not found", and an illegal instruction (SIGILL). */
+  private static final Set<Integer> NOT_RUN = Set.of(126, 127, 128 + 4);
+
   private HostCommands() {}
+
+  /** {@return whether a command failed because its program, or one in its script, cannot run} */
+  public static boolean couldNotRun(CommandResult result) {
+    return NOT_RUN.contains(result.exitStatus());
+  }
 
   /** Runs a script with {@code sh} as root, and checks it as {@link #runChecked} does. */
   public static CommandResult runScript(
@@ -47,6 +60,16 @@ public final class HostCommands {
 
   /** {@return the failure of an action whose command ended with this result} */
   public static StepFailedException failed(RemoteHost host, String action, CommandResult result) {
+    if (couldNotRun(result)) {
+      return new StepFailedException(
+          Code.TOOL_MISSING,
+          "On %s, %s failed because a program cannot run: %s."
+              .formatted(host.name(), action, result.summary()),
+          List.of(),
+          action,
+          MAKE_IT_RUN,
+          null);
+    }
     return new StepFailedException(
         Code.COMMAND_FAILED,
         "On %s, %s failed with %s.".formatted(host.name(), action, result.summary()),

@@ -47,10 +47,10 @@ final class HostScripts {
               ? ""
               : "member=yes\ndatabase=1\nchanged=0\nlog=" + DATABASE + "wal/0.wal\n");
     }
-    if (script.contains("stopped-api-servers")) {
+    if (script.contains("stopped-api-servers") || script.contains("missing-program=")) {
       return printed("");
     }
-    if (script.contains("hostname -I") && script.contains("run_free")) {
+    if (script.contains("run_free")) {
       return printed("member=yes\nlooked=yes\n");
     }
     if (script.contains("flock -w 10 9")) {

@@ -22,6 +22,7 @@ import io.clusterrecovery.etcd.internal.host.PeerCertificateRules;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.HostPrograms;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -215,6 +216,7 @@ public final class GrowthPlanner {
 
   private HostIdentity identity(
       MemberToAdd add, List<EtcdMember> staying, Map<String, String> machines) {
+    HostPrograms.refusal(add.host()).ifPresent(plan::refuse);
     HostIdentity host = HostIdentity.of(add.host(), staying);
     new HostIdentityRules(machines).refusals(add, host, staying).forEach(plan::refuse);
     if (!rowsAreChecked) {

@@ -5,8 +5,6 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.HostCommands;
-import io.clusterrecovery.internal.shared.IpAddresses;
-import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +14,7 @@ public final class HostFacts {
   /** Arguments: data directory, a host name to resolve, the run's folder. */
   private static final String SCRIPT =
       ToolFolders.IN_PATH
+          + HostAddresses.FUNCTION
           + CopyLock.LOOK
           + """
           data=$1; name=$2; run=$3
@@ -41,12 +40,24 @@ public final class HostFacts {
           fi
           echo "free=$(df -B1 --output=avail "$(near "$data")" | tail -n 1)"
           echo "run_free=$(df -B1 --output=avail "$(near "$run")" | tail -n 1)"
-          echo "addresses=$(hostname -I)"
+          addresses=$(own_addresses) || exit
+          echo "addresses=$addresses"
           ! grep -qs 1 /proc/sys/net/ipv[46]/ip_nonlocal_bind || echo "any=yes"
           echo "resolved=$(getent ahosts "$name" | cut -d' ' -f1 | sort -u | tr '\\n' ' ')"
+          sed -n "s/^$(mount_id "$(near "$run")") [^ ]* [^ ]* [^ ]* \\([^ ]*\\) [^ ]*noexec.*/noexec=\\1/p" \\
+            /proc/self/mountinfo
+          file_in_path() (
+            IFS=:
+            for folder in $PATH; do [ ! -f "$folder/$1" ] || { echo "$folder/$1"; exit 0; }; done
+            exit 1
+          )
           for tool in etcdutl etcdctl; do
-            path=$(command -v "$tool") || continue
-            help=$(ETCDCTL_API=3 "$path" snapshot restore --help 2>&1) || continue
+            path=$(command -v "$tool") || path=$(file_in_path "$tool") || continue
+            if ! help=$(ETCDCTL_API=3 "$path" snapshot restore --help 2>&1); then
+              said=$(ETCDCTL_API=3 "$path" version 2>&1) \\
+                || echo "broken=$path cannot run: exit status $?, $(echo "$said" | head -n 1)"
+              continue
+            fi
             case $help in *--initial-cluster-token*) ;; *) continue ;; esac
             echo "tool=$path"
             case $help in *--bump-revision*--mark-compacted*) echo "bump=yes" ;; esac
@@ -144,6 +155,11 @@ public final class HostFacts {
     return new RestoreTool(answers.text("tool"), answers.is("bump"));
   }
 
+  /** What stands in the way of running a program on this host. */
+  public ToolObstacles obstacles() {
+    return new ToolObstacles(answers.all("broken"), answers.all("noexec").stream().findFirst());
+  }
+
   List<String> resolved() {
     return words("resolved");
   }
@@ -154,23 +170,19 @@ public final class HostFacts {
 
   /** Whether a program can listen there; a host may be set to allow that on any address. */
   boolean canListenOn(String address) {
-    String wanted = inFull(address);
+    String wanted = HostAddresses.inFull(address);
     boolean unlisted = wanted.startsWith("127.") || wanted.startsWith("fe80:");
     return unlisted
         || UNLISTED.contains(wanted)
         || answers.is("any")
-        || addresses().stream().map(HostFacts::inFull).anyMatch(wanted::equals);
-  }
-
-  /** An IPv6 address can be written in many ways. */
-  private static String inFull(String address) {
-    return IpAddresses.parseHost(address).map(InetAddress::getHostAddress).orElse(address);
+        || HostAddresses.contain(addresses(), wanted);
   }
 
   /** Whether the name resolves, and to nothing but addresses of this host. */
   boolean nameLeadsHere() {
     return !resolved().isEmpty()
-        && resolved().stream().allMatch(a -> isLoopback(a) || addresses().contains(a));
+        && resolved().stream()
+            .allMatch(a -> isLoopback(a) || HostAddresses.contain(addresses(), a));
   }
 
   /** Debian maps a host's own name to 127.0.1.1. */

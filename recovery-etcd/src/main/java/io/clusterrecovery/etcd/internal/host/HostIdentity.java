@@ -28,9 +28,11 @@ public record HostIdentity(
 
   /** Arguments: names to resolve. */
   private static final String SCRIPT =
-      """
+      HostAddresses.FUNCTION
+          + """
+      addresses=$(own_addresses) || exit
       echo "machine $(cat /etc/machine-id 2>/dev/null)"
-      echo "addresses $(hostname -I)"
+      echo "addresses $addresses"
       for name in "$@"; do
         echo "name $name $(timeout 3 getent ahosts "$name" | cut -d' ' -f1 | sort -u | tr '\\n' ' ')"
       done
@@ -72,7 +74,7 @@ public record HostIdentity(
 
   private boolean leadsHere(String name) {
     return resolved.getOrDefault(name, Set.of()).stream()
-        .anyMatch(a -> addresses.contains(a) || (isLoopback(a) && !isLoopback(name)));
+        .anyMatch(a -> HostAddresses.contain(addresses, a) || (isLoopback(a) && !isLoopback(name)));
   }
 
   private static boolean isLoopback(String name) {

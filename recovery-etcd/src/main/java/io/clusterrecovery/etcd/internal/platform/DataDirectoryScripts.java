@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.etcd.internal.host.SelinuxLabels;
 import io.clusterrecovery.internal.shared.HostScripts;
 
 /**
@@ -15,14 +16,19 @@ import io.clusterrecovery.internal.shared.HostScripts;
  * keeps its owner, mode and label.
  */
 public final class DataDirectoryScripts {
-  /** Proves that there is restored data, and gives it the owner of the data directory. */
+  /**
+   * Proves that there is restored data, and gives it the owner of the data directory and the
+   * SELinux label of the old data.
+   */
   static final String OWN =
-      """
+      SelinuxLabels.FUNCTION
+          + """
       set -eu
       [ -s "$2/member/snap/db" ] && [ -d "$2/member/wal" ] || { echo "nothing was restored" >&2; exit 1; }
       chown -R --reference="$1" "$2"
       chmod -R go= "$2"
-      if command -v restorecon >/dev/null 2>&1; then restorecon -R "$2"; fi
+      for old in "$1/member" "$3-1/member" "$1"; do [ ! -e "$old" ] || break; done
+      copy_label "$old" "$2"
       """;
 
   /**

@@ -1,11 +1,16 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +54,18 @@ public final class RestoreCommand {
               running.stop();
               running.remove();
             });
+  }
+
+  /**
+   * {@return the failure of a program that could not run, which says nothing about the snapshot}
+   */
+  public static RecoveryException notRun(
+      String program, RemoteHost host, CommandResult result, RunContext run) {
+    return run.failure(
+        Code.TOOL_MISSING,
+        "%s cannot run on %s: %s.".formatted(program, host.name(), result.summary()),
+        HostCommands.MAKE_IT_RUN,
+        null);
   }
 
   static Command of(Order order, RestoreTool tool, RestorePaths paths) {

@@ -4,7 +4,6 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,16 +30,12 @@ public final class RestorePrerequisites {
   }
 
   /** For a host that is to restore with what it has itself. */
-  public static List<Refusal> toolRefusals(String host, RestoreTool tool) {
-    if (!tool.path().isEmpty()) {
-      return List.of();
-    }
-    return List.of(
-        new Refusal(
-            Code.TOOL_MISSING,
-            "%s has no restore tool: neither etcdutl nor an etcdctl that can restore."
-                .formatted(host),
-            "Give an etcdutl of the same version as etcd with tools(…), and the SDK uploads it."));
+  public static List<Refusal> toolRefusals(String host, HostFacts facts) {
+    String next =
+        "Give an etcdutl of the same version as etcd with tools(…), and the SDK uploads it.";
+    return facts.tool().path().isEmpty()
+        ? List.of(facts.obstacles().withoutTool(host, next))
+        : List.of();
   }
 
   /** For a copy of the data beside it. */

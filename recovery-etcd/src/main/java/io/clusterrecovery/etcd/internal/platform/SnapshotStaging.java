@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,8 +63,17 @@ public final class SnapshotStaging {
         new ArrayList<>(RestorePrerequisites.refusals(host.name(), facts, order.snapshot()));
     brought
         .map(TemporaryTool::refusals)
-        .orElseGet(() -> RestorePrerequisites.toolRefusals(host.name(), facts.tool()))
+        .orElseGet(() -> RestorePrerequisites.toolRefusals(host.name(), facts))
         .forEach(refusals::add);
+    if (brought.isPresent() && !inPlace()) {
+      facts
+          .obstacles()
+          .againstCopy(
+              host.name(),
+              "The restore tool",
+              "Or install etcdutl in /usr/local/bin there, and give none with tools(…).")
+          .ifPresent(refusals::add);
+    }
     return refusals;
   }
 
@@ -163,6 +173,9 @@ public final class SnapshotStaging {
     RestoredRevision.write(host, run.runId(), RestoredRevision.of(order, tool));
     DetachedCommand job = host.start(name, RestoreCommand.of(order, tool, paths).limit(LIMIT));
     CommandResult result = job.follow(0, run.within(LIMIT), line -> run.line(line.text()));
+    if (HostCommands.couldNotRun(result)) {
+      throw RestoreCommand.notRun(tool.path(), host, result, run);
+    }
     if (!result.succeeded()) {
       throw run.failure(
           Code.COMMAND_FAILED,

@@ -7,6 +7,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import java.util.List;
 public record UploadedTool(Path file, String path) implements TemporaryTool {
   private static final String PROBE =
       """
-      help=$("$1" snapshot restore --help 2>&1) || { echo "$help" >&2; exit 1; }
+      help=$("$1" snapshot restore --help 2>&1) || { status=$?; echo "$help" >&2; exit "$status"; }
       case $help in *--initial-cluster-token*) echo restores ;; esac
       case $help in *--bump-revision*--mark-compacted*) echo raises ;; esac
       """;
@@ -58,6 +59,9 @@ public record UploadedTool(Path file, String path) implements TemporaryTool {
   /** {@return what a tool on a host can do} */
   public static RestoreTool probe(RemoteHost host, String path, String origin, RunContext run) {
     CommandResult probed = host.run(HostScripts.sh(PROBE, path).asRoot().env("ETCDCTL_API", "3"));
+    if (HostCommands.couldNotRun(probed)) {
+      throw RestoreCommand.notRun(origin, host, probed, run);
+    }
     if (!probed.succeeded() || !probed.wholeOut().contains("restores")) {
       throw run.failure(
           Code.TOOL_MISSING,

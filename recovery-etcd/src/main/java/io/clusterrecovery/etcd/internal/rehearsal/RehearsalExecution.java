@@ -19,6 +19,8 @@ import io.clusterrecovery.etcd.internal.platform.SnapshotStaging;
 import io.clusterrecovery.etcd.internal.platform.UploadedTool;
 import io.clusterrecovery.etcd.internal.rehearsal.RehearsalLook.Folder;
 import io.clusterrecovery.etcd.internal.rehearsal.RehearsedEtcd.Served;
+import io.clusterrecovery.internal.shared.HostCommands;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +87,7 @@ public final class RehearsalExecution {
     run.change(changes.upload(), this::upload);
     RestoreTool tool = tool();
     bringServer();
+    String server = serverVersion();
     run.change(changes.restore(), () -> restore(tool));
     try (RehearsalKeys keys = RehearsalKeys.make()) {
       RehearsedEtcd etcd = new RehearsedEtcd(host, keys, look.quota(), disarmingNoSpace);
@@ -92,11 +95,7 @@ public final class RehearsalExecution {
       Served served = etcd.served(snapshot.contents().revision(), healthyLimit, run);
       requireSame(served);
       return new RehearsalResult(
-          served.revision(),
-          served.keys(),
-          Duration.ZERO,
-          firstLine(tool.path(), "version"),
-          firstLine(RehearsalFolder.ETCD, "--version"));
+          served.revision(), served.keys(), Duration.ZERO, toolVersion(tool.path()), server);
     }
   }
 
@@ -128,6 +127,16 @@ public final class RehearsalExecution {
     run.change(changes.uploadServer(), () -> host.upload(program, run::transferred));
   }
 
+  /** If etcd fails later, it has run before: then the data can be the cause. */
+  private String serverVersion() {
+    CommandResult said = host.run(Command.of(RehearsalFolder.ETCD, "--version").asRoot());
+    if (!said.succeeded()) {
+      String origin = brought.etcd().map(Path::toString).orElse(look.etcd());
+      throw RestoreCommand.notRun("The copy of " + origin, host, said, run);
+    }
+    return said.out().lines().findFirst().orElse("unknown").strip();
+  }
+
   private RestoreTool tool() {
     if (brought.etcdutl().isEmpty()) {
       return look.tool();
@@ -154,6 +163,9 @@ public final class RehearsalExecution {
                 RehearsalFolder.RESTORE_JOB,
                 RestoreCommand.of(tool, RehearsalFolder.DATA, arguments))
             .follow(0, run.within(RESTORE_LIMIT), line -> run.line(line.text()));
+    if (HostCommands.couldNotRun(result)) {
+      throw RestoreCommand.notRun(tool.path(), host, result, run);
+    }
     if (!result.succeeded()) {
       throw run.failure(
           Code.COMMAND_FAILED,
@@ -163,8 +175,8 @@ public final class RehearsalExecution {
     }
   }
 
-  private String firstLine(String program, String argument) {
-    Command asked = Command.of(program, argument).asRoot().env("ETCDCTL_API", "3");
+  private String toolVersion(String program) {
+    Command asked = Command.of(program, "version").asRoot().env("ETCDCTL_API", "3");
     return runChecked(host, "asking " + program + " for its version", asked)
         .out()
         .lines()

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
+import io.clusterrecovery.etcd.internal.host.ToolObstacles;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.internal.shared.HostCommands;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
  * @param left what an earlier rehearsal's marker says
  * @param etcd the program of etcd, by a path that root can read; empty if there is none
  * @param tool the program that restores; its path is empty if there is none
+ * @param obstacles what keeps programs from running
  * @param freeBytes the room there
  * @param quota the quota of the host's own etcd, under which the rehearsal runs too; empty if the
  *     host has no etcd
@@ -35,6 +37,7 @@ public record RehearsalLook(
     String left,
     String etcd,
     RestoreTool tool,
+    ToolObstacles obstacles,
     long freeBytes,
     Optional<DatabaseQuota> quota) {
   /** For etcd's logs of 64 MiB, of which it keeps one ahead, and copies of the programs. */
@@ -92,6 +95,7 @@ public record RehearsalLook(
         seen.getOrDefault("left", ""),
         etcd,
         facts.tool(),
+        facts.obstacles(),
         facts.freeBytesOfRunFolder(),
         DatabaseQuota.of(host));
   }
@@ -122,13 +126,18 @@ public record RehearsalLook(
               "Find out who uses it, and move it away."));
     }
     if (tool.path().isEmpty() && brought.etcdutl().isEmpty()) {
-      refusals.add(
-          missing(
-              host, "no restore tool: neither etcdutl nor an etcdctl that can restore", "tools"));
+      refusals.add(obstacles.withoutTool(host, bring("tools")));
     }
     if (etcd.isEmpty() && brought.etcd().isEmpty()) {
-      refusals.add(missing(host, "no etcd program, neither in the PATH nor running", "server"));
+      refusals.add(
+          new Refusal(
+              Code.TOOL_MISSING,
+              "%s has no etcd program, neither in the PATH nor running.".formatted(host),
+              bring("server")));
     }
+    obstacles
+        .againstCopy(host, "The rehearsal's etcd", "Or rehearse on another host.")
+        .ifPresent(refusals::add);
     long needed = 2 * snapshot.size() + MARGIN;
     if (freeBytes < needed) {
       refusals.add(
@@ -141,11 +150,8 @@ public record RehearsalLook(
     return refusals;
   }
 
-  private static Refusal missing(String host, String what, String setter) {
-    return new Refusal(
-        Code.TOOL_MISSING,
-        "%s has %s.".formatted(host, what),
-        "Give one with %s(…), and the SDK uploads it. Or rehearse on another host."
-            .formatted(setter));
+  private static String bring(String setter) {
+    return "Give one with %s(…), and the SDK uploads it. Or rehearse on another host."
+        .formatted(setter);
   }
 }

@@ -4,6 +4,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.DetachedCommand;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
@@ -15,6 +16,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.serving.ServingFailure;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.net.URI;
 import java.time.Duration;
@@ -84,7 +86,7 @@ final class RehearsedEtcd {
     arguments.addAll(List.of("--listen-peer-urls", peer));
     arguments.addAll(List.of("--initial-advertise-peer-urls", NOWHERE));
     arguments.addAll(List.of("--initial-cluster", NAME + "=" + NOWHERE));
-    arguments.add("--quota-backend-bytes=" + quota.map(DatabaseQuota::bytes).orElse(-1L));
+    arguments.add(quota.map(DatabaseQuota::flag).orElse("--quota-backend-bytes=-1"));
     arguments.addAll(RehearsalKeys.flags());
     Command command = Command.of("timeout", arguments.toArray(String[]::new)).asRoot();
     job = host.start(RehearsalFolder.ETCD_JOB, command);
@@ -105,10 +107,17 @@ final class RehearsedEtcd {
   record Served(long revision, long keys) {}
 
   private Poll<Served> look(long revision) {
-    if (job != null && job.result().isPresent()) {
+    Optional<CommandResult> ended = Optional.ofNullable(job).flatMap(DetachedCommand::result);
+    if (ended.filter(HostCommands::couldNotRun).isPresent()) {
+      return Poll.never(
+          Code.TOOL_MISSING,
+          "The rehearsal's etcd cannot run: " + ended.get().summary() + ".",
+          HostCommands.MAKE_IT_RUN);
+    }
+    if (ended.isPresent()) {
       return Poll.never(
           Code.VERIFICATION_FAILED,
-          "etcd does not run with the restored snapshot: " + job.result().get().summary() + ".",
+          "etcd does not run with the restored snapshot: " + ended.get().summary() + ".",
           "Read etcd's output. Its version may not match the snapshot, or the snapshot may be damaged.");
     }
     try (EtcdClient client = EtcdEndpoints.of(cluster()).connect(endpoint)) {

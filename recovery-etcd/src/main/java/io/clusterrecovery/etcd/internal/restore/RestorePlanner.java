@@ -28,6 +28,7 @@ import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.HostPrograms;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +36,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at snapshot, members and host, and makes the plan of a restore. */
@@ -75,6 +77,9 @@ public final class RestorePlanner {
       return refused();
     }
     source.describe(plan);
+    if (lacksPrograms()) {
+      return refused();
+    }
     CompletableFuture<SurvivorData> own =
         Concurrently.start(() -> SurvivorData.of(settings.survivor(), settings.method()));
     CompletableFuture<List<Refusal>> expired =
@@ -105,6 +110,18 @@ public final class RestorePlanner {
     Concurrently.join(expired).forEach(plan::refuse);
     MemberData data = MemberData.of(settings, seen);
     return restore(source, data.applyTo(seen), Concurrently.join(own), data, comparison);
+  }
+
+  /** Without them, the other looks at a host would give wrong reasons. */
+  private boolean lacksPrograms() {
+    List<RemoteHost> hosts =
+        Stream.concat(Stream.of(settings.survivor()), settings.apiHosts().stream())
+            .distinct()
+            .toList();
+    List<Refusal> refusals =
+        Concurrently.map(hosts, HostPrograms::refusal).stream().flatMap(Optional::stream).toList();
+    refusals.forEach(plan::refuse);
+    return !refusals.isEmpty();
   }
 
   private @Nullable RestoreSource source() {

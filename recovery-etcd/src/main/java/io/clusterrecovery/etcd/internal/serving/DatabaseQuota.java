@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record DatabaseQuota(long bytes, boolean set) {
   /** etcd's {@code DefaultQuotaBytes} ({@code server/storage/quota.go}). */
-  private static final long DEFAULT = 2L << 30;
+  public static final DatabaseQuota OF_ETCD = new DatabaseQuota(2L << 30, false);
 
   /** etcd takes requests of up to 1.5 MiB, and counts the request before it looks at the quota. */
   private static final long LARGEST_REQUEST = 2L << 20;
@@ -62,6 +62,11 @@ public record DatabaseQuota(long bytes, boolean set) {
     return number.matches("-?\\d{1,18}") ? among(number) : Optional.empty();
   }
 
+  /** {@return the flag that gives an etcd this quota} A negative value switches the quota off. */
+  public String flag() {
+    return "--quota-backend-bytes=" + (bytes == Long.MAX_VALUE ? -1 : bytes);
+  }
+
   /** {@return whether a database of that size leaves no room for etcd's largest request} */
   public boolean isFilledBy(long databaseBytes) {
     return databaseBytes + LARGEST_REQUEST >= bytes;
@@ -82,11 +87,7 @@ public record DatabaseQuota(long bytes, boolean set) {
         .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes)
         .max(Comparator.naturalOrder())
         .map(bytes -> new DatabaseQuota(bytes, true))
-        .or(
-            () ->
-                lines.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(new DatabaseQuota(DEFAULT, false)));
+        .or(() -> lines.isEmpty() ? Optional.empty() : Optional.of(OF_ETCD));
   }
 
   @Override

@@ -235,13 +235,40 @@ class RehearsalIT {
   @Test
   void rehearse_serverThatDoesNotRun_isTypedAndNothingIsLeft(@TempDir Path folder)
       throws Exception {
-    Path broken = Files.writeString(folder.resolve("etcd"), "#!/bin/sh\necho no good; exit 7\n");
+    Path foreign = Files.write(folder.resolve("foreign"), new byte[] {0x7f, 'E', 'L', 'F', 0, 0});
+    assertThatThrownBy(() -> of(ssh, snapshot).server(foreign).build().rehearse())
+        .isInstanceOfSatisfying(
+            StepFailedException.class, e -> assertThat(e.code()).isEqualTo(Code.TOOL_MISSING))
+        .hasMessageContaining("foreign cannot run")
+        .hasMessageNotContaining("damaged");
+    Path broken =
+        Files.writeString(
+            folder.resolve("etcd"), "#!/bin/sh\necho no good; [ $1 = --version ] || exit 7\n");
 
     assertThatThrownBy(() -> of(ssh, snapshot).server(broken).build().rehearse())
         .isInstanceOfSatisfying(
             StepFailedException.class,
             e -> assertThat(e.code()).isEqualTo(Code.VERIFICATION_FAILED))
         .hasMessageContaining("no good");
+    assertThat(of(ssh, snapshot).build().rehearse().keys()).isEqualTo(4);
+  }
+
+  @Test
+  void rehearse_folderMountedWithNoexec_isRefusedUntilTheAdviceIsFollowed() {
+    host.script(
+            "f=/var/lib/cluster-recovery; mkdir -p $f && mount --bind $f $f && mount -o remount,bind,noexec $f")
+        .orThrow();
+    try {
+      RefusedException refused =
+          catchThrowableOfType(RefusedException.class, () -> of(ssh, snapshot).build().rehearse());
+
+      assertThat(refused.code()).isEqualTo(Code.TOOL_MISSING);
+      assertThat(refused.found()).contains("cannot run", "noexec");
+      host.script(refused.next().split("'", -1)[1]).orThrow();
+      assertThat(of(ssh, snapshot).build().rehearse().keys()).isEqualTo(4);
+    } finally {
+      host.script("umount --lazy /var/lib/cluster-recovery").orThrow();
+    }
   }
 
   @Test

@@ -10,8 +10,10 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
 import io.clusterrecovery.etcd.SnapshotRehearsal;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
+import io.clusterrecovery.etcd.internal.host.ToolObstacles;
 import io.clusterrecovery.etcd.internal.rehearsal.RehearsalLook.Folder;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,10 +71,17 @@ class RehearsalLookTest {
     assertThat(host.commands()).isEmpty();
   }
 
-  private java.util.List<Code> refusals(
+  private List<Code> refusals(
       Folder found, String etcd, RestoreTool tool, long free, BroughtPrograms brought) {
     Snapshot snapshot = SnapshotFixture.whole("x");
-    return new RehearsalLook(found, "", etcd, tool, free, Optional.empty())
+    return new RehearsalLook(
+            found,
+            "",
+            etcd,
+            tool,
+            new ToolObstacles(List.of(), Optional.empty()),
+            free,
+            Optional.empty())
         .refusals("a", snapshot, brought).stream().map(Refusal::code).toList();
   }
 }

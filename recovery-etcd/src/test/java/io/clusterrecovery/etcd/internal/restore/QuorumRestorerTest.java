@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
+import io.clusterrecovery.internal.shared.HostPrograms;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -311,8 +312,9 @@ class QuorumRestorerTest {
   private void assertNothingTouched() {
     assertThat(host.changes()).isEmpty();
     assertThat(host.commands())
+        .map(c -> c.replace(String.join(" ", HostPrograms.ARGUMENTS), ""))
         .allSatisfy(
-            c -> assertThat(c.replaceAll("2?>/dev/null", "")).doesNotContainPattern(WRITES));
+            c -> assertThat(c.replaceAll("2?> ?/dev/null", "")).doesNotContainPattern(WRITES));
   }
 
   private QuorumRestorerBuilder restorer() {

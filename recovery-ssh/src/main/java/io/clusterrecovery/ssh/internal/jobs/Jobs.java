@@ -77,11 +77,14 @@ public final class Jobs {
   private void requireStarted(String name, Reply reply) {
     String state = reply.get("state");
     if (!state.equals("started") && !state.equals("existing")) {
+      Code code = HostErrorText.code(state);
       throw failures.failed(
-          HostErrorText.code(state),
+          code,
           "the detached command " + name + " did not start: " + state + ".",
           "nothing",
-          "Check that /var/lib is writable and has free space, then start the command again.");
+          code == Code.TOOL_MISSING
+              ? "Install GNU coreutils on the host, then start the command again."
+              : "Check that /var/lib is writable and has free space, then start the command again.");
     }
   }
 

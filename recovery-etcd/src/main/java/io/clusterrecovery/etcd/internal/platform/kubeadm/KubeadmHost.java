@@ -8,9 +8,11 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.platform.HostDataRules;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +22,7 @@ import java.util.Optional;
  *
  * @param joining the member that it is to become
  * @param data the etcd data that it holds
- * @param hasKubeadm whether kubeadm is there
+ * @param noKubeadm why kubeadm cannot run there, if it cannot
  * @param hasJoined whether kubeadm has joined it to a cluster, or has begun to
  * @param runsEtcd whether an etcd may run there with the member's data directory or port
  * @param hasJob whether the SDK has started a join there for that member
@@ -28,7 +30,7 @@ import java.util.Optional;
 record KubeadmHost(
     JoiningMember joining,
     HostData data,
-    boolean hasKubeadm,
+    Optional<Refusal> noKubeadm,
     boolean hasJoined,
     boolean runsEtcd,
     boolean hasJob) {
@@ -36,7 +38,10 @@ record KubeadmHost(
   private static final String LOOK =
       ToolFolders.IN_PATH
           + """
-          command -v kubeadm >/dev/null && echo kubeadm
+          if command -v kubeadm >/dev/null; then
+            echo kubeadm
+            said=$(kubeadm version 2>&1) || echo "broken=exit status $?, $(echo "$said" | head -n 1)"
+          fi
           for made in kubelet.conf bootstrap-kubelet.conf manifests/etcd.yaml; do
             [ ! -e "/etc/kubernetes/$made" ] || echo joined
           done
@@ -49,7 +54,7 @@ record KubeadmHost(
     return new KubeadmHost(
         joining,
         HostData.on(host, dataDirectory),
-        seen.contains("kubeadm"),
+        noKubeadm(host.name(), seen),
         seen.contains("joined"),
         EtcdProcesses.at(host, Optional.of(dataDirectory)).mayUse(joining.peerUrl()),
         new KubeadmJob(host, joining.name()).exists());
@@ -66,9 +71,7 @@ record KubeadmHost(
     if (!starts() || goesOn()) {
       return refusals;
     }
-    if (!hasKubeadm) {
-      refusals.add(noKubeadm(name()));
-    }
+    noKubeadm.ifPresent(refusals::add);
     if (verdict() instanceof HostDataRules.Verdict.Refused refused) {
       refusals.add(refused.why());
     }
@@ -105,19 +108,31 @@ record KubeadmHost(
   /** {@return what keeps a host from joining, whatever the state of the cluster} */
   static List<Refusal> check(String member, RemoteHost host) {
     List<String> seen = look(host);
-    if (!seen.contains("kubeadm")) {
-      return List.of(noKubeadm(host.name()));
+    Optional<Refusal> noKubeadm = noKubeadm(host.name(), seen);
+    if (noKubeadm.isPresent()) {
+      return List.of(noKubeadm.get());
     }
     return seen.contains("joined") && !new KubeadmJob(host, member).exists()
         ? List.of(joinedBefore(host.name(), member))
         : List.of();
   }
 
-  private static Refusal noKubeadm(String host) {
-    return new Refusal(
-        Code.TOOL_MISSING,
-        "%s has no kubeadm.".formatted(host),
-        "Install kubeadm, kubelet and a container runtime there.");
+  static Optional<Refusal> noKubeadm(String host, List<String> seen) {
+    if (!seen.contains("kubeadm")) {
+      return Optional.of(
+          new Refusal(
+              Code.TOOL_MISSING,
+              "%s has no kubeadm.".formatted(host),
+              "Install kubeadm, kubelet and a container runtime there."));
+    }
+    return HostAnswers.after("broken=", seen).stream()
+        .findFirst()
+        .map(
+            why ->
+                new Refusal(
+                    Code.TOOL_MISSING,
+                    "kubeadm cannot run on %s: %s.".formatted(host, why),
+                    HostCommands.MAKE_IT_RUN));
   }
 
   private static Refusal joinedBefore(String host, String member) {

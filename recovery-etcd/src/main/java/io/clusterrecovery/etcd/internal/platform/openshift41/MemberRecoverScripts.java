@@ -5,6 +5,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.internal.host.SelinuxLabels;
 import io.clusterrecovery.internal.shared.HostScripts;
 
 /** What is done on a new master besides the recovery script, each safe to repeat. */
@@ -49,14 +50,15 @@ final class MemberRecoverScripts {
       mv -f assets/tmp/etcd-member.yaml $manifests/etcd-member.yaml
       """;
 
-  /** Argument: a file. Replaces it by standard input; mode and owner stay. */
+  /** Argument: a file. Replaces it by standard input; mode, owner and label stay. */
   private static final String REPLACE =
-      """
+      SelinuxLabels.FUNCTION
+          + """
       set -eu
       cat > "$1.part"
       chmod --reference="$1" "$1.part"
       chown --reference="$1" "$1.part"
-      if command -v restorecon >/dev/null 2>&1; then restorecon "$1.part"; fi
+      copy_label "$1" "$1.part"
       sync "$1.part"
       mv -T "$1.part" "$1"
       """;

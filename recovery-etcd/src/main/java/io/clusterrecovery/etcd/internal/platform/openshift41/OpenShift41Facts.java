@@ -4,6 +4,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostAddresses;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
@@ -29,7 +30,8 @@ public final class OpenShift41Facts {
 
   /** Argument: where the run keeps its things. */
   private static final String SCRIPT =
-      """
+      HostAddresses.FUNCTION
+          + """
       bin=/usr/local/bin/etcd-snapshot-restore.sh env=/run/etcd/environment
       manifests=/etc/kubernetes/manifests assets=/home/core/assets data=/var/lib/etcd
       near() { while [ ! -e "$1" ]; do set -- "$(dirname "$1")"; done; echo "$1"; }
@@ -58,7 +60,7 @@ public final class OpenShift41Facts {
       echo "domain=$domain"
       names=$(dig +short +time=2 +tries=2 SRV "_etcd-server-ssl._tcp.$domain" 2>/dev/null \\
         | awk '{ sub("[.]$", "", $4); if ($4) print $4 }')
-      addresses=$(hostname -I)
+      addresses=$(own_addresses) || exit
       for name in $names; do
         for address in $(getent ahostsv4 "$name" | cut -d' ' -f1 | sort -u); do
           echo "peer=$name $address"

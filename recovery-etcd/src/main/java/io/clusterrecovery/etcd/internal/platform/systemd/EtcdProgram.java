@@ -1,9 +1,12 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +36,25 @@ record EtcdProgram(String path, Optional<Version> version) {
             exec "$path" --version
           done
           """;
+
+  private static final String RUNS = HostScripts.load(EtcdProgram.class, "program-runs.sh");
+
+  /** {@return why the unit could not start its etcd} A running etcd does not show that. */
+  static Optional<Refusal> refusal(RemoteHost host, EtcdUnit unit) {
+    Optional<String> program =
+        unit.arguments().stream().findFirst().filter(unit.programs()::contains);
+    return program
+        .map(path -> host.run(HostScripts.sh(RUNS, path).asRoot()))
+        .filter(HostCommands::couldNotRun)
+        .map(
+            result ->
+                new Refusal(
+                    Code.TOOL_MISSING,
+                    "On %s, the program %s of the unit %s cannot run: %s."
+                        .formatted(
+                            host.name(), program.orElseThrow(), unit.name(), result.summary()),
+                    HostCommands.MAKE_IT_RUN));
+  }
 
   static EtcdProgram of(RemoteHost host, EtcdUnit unit) {
     List<String> arguments = new ArrayList<>(List.of(unit.name()));

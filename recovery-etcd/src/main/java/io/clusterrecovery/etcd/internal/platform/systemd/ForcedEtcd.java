@@ -13,6 +13,7 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.setup.ExecStart;
 import java.net.URI;
@@ -62,8 +63,10 @@ record ForcedEtcd(RemoteHost host) {
    *
    * @param program the path of etcd
    * @param data the directory that has the copy
+   * @param quota that of the host's etcd: with a smaller one, a write in the log would raise the
+   *     alarm NOSPACE, which stays in the data
    */
-  static String text(String program, String data, URI peerUrl, EtcdUnit own) {
+  static String text(String program, String data, URI peerUrl, EtcdUnit own, DatabaseQuota quota) {
     String name = own.memberName();
     String clients = own.settings().value("advertise-client-urls").orElse("http://localhost:2379");
     List<String> command =
@@ -72,6 +75,7 @@ record ForcedEtcd(RemoteHost host) {
             "--force-new-cluster",
             "--name=" + name,
             "--data-dir=" + data,
+            quota.flag(),
             "--listen-client-urls=unix://client:1",
             "--listen-peer-urls=unix://peer:1",
             "--advertise-client-urls=" + clients,

@@ -7,6 +7,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
+import io.clusterrecovery.etcd.internal.host.SelinuxLabels;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.setup.JoinSettings;
 import io.clusterrecovery.internal.shared.HostScripts;
@@ -27,11 +28,13 @@ record JoinDropIn(RemoteHost host, String unit) {
    * The text comes by standard input.
    */
   private static final String COPY =
-      """
+      SelinuxLabels.FUNCTION
+          + """
       set -eu
       umask 022
       mkdir -p -- "$(dirname "$2")"
       [ "$1" -ef "$2" ] || { rm -f -- "$2"; cp --preserve=mode,ownership -- "$1" "$2"; }
+      copy_label "$1" "$2"
       cat > "$2"
       """;
 

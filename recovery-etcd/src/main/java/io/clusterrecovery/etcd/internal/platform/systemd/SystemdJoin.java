@@ -86,6 +86,7 @@ public final class SystemdJoin implements Start {
     PeerNameRules.listenRefusals(host.name(), facts, seen.settings().listenUrls())
         .forEach(plan::refuse);
     certificate(seen, member).ifPresent(plan::refuse);
+    EtcdProgram.refusal(host, seen).ifPresent(plan::refuse);
     RestorePaths paths = RestorePaths.of(dataDir, runFolder, facts.runFolderOnSameDevice());
     boolean fenced = host.read(UnitFence.dropIn(unit)).isPresent();
     String oldData = oldData(member, seen, fenced, plan);
@@ -110,6 +111,7 @@ public final class SystemdJoin implements Start {
     EtcdUnit seen = EtcdUnit.of(host, unit);
     List<Refusal> refusals = new ArrayList<>(EtcdUnitRules.refusals(host.name(), seen, name));
     refusals.addAll(EtcdUnitRules.joinRefusals(host.name(), seen));
+    EtcdProgram.refusal(host, seen).ifPresent(refusals::add);
     return refusals;
   }
 

@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
 import io.clusterrecovery.etcd.internal.platform.RestorePrerequisites;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class SystemdOwnData implements Restoration {
   private final RemoteHost host;
   private final EtcdUnit seen;
   private final EtcdProgram program;
+  private final DatabaseQuota quota;
   private final RestorePaths paths;
   private final DataSwap swap;
 
@@ -44,6 +46,7 @@ public final class SystemdOwnData implements Restoration {
     this.host = order.host();
     this.seen = seen;
     this.program = program;
+    this.quota = quotaOf(order.host(), seen);
     this.paths = paths;
     this.swap = swap;
   }
@@ -74,6 +77,14 @@ public final class SystemdOwnData implements Restoration {
     return Optional.of(restore);
   }
 
+  /** A script that starts etcd may give it a quota that the unit does not show. */
+  private static DatabaseQuota quotaOf(RemoteHost host, EtcdUnit unit) {
+    return DatabaseQuota.ofFlag(unit.settings().value("quota-backend-bytes"))
+        .filter(DatabaseQuota::set)
+        .or(() -> DatabaseQuota.of(host))
+        .orElse(DatabaseQuota.OF_ETCD);
+  }
+
   private void describe(HostFacts facts, Plan.Builder plan) {
     plan.fact("data directory", paths.dataDir() + ", owner " + facts.owner());
     if (!inPlace()) {
@@ -81,7 +92,10 @@ public final class SystemdOwnData implements Restoration {
     }
     if (isToBeCopied()) {
       RestorePrerequisites.ownDataRefusals(host.name(), facts).forEach(plan::refuse);
-      ForceNewCluster.judge(host.name(), program.version(), order.learners(), plan);
+      EtcdProgram.refusal(host, seen)
+          .ifPresentOrElse(
+              plan::refuse,
+              () -> ForceNewCluster.judge(host.name(), program.version(), order.learners(), plan));
       program
           .version()
           .ifPresent(version -> plan.fact("etcd program", program.path() + ", " + version));
@@ -139,7 +153,7 @@ public final class SystemdOwnData implements Restoration {
   }
 
   private String forcedUnit() {
-    return ForcedEtcd.text(program.path(), paths.restored(), order.peerUrl(), seen);
+    return ForcedEtcd.text(program.path(), paths.restored(), order.peerUrl(), seen, quota);
   }
 
   @Override

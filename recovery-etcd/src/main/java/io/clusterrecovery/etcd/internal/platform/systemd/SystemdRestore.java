@@ -64,6 +64,7 @@ public final class SystemdRestore implements Restoration {
     aside.refusals().forEach(plan::refuse);
     DataMounts.judge(host, dataDir, DataFate.MOVED, plan);
     UnitFence.refusal(host, unit, run.runId()).ifPresent(plan::refuse);
+    EtcdProgram.refusal(host, seen).ifPresent(plan::refuse);
     if (!aside.inPlace()) {
       UnloadedEdit.refusal(host, seen).ifPresent(plan::refuse);
     }

@@ -19,6 +19,8 @@ final class UnitFailure {
       why=$(printf '%s\\n' "$log" | sed -n 's/.*"level":"fatal".*"error":"\\([^"]*\\)".*/\\1/p' \\
         | tail -n 1)
       [ -n "$why" ] || why=$(printf '%s\\n' "$log" | tail -n 1 | cut -c1-300)
+      [ "$(systemctl show "$1" --property=ExecMainStatus --value)" != 203 ] \\
+        || why="its program cannot run (systemd's status 203/EXEC)"
       echo "unit $1 is $state after ${restarts:-0} restarts: $why"
       """;
 

@@ -3,11 +3,15 @@ package io.clusterrecovery.etcd.internal.platform.kubeadm;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.KubeadmJoin;
@@ -18,6 +22,7 @@ import io.clusterrecovery.etcd.RunHere;
 import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +40,29 @@ class KubeadmJoinTest {
   private static final HostData NONE = new HostData.None();
   private static final HostData OLD = new HostData.Of(new WalHead("9", "c"));
   private static final HostData OF_ONE = new HostData.Of(new WalHead("1", "c"));
+
+  @Test
+  void check_kubeadmThatCannotRun_saysSo(@TempDir Path folder) throws IOException {
+    Files.write(folder.resolve("kubeadm"), new byte[] {0x7f, 'E', 'L', 'F', 0, 0})
+        .toFile()
+        .setExecutable(true);
+    RemoteHost host = mock(RemoteHost.class);
+    when(host.name()).thenReturn("h");
+    when(host.run(any()))
+        .thenAnswer(
+            call ->
+                RunHere.run(
+                    Command.of(
+                        "sh",
+                        "-c",
+                        "PATH=$0:$PATH; " + call.<Command>getArgument(0).arguments().get(2),
+                        folder.toString())));
+
+    assertThat(KubeadmHost.check("m", host))
+        .singleElement()
+        .satisfies(refusal -> assertThat(refusal.code()).isEqualTo(Code.TOOL_MISSING))
+        .satisfies(refusal -> assertThat(refusal.found()).startsWith("kubeadm cannot run on h"));
+  }
 
   @ParameterizedTest
   @CsvSource({
@@ -63,7 +91,9 @@ class KubeadmJoinTest {
       String refused,
       String left) {
     HostData held = data.equals("none") ? NONE : data.equals("old") ? OLD : OF_ONE;
-    KubeadmHost host = new KubeadmHost(joining(stage), held, kubeadm, joined, etcd, job);
+    Optional<Refusal> noKubeadm =
+        KubeadmHost.noKubeadm("h", kubeadm ? List.of("kubeadm") : List.of());
+    KubeadmHost host = new KubeadmHost(joining(stage), held, noKubeadm, joined, etcd, job);
 
     assertThat(host.refusals().stream().map(Refusal::code).distinct().map(Code::toString))
         .isEqualTo(refused.isEmpty() ? List.of() : List.of(refused));

@@ -8,7 +8,6 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.PeerNameRules;
-import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.platform.RestorePrerequisites;
 import io.clusterrecovery.etcd.internal.platform.UploadedTool;
@@ -215,10 +214,10 @@ class EtcdUnitRulesTest {
   void toolRefusals_noneOnTheHostAndNoneHere_areTold() {
     Path nowhere = Path.of("/nonexistent/etcdutl");
 
-    assertThat(RestorePrerequisites.toolRefusals("h", new RestoreTool("", false)))
+    assertThat(RestorePrerequisites.toolRefusals("h", new HostFacts("")))
         .extracting(Refusal::code)
         .containsExactly(Code.TOOL_MISSING);
-    assertThat(RestorePrerequisites.toolRefusals("h", new RestoreTool("/t", false))).isEmpty();
+    assertThat(RestorePrerequisites.toolRefusals("h", new HostFacts("tool=/t"))).isEmpty();
     assertThat(new UploadedTool(nowhere, "/run/etcdutl").refusals())
         .singleElement()
         .satisfies(r -> assertThat(r.found()).contains(nowhere.toString()));

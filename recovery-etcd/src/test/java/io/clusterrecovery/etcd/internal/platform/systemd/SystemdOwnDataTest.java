@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.RestoreMethod.Gate;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import java.net.URI;
 import java.util.Arrays;
@@ -86,13 +87,15 @@ class SystemdOwnDataTest {
     SystemdUnit unit = new SystemdUnit("etcd", "loaded", "active", "", variables, List.of(), "");
     EtcdUnit own = EtcdUnit.of(unit, List.of("/usr/bin/etcd"), "", path -> Optional.empty());
 
-    String text = ForcedEtcd.text("/usr/bin/etcd", "/copy", PEER, own);
+    String text =
+        ForcedEtcd.text("/usr/bin/etcd", "/copy", PEER, own, new DatabaseQuota(8L << 30, true));
 
     assertThat(text.lines())
         .contains(
             "PrivateNetwork=yes",
             "Environment=ETCD_UNSUPPORTED_ARCH=arm64",
             "ExecStart=/usr/bin/etcd --force-new-cluster --name=m$$0 --data-dir=/copy"
+                + " --quota-backend-bytes=8589934592"
                 + " --listen-client-urls=unix://client:1 --listen-peer-urls=unix://peer:1"
                 + " --advertise-client-urls=https://10.0.0.10:2379"
                 + " --initial-advertise-peer-urls=https://10.0.0.10:2380"

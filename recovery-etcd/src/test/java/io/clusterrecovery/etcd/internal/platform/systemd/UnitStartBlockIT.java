@@ -85,6 +85,15 @@ class UnitStartBlockIT {
     assertNoGuard();
   }
 
+  @Test
+  void failure_unitWhoseProgramCannotRun_saysSo() {
+    host.script(
+            "printf '[Service]\\nType=exec\\nExecStart=/etc/hostname\\n' > /run/systemd/system/plain.service; systemctl daemon-reload; ! systemctl start plain")
+        .orThrow();
+
+    assertThat(UnitFailure.of(ssh, "plain")).get().asString().contains("its program cannot run");
+  }
+
   private void stop() {
     guard.stop(RestorePaths.of("/root/data", "/root/run", true), RunContext.builder().build());
   }

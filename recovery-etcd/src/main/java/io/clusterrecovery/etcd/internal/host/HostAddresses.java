@@ -1,0 +1,24 @@
+package io.clusterrecovery.etcd.internal.host;
+
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import java.net.InetAddress;
+import java.util.Collection;
+
+/** How scripts find the IP addresses of their host. */
+public final class HostAddresses {
+  /** The beginning of a script: defines the shell function {@code own_addresses}. */
+  public static final String FUNCTION = HostScripts.load(HostAddresses.class, "addresses.sh");
+
+  private HostAddresses() {}
+
+  /** {@return an address in one form, since an IPv6 address can be written in many ways} */
+  static String inFull(String address) {
+    return IpAddresses.parseHost(address).map(InetAddress::getHostAddress).orElse(address);
+  }
+
+  /** {@return whether an address is among others, however each is written} */
+  static boolean contain(Collection<String> addresses, String address) {
+    return addresses.stream().map(HostAddresses::inFull).anyMatch(inFull(address)::equals);
+  }
+}
