@@ -2,56 +2,39 @@ package io.clusterrecovery.etcd.internal.hold;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
+import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import java.net.InetAddress;
+import java.util.Optional;
 
 /**
  * Blocks other hosts' access to the survivor's API server. Their kubelets would end pods that the
  * restored state does not have, and controllers in pods would act on that state too. Kubelets that
  * cannot reach the API leave their pods alone.
  *
- * <p>A systemd service sets the iptables rules, so they survive a reboot. The rules allow the
- * address from which the SDK connects to the host.
+ * <p>A systemd service sets the rules, so they survive a reboot.
+ *
+ * @param client the address from which the SDK connects to the host, which the rules let in
  */
-final class ApiServerFirewall {
+record ApiServerFirewall(RemoteHost host, String port, Optional<InetAddress> client) {
   private static final String SERVICE = "cluster-recovery-api-door.service";
   private static final String UNIT = "/etc/systemd/system/" + SERVICE;
   private static final String SCRIPT = "/var/lib/cluster-recovery/api-door.sh";
+  private static final String RULES = HostScripts.load(ApiServerFirewall.class, "api-door.sh");
 
-  /**
-   * Arguments: close or open. An API server is reached through a chain of its own, so that opening
-   * leaves nothing behind. Local programs come in by the interface lo, whatever address they use.
-   */
-  private static final String RULES =
-      """
-      port=%s client='%s'
-      for tables in iptables ip6tables; do
-        command -v $tables > /dev/null || continue
-        while $tables -w -D INPUT -p tcp --dport $port -j CLUSTER-RECOVERY 2> /dev/null; do :; done
-        $tables -w -F CLUSTER-RECOVERY 2> /dev/null
-        [ "$1" = close ] || { $tables -w -X CLUSTER-RECOVERY 2> /dev/null; continue; }
-        $tables -w -N CLUSTER-RECOVERY 2> /dev/null
-        $tables -w -A CLUSTER-RECOVERY -i lo -j RETURN || { [ $tables = ip6tables ] && continue; exit 1; }
-        case $tables:$client in
-          iptables:*.* | ip6tables:*:*)
-            $tables -w -A CLUSTER-RECOVERY -s "$client" -j RETURN 2> /dev/null ;;
-        esac
-        $tables -w -A CLUSTER-RECOVERY -p tcp -j REJECT --reject-with tcp-reset 2> /dev/null ||
-          $tables -w -A CLUSTER-RECOVERY -j DROP || exit 1
-        $tables -w -I INPUT -p tcp --dport $port -j CLUSTER-RECOVERY || exit 1
-      done
-      exit 0
-      """;
-
+  /** The services that load a host's own rules begin by deleting all others. */
   private static final String SERVICE_TEXT =
       """
       [Unit]
       Description=Keeps other hosts from the Kubernetes API until controllers are released
       ConditionPathExists=%s
-      Before=kubelet.service
+      After=nftables.service iptables.service ip6tables.service netfilter-persistent.service firewalld.service ufw.service
+      Before=kubelet.service kube-apiserver.service
 
       [Service]
       Type=oneshot
@@ -63,44 +46,82 @@ final class ApiServerFirewall {
       WantedBy=multi-user.target
       """;
 
+  /** Arguments: service, script. A service that is active already would not set the rules again. */
+  private static final String CLOSE =
+      """
+      sh "$2" close && systemctl daemon-reload && systemctl enable --now "$1"
+      """;
+
+  /** Arguments: service, script, unit file. The script may be that of an earlier release. */
   private static final String OPEN =
       """
-      systemctl disable --now %1$s 2>/dev/null
-      [ ! -e %3$s ] || sh %3$s open
-      rm -f %2$s %3$s
+      systemctl disable --now "$1" 2>/dev/null
+      [ ! -e "$2" ] || sh "$2" open || exit
+      rm -f "$2" "$3"
+      systemctl reset-failed "$1" 2>/dev/null
       systemctl daemon-reload
+      """;
+
+  /** Argument: the script's text. */
+  private static final String TRY =
       """
-          .formatted(SERVICE, UNIT, SCRIPT);
+      exec unshare --net sh -c "$1" api-door close
+      """;
 
-  private final RemoteHost host;
+  /**
+   * What became of the rules in a trial.
+   *
+   * @param failure why they could not be set; empty if they could
+   * @param closesIpv6 whether they were set for IPv6 too
+   */
+  record Trial(Optional<String> failure, boolean closesIpv6) {}
 
-  ApiServerFirewall(RemoteHost host) {
-    this.host = host;
-  }
-
-  /** {@return whether the host has what this takes} */
-  boolean canClose() {
-    return host.run(HostScripts.sh("command -v iptables && iptables -w -S INPUT").asRoot())
-        .succeeded();
-  }
-
-  void close(ApiServerFlags server) {
+  static ApiServerFirewall of(RemoteHost host, ApiServerFlags server) {
     String port =
         server.values("secure-port").stream()
             .filter(value -> value.matches("[1-9][0-9]*"))
             .findFirst()
             .orElse("6443");
     String client = host.run(HostScripts.sh("echo \"${SSH_CONNECTION%% *}\"")).text();
-    HostFile.write(host, SCRIPT, Secret.of(RULES.formatted(port, client)));
-    String unit = SERVICE_TEXT.formatted(HeldControllers.RECORD, SCRIPT, SCRIPT);
-    HostFile.write(host, UNIT, Secret.of(unit));
-    runScript(
-        host,
-        "closing the API server's firewall",
-        "systemctl daemon-reload && systemctl enable --now " + SERVICE);
+    return new ApiServerFirewall(
+        host, port, IpAddresses.parseHost(client).filter(address -> !address.isLoopbackAddress()));
   }
 
-  void open() {
-    runScript(host, "opening the API server's firewall", OPEN);
+  /**
+   * Sets the real rules in a network namespace that ends at once, so the host's rules do not
+   * change. Listing rules proves too little: without the kernel's module nft_compat, as in the
+   * cloud images of RHEL 10, iptables lists rules and cannot match a port (kubernetes/kops#18724).
+   */
+  Trial tryRules() {
+    CommandResult result = host.run(HostScripts.sh(TRY, script()).asRoot());
+    return new Trial(
+        result.succeeded() ? Optional.empty() : Optional.of(lastLine(result)),
+        !result.wholeOut().contains("open=ipv6"));
+  }
+
+  void close() {
+    HostFile.write(host, SCRIPT, Secret.of(script()));
+    HostFile.write(
+        host, UNIT, Secret.of(SERVICE_TEXT.formatted(HeldControllers.RECORD, SCRIPT, SCRIPT)));
+    runScript(host, "closing the API server's firewall", CLOSE, SERVICE, SCRIPT);
+  }
+
+  /** Removes whatever {@link #close} has set up on a host, also in part. */
+  static void open(RemoteHost host) {
+    runScript(host, "opening the API server's firewall", OPEN, SERVICE, SCRIPT, UNIT);
+  }
+
+  private String script() {
+    return "port=%s client=%s\n%s"
+        .formatted(port, client.map(InetAddress::getHostAddress).orElse(""), RULES);
+  }
+
+  private static String lastLine(CommandResult result) {
+    return result
+        .err()
+        .strip()
+        .lines()
+        .reduce((first, last) -> last)
+        .orElse("exit status " + result.exitStatus());
   }
 }

@@ -5,8 +5,11 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
@@ -32,20 +35,30 @@ public final class ControllerHold {
 
   private final RemoteHost host;
   private final HeldControllers found;
-  private final ApiServerFlags server;
-  private final boolean firewall;
+  private final boolean inherited;
+  private final boolean wanted;
+  private final Door door;
   private final Supplier<List<String>> lost;
+
+  /**
+   * What can be done about the host's API server.
+   *
+   * @param firewall empty if the host has no API server, or cannot set the rules
+   * @param warnings what the firewall does not keep out
+   */
+  private record Door(Optional<ApiServerFirewall> firewall, List<String> warnings) {}
 
   private ControllerHold(
       RemoteHost host,
       HeldControllers found,
-      ApiServerFlags server,
-      boolean firewall,
+      boolean inherited,
+      boolean wanted,
       Supplier<List<String>> lost) {
     this.host = host;
     this.found = found;
-    this.server = server;
-    this.firewall = firewall;
+    this.inherited = inherited;
+    this.wanted = wanted;
+    this.door = door(host);
     this.lost = lost;
   }
 
@@ -57,9 +70,11 @@ public final class ControllerHold {
   /**
    * {@return what waits on that host} Changes nothing.
    *
+   * @param wanted whether this run asks for the hold; else it only goes on with an earlier run's
    * @param lost tells in words what the restored state lacks; asked when the restore begins
    */
-  public static ControllerHold of(RemoteHost host, RunContext run, Supplier<List<String>> lost) {
+  public static ControllerHold of(
+      RemoteHost host, RunContext run, boolean wanted, Supplier<List<String>> lost) {
     Optional<HeldControllers> before = HeldControllers.on(host);
     String folder = StaticPodFiles.folder(host);
     List<String> units = new ArrayList<>(before.map(HeldControllers::units).orElse(List.of()));
@@ -74,9 +89,30 @@ public final class ControllerHold {
     return new ControllerHold(
         host,
         new HeldControllers(run.runId().value(), since, units, folder, pods, List.of()),
-        ApiServerFlags.on(host),
-        new ApiServerFirewall(host).canClose(),
+        before.isPresent(),
+        wanted,
         lost);
+  }
+
+  private static Door door(RemoteHost host) {
+    ApiServerFlags server = ApiServerFlags.on(host);
+    if (server.servers().isEmpty()) {
+      return new Door(
+          Optional.empty(),
+          List.of(
+              "The SDK found no API server on %s. API servers on other hosts serve the restored state at once, and kubelets end pods that it does not have: stop these API servers before the restore."
+                  .formatted(host.name())));
+    }
+    ApiServerFirewall firewall = ApiServerFirewall.of(host, server);
+    ApiServerFirewall.Trial trial = firewall.tryRules();
+    if (trial.failure().isPresent()) {
+      return new Door(
+          Optional.empty(),
+          List.of(
+              "%s can set a firewall rule neither with nft nor with iptables (%s), so the SDK cannot keep other hosts from the API. Their kubelets end pods that the restored state does not have. Install nftables there, or close port %s yourself."
+                  .formatted(host.name(), trial.failure().get(), firewall.port())));
+    }
+    return new Door(Optional.of(firewall), HoldGaps.of(firewall, trial).warnings(host.name()));
   }
 
   private static Stream<String> manifests(RemoteHost host, String folder) {
@@ -93,28 +129,54 @@ public final class ControllerHold {
           "The SDK found no controller manager or scheduler on %s, so it holds none. Those on other hosts can act on the restored state at once: stop them before the restore."
               .formatted(host.name()));
     }
-    if (server.servers().isEmpty()) {
-      plan.warn(
-          "The SDK found no API server on %s. API servers on other hosts serve the restored state at once, and kubelets end pods that it does not have: stop these API servers before the restore."
-              .formatted(host.name()));
-    } else if (!firewall) {
-      plan.warn(
-          "%s has no working iptables, so the SDK cannot keep other hosts from the API. Their kubelets end pods that the restored state does not have. Install iptables there, or close the API's port yourself."
+    door.warnings().forEach(plan::warn);
+    if (inherited && !wanted) {
+      plan.note(
+          "An earlier run has held the controllers on %s. They wait until releaseControllers()."
               .formatted(host.name()));
     }
   }
 
   public void carryOut(RunContext run) {
-    run.change(change(), () -> hold(run));
+    run.change(
+        change(),
+        () -> {
+          try {
+            hold(run);
+          } catch (StepFailedException | TimedOutException e) {
+            throw inherited ? e : takenBack(e, run);
+          }
+        });
+  }
+
+  /**
+   * etcd is untouched so far. A record that stayed would make every later run try the hold again.
+   */
+  private RecoveryException takenBack(RecoveryException failure, RunContext run) {
+    try {
+      ControllerRelease.quietly(host).ifPresent(Runnable::run);
+    } catch (RecoveryException e) {
+      failure.addSuppressed(e);
+      return failure;
+    }
+    return run.failure(
+        failure.code(),
+        failure.found() + " The SDK has taken the hold on %s back.".formatted(host.name()),
+        failure.next() + " Or restore without holding the controllers.",
+        failure);
   }
 
   private Change change() {
-    String controllers = found.isEmpty() ? "controllers" : found.names();
+    List<String> parts = new ArrayList<>();
+    if (!found.isEmpty()) {
+      parts.add("stop " + found.names());
+    }
+    door.firewall().ifPresent(firewall -> parts.add("keep other hosts from the API"));
     return Change.of(
         "hold/controllers@" + host.name(),
-        firewall
-            ? "stop %s, and keep other hosts from the API".formatted(controllers)
-            : "stop " + controllers,
+        parts.isEmpty()
+            ? "record what the restored state lacks; nothing is held"
+            : String.join(", and ", parts),
         host.name(),
         "act on the cluster's state",
         "wait until they are released");
@@ -130,9 +192,7 @@ public final class ControllerHold {
             found.manifests(),
             lost.get())
         .writeTo(host);
-    if (firewall) {
-      new ApiServerFirewall(host).close(server);
-    }
+    door.firewall().ifPresent(firewall -> close(firewall, run));
     for (String unit : found.units()) {
       String dropIn = dropIn(unit);
       runScript(
@@ -147,6 +207,20 @@ public final class ControllerHold {
     if (!found.manifests().isEmpty()) {
       found.moves(host).aside(found.manifests());
       endPods(run);
+    }
+  }
+
+  /** A run that has not asked for the hold must not fail at the firewall of an earlier one. */
+  private void close(ApiServerFirewall firewall, RunContext run) {
+    try {
+      firewall.close();
+    } catch (StepFailedException e) {
+      if (wanted) {
+        throw e;
+      }
+      run.remains(
+          "Close port %s of %s to other hosts yourself, until you release the controllers. %s"
+              .formatted(firewall.port(), host.name(), e.found()));
     }
   }
 

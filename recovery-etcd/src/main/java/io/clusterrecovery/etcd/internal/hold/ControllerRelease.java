@@ -93,7 +93,7 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
 
   /** The record goes last: until then a release that was cut off can be repeated. */
   private static void start(RemoteHost host, HeldControllers held) {
-    new ApiServerFirewall(host).open();
+    ApiServerFirewall.open(host);
     if (!held.manifests().isEmpty()) {
       held.moves(host).back(held.manifests());
     }

@@ -17,10 +17,12 @@ public enum ControllerHoldPolicy {
 
   /** Whether they wait in this run; also if an earlier attempt has stopped them. */
   boolean applies(RestoreMethod method, RemoteHost host, RunContext run) {
-    return method.holdsControllers()
-        && (this == ALWAYS
-            || (this == IF_ASKED && run.asksBeforeChanges())
-            || ControllerHold.isThere(host));
+    return method.holdsControllers() && (isWantedIn(run) || ControllerHold.isThere(host));
+  }
+
+  /** Whether this run itself asks for the hold. */
+  boolean isWantedIn(RunContext run) {
+    return this == ALWAYS || (this == IF_ASKED && run.asksBeforeChanges());
   }
 
   /** What a plan says where they do not wait. */

@@ -313,7 +313,7 @@ public final class RestorePlanner {
     }
     for (RemoteHost host : gate.isOpen() ? settings.apiHosts() : List.<RemoteHost>of()) {
       Plan.Builder held = Plan.of("hold controllers", host.name());
-      ControllerHold hold = ControllerHold.of(host, run, this::lost);
+      ControllerHold hold = ControllerHold.of(host, run, holdPolicy.isWantedIn(run), this::lost);
       hold.describe(held);
       gate.addFence(hold::carryOut, held.build(), plan);
     }

@@ -2,7 +2,10 @@ package io.clusterrecovery.etcd.internal.hold;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
@@ -62,6 +65,19 @@ class ControllerHoldIT {
         source: {persistentVolumeName: newer-volume}
       """;
 
+  /** It runs as the DaemonSet of AWS's cloud controller manager does. */
+  private static final String CLOUD_CONTROLLER =
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: cloud-controller}
+      spec:
+        nodeName: master-0
+        hostNetwork: true
+        containers:
+        - {name: manager, image: "registry.k8s.io/pause:3.10.1", command: [sleep, "434343"]}
+      """;
+
   private static final String CONTROLLERS =
       "pgrep -x kube-controller; pgrep -x kube-scheduler; true";
 
@@ -77,6 +93,10 @@ class ControllerHoldIT {
     String config = master.replaceFirst("(?m)^controlPlane:\n( .*\n)*", "");
     worker.write("/run/join.yaml", config.getBytes(UTF_8), "0600");
     worker.script("kubeadm join --config /run/join.yaml").orThrow();
+    survivor.objects().apply(CLOUD_CONTROLLER);
+    await(
+        "the pod in the master's network",
+        () -> survivor.host().script("pgrep -f '^sleep 434343'").ok());
     survivor.save();
     KubeadmObjects objects = survivor.objects();
     objects.apply(NEWER);
@@ -91,8 +111,31 @@ class ControllerHoldIT {
   }
 
   @Test
+  @Order(0)
+  void restore_holdThatFails_doesNotBlockARunWithoutIt() {
+    String unit = "/etc/systemd/system/cluster-recovery-api-door.service";
+    survivor.host().script("mkdir " + unit + ".part").orThrow();
+
+    assertThatThrownBy(() -> restorer().restore()).hasMessageContaining("has taken the hold");
+
+    Plan without = survivor.restorer(survivor.ssh(), survivor.etcdutl()).build().plan();
+    assertThat(without.refusals()).isEmpty();
+    assertThat(without.changes())
+        .extracting(Change::id)
+        .isNotEmpty()
+        .noneMatch(id -> id.startsWith("hold/"));
+    survivor.host().script("rmdir " + unit + ".part").orThrow();
+  }
+
+  @Test
   @Order(1)
   void restore_holdingControllers_touchesNothingThatIsNewer() throws Exception {
+    assertThat(restorer().plan().warnings())
+        .anyMatch(
+            warning ->
+                warning.contains("cannot hold these pods")
+                    && warning.contains(": default/cloud-controller."));
+
     restorer().restore();
 
     survivor.objects().awaitReady();

@@ -33,7 +33,8 @@ class ControllerHoldTest {
 
   @Test
   void describe_unitsAndPods_namesThoseThatRunAndNoApiServer() {
-    host.prints("kube-scheduler)$", "kube-scheduler.yaml\n");
+    host.prints("kube-scheduler)$", "kube-scheduler.yaml\n")
+        .prints("apiserver|etcd-servers", "kube-apiserver\t--v=2\n");
 
     Change change = described().changes().get(0);
 
@@ -44,13 +45,12 @@ class ControllerHoldTest {
 
   @Test
   void describe_hostWithoutIptables_saysWhatOtherHostsWillDo() {
-    host.fails("command -v iptables", 1)
-        .prints("apiserver|etcd-servers", "kube-apiserver\t--v=2\n");
+    host.fails("unshare --net", 1).prints("apiserver|etcd-servers", "kube-apiserver\t--v=2\n");
 
     assertThat(described().warnings())
         .singleElement()
         .asString()
-        .contains("master-0 has no working iptables");
+        .contains("master-0 can set a firewall rule neither with nft nor with iptables");
     assertThat(described().changes().get(0).what()).isEqualTo("stop cluster-brain");
   }
 
@@ -62,6 +62,7 @@ class ControllerHoldTest {
         .satisfiesExactly(
             warning -> assertThat(warning).contains("no controller manager or scheduler"),
             warning -> assertThat(warning).contains("no API server on master-0"));
+    assertThat(described().changes().get(0).what()).endsWith("nothing is held");
   }
 
   @Test
@@ -69,6 +70,19 @@ class ControllerHoldTest {
     host.prints("apiserver|etcd-servers", "kube-apiserver\t--v=2\n");
 
     assertThat(described().warnings()).isEmpty();
+  }
+
+  @Test
+  void describe_podsInTheHostsNetwork_namesAllButKubeProxy() {
+    host.prints("apiserver|etcd-servers", "kube-apiserver\t--v=2\n")
+        .prints(
+            "(host network)",
+            "pod=kube-system/kube-proxy-7x2\npod=kube-system/aws-cloud-controller-manager-q4k\n");
+
+    assertThat(described().warnings())
+        .singleElement()
+        .asString()
+        .contains("master-0: kube-system/aws-cloud-controller-manager-q4k.");
   }
 
   /** The run that stopped them may have been killed. */
@@ -82,7 +96,7 @@ class ControllerHoldTest {
         """);
 
     assertThat(described().changes().get(0).what())
-        .startsWith("stop kube-scheduler, cluster-brain, kcm, and keep");
+        .isEqualTo("stop kube-scheduler, cluster-brain, kcm");
   }
 
   @Test
@@ -120,7 +134,7 @@ class ControllerHoldTest {
 
   private Plan described() {
     Plan.Builder plan = Plan.of("hold", "master-0");
-    ControllerHold.of(host, RunContext.standalone(), List::of).describe(plan);
+    ControllerHold.of(host, RunContext.standalone(), true, List::of).describe(plan);
     return plan.build();
   }
 }

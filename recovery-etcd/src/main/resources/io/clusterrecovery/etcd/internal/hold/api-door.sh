@@ -1,0 +1,64 @@
+# shellcheck shell=sh
+# Keeps other hosts from the API server's port, with nft or else with iptables. Local programs come in
+# by the interface lo, whatever address they use. Argument: "close" or "open".
+# Lines before this text set "port", and "client": the one other address that gets in, or nothing.
+: "${port:?}" "${client?}"
+PATH=$PATH:/usr/sbin:/sbin
+
+# One transaction replaces a table of its own, for IPv4 and IPv6. Argument: the verdict.
+close_by_nft() {
+  case $client in
+    *:*) allowed="ip6 saddr $client accept" ;;
+    ?*) allowed="ip saddr $client accept" ;;
+    *) allowed= ;;
+  esac
+  nft -f /dev/stdin << RULES
+table inet cluster_recovery
+delete table inet cluster_recovery
+table inet cluster_recovery {
+  chain api {
+    type filter hook input priority -10; policy accept;
+    iifname "lo" accept
+    $allowed
+    tcp dport $port $1
+  }
+}
+RULES
+}
+
+# A chain of its own lets opening leave nothing behind. Argument: iptables or ip6tables.
+close_by() {
+  open_by "$1"
+  "$1" -w -N CLUSTER-RECOVERY && "$1" -w -A CLUSTER-RECOVERY -i lo -j RETURN || return
+  case $1:$client in
+    iptables:*.* | ip6tables:*:*) "$1" -w -A CLUSTER-RECOVERY -s "$client" -j RETURN || return ;;
+  esac
+  "$1" -w -A CLUSTER-RECOVERY -p tcp -j REJECT --reject-with tcp-reset 2> /dev/null ||
+    "$1" -w -A CLUSTER-RECOVERY -j DROP || return
+  "$1" -w -I INPUT -p tcp --dport "$port" -j CLUSTER-RECOVERY
+}
+
+open_by() {
+  while "$1" -w -D INPUT -p tcp --dport "$port" -j CLUSTER-RECOVERY; do :; done
+  "$1" -w -F CLUSTER-RECOVERY && "$1" -w -X CLUSTER-RECOVERY
+} 2> /dev/null
+
+open_all() {
+  nft delete table inet cluster_recovery 2> /dev/null
+  open_by iptables
+  open_by ip6tables
+  ! nft list table inet cluster_recovery && ! iptables -w -S CLUSTER-RECOVERY &&
+    ! ip6tables -w -S CLUSTER-RECOVERY
+} > /dev/null 2>&1
+
+if [ "$1" != close ]; then
+  open_all || { echo "the rules of cluster_recovery could not be removed" >&2 && exit 1; }
+elif close_by_nft 'reject with tcp reset' 2> /dev/null || close_by_nft drop; then
+  echo closed=nft
+elif close_by iptables; then
+  echo closed=iptables
+  close_by ip6tables || { open_by ip6tables; echo open=ipv6; }
+else
+  open_all
+  exit 1
+fi
