@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -299,7 +300,10 @@ public final class RecoverySiteBuilder {
         new LostMachines(
             SetOnce.required("kubernetes", kubernetes),
             SetOnce.required("lost", lost),
-            List.of(SetOnce.required("survivor", survivor))));
+            Stream.concat(
+                    Stream.of(SetOnce.required("survivor", survivor)),
+                    Stream.ofNullable(remaining).flatMap(List::stream))
+                .toList()));
   }
 
   private Consumer<QuorumRestorerBuilder> restore() {
