@@ -4,6 +4,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostAddresses;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
@@ -25,6 +26,7 @@ record OpenShift4Facts(
   /** Argument: where the run keeps its things. */
   static final String SCRIPT =
       ToolFolders.IN_PATH
+          + HostAddresses.FUNCTION
           + """
           run=$1 resources=/etc/kubernetes/static-pod-resources data=/var/lib/etcd
           scripts=$resources/etcd-certs/configmaps/etcd-scripts
@@ -42,7 +44,7 @@ record OpenShift4Facts(
             "$scripts/etcd.env" 2> /dev/null
           image=$(sed -n 's/^export ETCD_IMAGE="\\{0,1\\}\\([^"]*\\).*/\\1/p' "$scripts/etcd.env" 2> /dev/null)
           ! podman image exists "$image" > /dev/null 2>&1 || echo "image=yes"
-          for address in $(hostname -I); do echo "address=$address"; done
+          for address in $(own_addresses); do echo "address=$address"; done
           echo "kubelet=$(systemctl is-active kubelet)"
           newest=$(ls -vd "$resources"/etcd-pod-[0-9]* 2> /dev/null | tail -n 1)
           echo "revision=$newest"
