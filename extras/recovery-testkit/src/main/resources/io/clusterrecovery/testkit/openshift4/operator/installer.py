@@ -5,6 +5,7 @@ import re
 import shutil
 import subprocess
 
+import apiserver
 import assets
 
 KUBERNETES = "/etc/kubernetes/"
@@ -72,6 +73,8 @@ def admit_node_bootstrapper():
 
 def install_api_server_files(folder, shared):
     admit_node_bootstrapper()
+    write(folder + "configmaps/config/config.yaml", apiserver.config())
+    write(f"{folder}secrets/{apiserver.ENCRYPTION}/{apiserver.ENCRYPTION}", shared["encryption"])
     write(folder + "configmaps/etcd-serving-ca/ca-bundle.crt", shared["authorities"]["server"], 0o644)
     for end in ("crt", "key"):
         write(f"{folder}secrets/etcd-client/tls.{end}", shared["client"]["tls." + end])

@@ -1,6 +1,7 @@
 """Installs on this master what the operators have for it, as installer pods do."""
 import os
 
+import apiserver
 import installer
 import kube
 import operands
@@ -15,6 +16,7 @@ def shared(api):
         "authorities": api.get(configmaps + "/etcd-all-bundles")["data"],
         "certificates": kube.decoded(api.get(secrets + "/etcd-all-certs")),
         "client": kube.decoded(api.get(secrets + "/etcd-client")),
+        "encryption": apiserver.published_encryption_config(api),
         "etcd-scripts": api.get(configmaps + "/etcd-scripts")["data"],
         "restore-etcd-pod": api.get(configmaps + "/restore-etcd-pod")["data"],
     }

@@ -8,6 +8,8 @@ import io.clusterrecovery.testkit.internal.lab.KeyAndCertificate;
 import io.clusterrecovery.testkit.internal.lab.LabStarting;
 import io.clusterrecovery.testkit.internal.machine.Parallel;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.List;
 
 /**
@@ -18,6 +20,8 @@ import java.util.List;
  */
 final class OpenShift4Founding {
   private static final String FILE = "/run/openshift-founding.json";
+  private static final int KEY_BYTES = 32;
+  private static final SecureRandom RANDOM = new SecureRandom();
 
   private final LabStarting lab;
   private final ObjectNode founding = new ObjectMapper().createObjectNode();
@@ -36,9 +40,16 @@ final class OpenShift4Founding {
       certificate(etcd, "serving", host);
       certificate(metrics, "serving-metrics", host);
     }
+    founding.put("encryptionKey", newKey());
     pair("client", etcd.issue("system:etcd-client:etcd-client", List.of(), List.of()));
     pair("signer", new KeyAndCertificate(etcd.key(), etcd.certificate()));
     pair("metricSigner", new KeyAndCertificate(metrics.key(), metrics.certificate()));
+  }
+
+  private static String newKey() {
+    byte[] key = new byte[KEY_BYTES];
+    RANDOM.nextBytes(key);
+    return Base64.getEncoder().encodeToString(key);
   }
 
   private void certificate(CertificateAuthority signer, String role, LabHost host) {
@@ -68,6 +79,7 @@ final class OpenShift4Founding {
    */
   void publish() {
     run("publish.py", lab.hosts().get(0));
+    run("apiserver.py", lab.hosts().get(0));
     onEach("systemctl", "restart", "kubelet.service");
   }
 

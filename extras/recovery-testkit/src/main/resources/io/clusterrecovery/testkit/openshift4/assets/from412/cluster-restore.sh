@@ -5,6 +5,7 @@
 # cluster-restore.sh DIR
 # ETCD_RESTORE_SKIP_MOVE_CP_STATIC_PODS leaves the other pods alone. ETCD_ETCDCTL_RESTORE restores the data
 # here and starts the usual pod. ETCD_ETCDCTL_RESTORE_ENABLE_BUMP raises revisions, if etcd can.
+# Follows bindata/etcd/cluster-restore.sh of github.com/openshift/cluster-etcd-operator 8892946e2.
 set -eo pipefail
 [ "$EUID" -eq 0 ] || { echo "This script must be run as root" && exit 1; }
 for needed in etcd.env etcd-common-tools; do

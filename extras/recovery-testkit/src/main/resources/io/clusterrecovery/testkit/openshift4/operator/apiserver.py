@@ -1,0 +1,88 @@
+"""The configuration of the API server, with etcd encryption turned on.
+
+Follows github.com/openshift/cluster-kube-apiserver-operator e9bc90906: bindata/assets/config/defaultconfig.yaml,
+pkg/operator/starter.go, and in the vendored library-go encryption/observer/observe_encryption_config.go and
+encryption/encryptionconfig/config.go.
+
+apiserver.py FILE   puts the keys into the API of a new cluster; FILE is as in founding.py
+"""
+import base64
+import json
+import os
+import sys
+
+import kube
+import members
+
+NAMESPACE = "openshift-kube-apiserver"
+ENCRYPTION = "encryption-config"
+PKI = "/etc/kubernetes/pki/"
+REVISION = "/etc/kubernetes/static-pod-resources/"
+# Without quorum, a kubelet waits for a request to end before each step of etcd's pod, so requests have 4 seconds
+# here, not 60. OpenShift names all members besides the host's own; here a changed member list restarts no API server.
+# OpenShift's prefix in etcd is /kubernetes.io; here it is /registry, as on the lab's other platforms.
+ARGUMENTS = {
+    "allow-privileged": "true",
+    "authorization-mode": "Node,RBAC",
+    "client-ca-file": PKI + "ca.crt",
+    "enable-admission-plugins": "NodeRestriction",
+    "encryption-provider-config": f"{REVISION}secrets/{ENCRYPTION}/{ENCRYPTION}",
+    "etcd-cafile": REVISION + "configmaps/etcd-serving-ca/ca-bundle.crt",
+    "etcd-certfile": REVISION + "secrets/etcd-client/tls.crt",
+    "etcd-keyfile": REVISION + "secrets/etcd-client/tls.key",
+    "etcd-servers": "https://localhost:2379",
+    "kubelet-certificate-authority": PKI + "ca.crt",
+    "kubelet-client-certificate": PKI + "apiserver-kubelet-client.crt",
+    "kubelet-client-key": PKI + "apiserver-kubelet-client.key",
+    "kubelet-preferred-address-types": "InternalIP,Hostname",
+    "request-timeout": "4s",
+    "secure-port": "6443",
+    "service-account-issuer": "https://kubernetes.default.svc",
+    "service-account-key-file": PKI + "sa.pub",
+    "service-account-signing-key-file": PKI + "sa.key",
+    "service-cluster-ip-range": "10.96.0.0/16",
+    "tls-cert-file": PKI + "apiserver.crt",
+    "tls-private-key-file": PKI + "apiserver.key",
+    "token-auth-file": PKI + "node-bootstrapper.csv",
+}
+# Objects of openshift-apiserver and oauth-apiserver, with the names of their keys. Each server counts its own keys.
+OTHER_SERVERS = {
+    "/openshift.io/routes/openshift-console/console": "2",
+    "/openshift.io/oauth/accesstokens/sha256~lab": "3",
+}
+
+
+def config() -> str:
+    """Gives config.yaml, which is JSON."""
+    arguments = {name: [value] for name, value in ARGUMENTS.items()}
+    return json.dumps({"apiServerArguments": arguments, "apiVersion": "kubecontrolplane.config.openshift.io/v1",
+                       "kind": "KubeAPIServerConfig"}, separators=(",", ":"))
+
+
+def encryption_config(key: str) -> str:
+    """Gives the EncryptionConfiguration of a cluster that has its first key."""
+    providers = [{"aescbc": {"keys": [{"name": "1", "secret": key}]}}, {"identity": {}}]
+    resources = [{"resources": [name], "providers": providers} for name in ("configmaps", "secrets")]
+    return json.dumps({"kind": "EncryptionConfiguration", "apiVersion": "apiserver.config.k8s.io/v1",
+                       "resources": resources}, separators=(",", ":"))
+
+
+def published_encryption_config(api: kube.Api) -> str:
+    """Gives the EncryptionConfiguration that the next revision gets."""
+    return str(kube.decoded(api.get(f"{kube.namespaced(NAMESPACE, 'secrets')}/{ENCRYPTION}"))[ENCRYPTION])
+
+
+def publish(api: kube.Api, key: str) -> None:
+    """Stores the API server's keys, and the objects of the other API servers, which the lab does not run."""
+    api.apply(kube.namespaced(NAMESPACE, "secrets"), kube.secret(NAMESPACE, ENCRYPTION, {ENCRYPTION: encryption_config(key)}))
+    members.keep_client(api)
+    for name, key_name in OTHER_SERVERS.items():
+        value = f"k8s:enc:aescbc:v1:{key_name}:{base64.b64encode(os.urandom(48)).decode()}"
+        if not members.etcdctl(["https://localhost:2379"], "put", "--dial-timeout=60s", "--command-timeout=60s", name, value):
+            raise OSError(f"etcd did not take {name}")
+
+
+if __name__ == "__main__":
+    from publish import Patient
+
+    publish(Patient(), json.loads(kube.text_of(sys.argv[1]))["encryptionKey"])
