@@ -22,9 +22,11 @@ final class OpenShift4Seed {
   private static final String EXECUTABLE = "rwxr-xr-x";
   private static final List<String> PROGRAMS = List.of("crictl", "oc", "podman", "tar");
   private static final List<String> IMAGE_PROGRAMS =
-      List.of("cluster-etcd-operator", "discover-etcd-initial-cluster", "etcd", "uuidgen");
+      List.of(
+          "cluster-etcd-operator", "discover-etcd-initial-cluster", "etcd", "hyperkube", "uuidgen");
   private static final List<String> OPERATOR_FILES =
       List.of(
+          "apiserver.py",
           "assets.py",
           "certificates.py",
           "conditions.py",
