@@ -33,6 +33,24 @@ def signed(signer, role, node, address):
     return {"tls.crt": certificate, "tls.key": key}
 
 
+def expired(role: str, node: str) -> dict[str, str]:
+    """Gives a key and its certificate, whose three years have ended."""
+    key = openssl("genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:prime256v1")
+    request = openssl("req", "-new", "-key", "/dev/stdin", "-subj", f"/CN=system:etcd-{role}:{node}", text=key)
+    with tempfile.TemporaryDirectory() as folder:
+        # Only "openssl ca" takes dates of the past.
+        files = {"request": request, "index": "",
+                 "config": f"[ca]\ndefault_ca=own\n[own]\ndatabase={folder}/index\nnew_certs_dir={folder}\n"
+                           "rand_serial=yes\ndefault_md=sha256\npolicy=any\n[any]\ncommonName=supplied\n"}
+        for name, text in files.items():
+            with open(os.path.join(folder, name), "w", encoding="utf-8") as file:
+                file.write(text)
+        certificate = openssl(
+            "ca", "-batch", "-notext", "-selfsign", "-config", folder + "/config", "-keyfile", "/dev/stdin",
+            "-in", folder + "/request", "-startdate", "20210301000000Z", "-enddate", "20240301000000Z", text=key)
+    return {"crt": certificate, "key": key}
+
+
 def issue(api, node, address):
     namespace = "openshift-etcd" if assets.has_one_bundle() else "openshift-config"
     secrets = kube.namespaced("openshift-etcd", "secrets")

@@ -7,6 +7,7 @@ import json
 import sys
 
 import apiserver
+import certificates
 import installer
 import operands
 
@@ -19,3 +20,8 @@ installer.write("/var/lib/etcd/founding", ",".join(f"{name}=https://{at}:2380" f
 for operand in operands.ALL:
     pod = operands.etcd_pod(environment) if operand == "etcd" else operands.pod(operand)
     installer.install(operand, pod, node, nodes[node], 1, shared)
+# A master that once ran 4.7 still has these folders: the update deleted only their Secrets
+# (github.com/openshift/cluster-etcd-operator, pkg/operator/starter.go at 51cb8c414 and 90a030dee).
+for role in certificates.ROLES:
+    for end, text in certificates.expired(role, node).items():
+        installer.write(f"{installer.CERTS}secrets/etcd-all-{role}/etcd-{role}-{node}.{end}", text)
