@@ -13,7 +13,9 @@ import java.util.Optional;
  *     it was created, or a field of it changed): the database contains the cluster's changes up to
  *     this time, by the API server's clock. Times that others write, such as a lease's {@code
  *     renewTime}, do not count. Empty if no such time can be read
- * @param encryption how its encrypted objects, and its Secrets, are stored
+ * @param encryption how its encrypted objects, and its Secrets, are stored. The objects of
+ *     OpenShift's other API servers, such as routes and OAuth tokens, are left out: their keys are
+ *     Secrets in the same database
  */
 public record KubernetesContents(
     Optional<ClusterIdentity> identity, Optional<Instant> newest, List<EncryptedBy> encryption) {

@@ -4,6 +4,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Fence;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Files;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Restart;
@@ -107,6 +108,12 @@ public final class OpenShift4Scripts implements RestoreMethod {
     return true;
   }
 
+  /** The keys are in a revision of the API server's pod, on the host or in the backup. */
+  @Override
+  public boolean checksEncryptionKeys() {
+    return true;
+  }
+
   @Override
   public Optional<String> dataDirectory(RemoteHost host) {
     return Optional.of(OpenShift4Files.DATA);
@@ -128,7 +135,7 @@ public final class OpenShift4Scripts implements RestoreMethod {
 
   /**
    * From 4.18 on, stops etcd alone, as {@code disable-etcd.sh} does. Before that, stops the whole
-   * control plane, because revisions go back. Both also hold after a reboot.
+   * control plane, because revisions may go back. Both also hold after a reboot.
    */
   @Override
   public Consumer<RunContext> prepareFence(RemoteHost other, RunContext run, Plan.Builder plan) {

@@ -52,6 +52,15 @@ public interface RestoreMethod {
   }
 
   /**
+   * {@return whether {@link #prepare} checks that the API server will have the snapshot's
+   * encryption keys} By default it does not, and the restore looks for the keys by the API server's
+   * flag {@code --encryption-provider-config}.
+   */
+  default boolean checksEncryptionKeys() {
+    return false;
+  }
+
+  /**
    * {@return how long a restore of little data usually takes, for the plan; 30 seconds by default}
    */
   default Duration usualTime() {

@@ -3,6 +3,8 @@ package io.clusterrecovery.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.internal.survivor.OpenShift4Survivor;
 import io.clusterrecovery.testkit.OpenShift4Layout;
 import java.nio.file.Path;
@@ -11,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A master of OpenShift 4 loses quorum twice: its own data is restored, then a backup. */
+/**
+ * A master of OpenShift 4 loses quorum twice: its own data is restored, then a backup whose
+ * encryption key the host no longer has.
+ */
 // Takes about 250 s: a control plane is founded for each layout, and starts three times.
 class OpenShift4ScriptsIT {
   /** What a restore must not leave. */
@@ -23,6 +28,21 @@ class OpenShift4ScriptsIT {
       find /var/lib/cluster-recovery -name backup
       true
       """;
+
+  /**
+   * Two rotations after the backup, the host runs a revision of the API server that lacks the
+   * backup's key.
+   */
+  private static final String ROTATE =
+      """
+    set -e
+    cd /etc/kubernetes/static-pod-resources
+    mv kube-apiserver-pod-1 kube-apiserver-pod-7
+    sed -i 's/kube-apiserver-pod-1/kube-apiserver-pod-7/' kube-apiserver-pod-7/kube-apiserver-pod.yaml
+    sed -i 's/"name":"1"/"name":"3"/g' kube-apiserver-pod-7/secrets/encryption-config/encryption-config
+    cp kube-apiserver-pod-7/kube-apiserver-pod.yaml ../manifests/
+    cd .. && tar -czf /root/later.tar.gz static-pod-resources/*-pod-[0-9]
+    """;
 
   @ParameterizedTest
   @EnumSource
@@ -39,9 +59,24 @@ class OpenShift4ScriptsIT {
 
       assertThat(ids(own)).endsWith("usual-pod", "manifests-back");
       survivor.objects().awaitNames("before", "after");
+      if (layout == OpenShift4Layout.FROM_4_12) {
+        assertThat(survivor.revision()).as("bumped revision").isGreaterThan(1_000_000_000L);
+      }
       assertWhole(survivor);
 
       survivor.loseQuorum();
+      survivor.host().script(ROTATE).orThrow();
+      Path later = folder.resolve("later.tar.gz");
+      survivor.ssh().download("/root/later.tar.gz", later, bytes -> {});
+      assertThat(
+              survivor
+                  .restorer(survivor.ssh(), OpenShift4.scripts().staticResources(later))
+                  .fromSnapshot(snapshot)
+                  .build()
+                  .plan()
+                  .refusals())
+          .extracting(Refusal::code)
+          .containsExactly(Code.ENCRYPTION_KEY_MISSING);
       survivor.host().script("mkdir /var/lib/etcd/member-removed-archive-1").orThrow();
       QuorumRestorer backup =
           survivor.restorer(survivor.ssh(), OpenShift4.scripts()).fromSnapshot(snapshot).build();

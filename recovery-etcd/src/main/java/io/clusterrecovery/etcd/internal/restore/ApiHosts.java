@@ -18,7 +18,7 @@ final class ApiHosts {
   private ApiHosts() {}
 
   static void checkEncryption(RestoreSettings settings, Snapshot snapshot, Plan.Builder plan) {
-    if (EncryptionFit.needed(snapshot)) {
+    if (EncryptionFit.needed(snapshot) && !settings.method().checksEncryptionKeys()) {
       for (RemoteHost host : settings.apiHosts()) {
         EncryptionFit.of(snapshot, HostEncryptionLook.of(host))
             .on(host.equals(settings.survivor()) ? Optional.empty() : Optional.of(host.name()))

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.clusterrecovery.etcd.EncryptedBy;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,18 +20,18 @@ import java.util.TreeMap;
  * @param keys provider and name of each key, such as {@code aescbc:key1}
  * @param plugins the endpoint of each KMS plugin, by its name
  */
-record EncryptionConfig(Set<String> keys, Map<String, String> plugins) {
+public record EncryptionConfig(Set<String> keys, Map<String, String> plugins) {
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
   private static final String KMS = "kms";
 
   /** Copies the collections. */
-  EncryptionConfig {
+  public EncryptionConfig {
     keys = Set.copyOf(keys);
     plugins = Map.copyOf(plugins);
   }
 
   /** {@return the configuration, or nothing if the file is none} What is wrong may be secret. */
-  static Optional<EncryptionConfig> parse(byte[] file) {
+  public static Optional<EncryptionConfig> parse(byte[] file) {
     try {
       JsonNode root = YAML.readTree(file);
       return root.path("resources").isArray() ? Optional.of(of(root)) : Optional.empty();
@@ -39,10 +41,17 @@ record EncryptionConfig(Set<String> keys, Map<String, String> plugins) {
   }
 
   /** Whether what is encrypted like that can be read with it, as far as names tell. */
-  boolean names(EncryptedBy used) {
+  public boolean names(EncryptedBy used) {
     return used.provider().equals(KMS)
         ? plugins.containsKey(used.key())
         : keys.contains(used.provider() + ":" + used.key());
+  }
+
+  /** {@return the names of all keys and plugins, for people} */
+  public String describe() {
+    List<String> names = new ArrayList<>(keys);
+    plugins.keySet().forEach(name -> names.add(KMS + ":" + name));
+    return String.join(", ", names.stream().sorted().toList());
   }
 
   private static EncryptionConfig of(JsonNode root) {

@@ -14,7 +14,7 @@ import java.util.Optional;
  * function of what was seen. By name; whether a key of that name is the same key, only reading an
  * object tells.
  */
-final class EncryptionFit {
+public final class EncryptionFit {
   private final List<EncryptedBy> used;
   private final HostEncryption seen;
 
@@ -49,7 +49,7 @@ final class EncryptionFit {
     if (seen instanceof HostEncryption.Read read) {
       plan.fact(
           apiHost.orElse("survivor") + "'s encryption",
-          read.file() + " lists " + names(read.config()));
+          read.file() + " lists " + read.config().describe());
     } else if (seen instanceof HostEncryption.NoApiServer) {
       plan.warn(
           apiHost.orElse("The survivor")
@@ -98,13 +98,8 @@ final class EncryptionFit {
             + ", and name its file in the API server's flag --encryption-provider-config.");
   }
 
-  private static String names(EncryptionConfig config) {
-    List<String> names = new ArrayList<>(config.keys());
-    config.plugins().keySet().forEach(name -> names.add("kms:" + name));
-    return String.join(", ", names.stream().sorted().toList());
-  }
-
-  private static List<EncryptedBy> used(Snapshot snapshot) {
+  /** {@return the keys and plugins that the snapshot's objects are encrypted by} */
+  public static List<EncryptedBy> used(Snapshot snapshot) {
     return snapshot.contents().kubernetes().encryption().stream()
         .filter(each -> !each.provider().equals("identity"))
         .toList();

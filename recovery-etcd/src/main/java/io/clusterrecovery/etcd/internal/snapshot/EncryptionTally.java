@@ -15,6 +15,13 @@ import java.util.List;
 final class EncryptionTally {
   private static final byte[] ENCRYPTED = "k8s:enc:".getBytes(US_ASCII);
   private static final byte[] SECRETS = "/secrets/".getBytes(US_ASCII);
+
+  /**
+   * OpenShift's other API servers store their objects here. Their keys are Secrets of the cluster,
+   * so a restore needs no file for them.
+   */
+  private static final byte[] OTHER_SERVERS = "/openshift.io/".getBytes(US_ASCII);
+
   private static final String IDENTITY = "identity::";
   private static final int LONGEST = 300;
 
@@ -26,6 +33,9 @@ final class EncryptionTally {
 
   /** A number for how a value is encrypted; 0 if it is not, and need not be. */
   long tagOf(ByteBuffer page, StoredKey stored) {
+    if (KubernetesObject.startsWith(page, stored.keyAt(), stored.keySize(), OTHER_SERVERS)) {
+      return 0;
+    }
     if (KubernetesObject.startsWith(page, stored.valueAt(), stored.valueSize(), ENCRYPTED)) {
       return tag(header(page, stored.valueAt() + ENCRYPTED.length, end(stored)));
     }

@@ -168,7 +168,8 @@ class SnapshotContentsTest {
                     .put(6, "/registry/secrets/a/plain", "k8s\0")
                     .put(7, "/registry/configmaps/a/plain", "k8s\0")
                     .put(8, "/registry/configmaps/a/hidden", "k8s:enc:secretbox:v1:box:zzz")
-                    .delete(9, "/registry/secrets/a/old"))
+                    .delete(9, "/registry/secrets/a/old")
+                    .put(10, "/openshift.io/routes/a/other-server", "k8s:enc:aescbc:v1:7:zzz"))
             .kubernetes();
 
     assertThat(kubernetes.encryption())

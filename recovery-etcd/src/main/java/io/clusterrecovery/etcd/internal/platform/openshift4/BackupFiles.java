@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,16 +27,33 @@ import java.util.zip.GZIPInputStream;
  *
  * @param file where it is on this machine
  * @param pods the manifests in it, by their file names
+ * @param apiServer the manifest, configuration and keys of the API server, by the paths that {@code
+ *     cluster-restore.sh} unpacks them to
  */
-record BackupFiles(Path file, Map<String, OpenShift4Pod> pods) {
+record BackupFiles(Path file, Map<String, OpenShift4Pod> pods, Map<String, byte[]> apiServer) {
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot_(.+)[.]db([.]\\w+)?");
 
   /** Manifests are small; what is larger is none. */
   private static final int LARGEST = 1 << 20;
 
+  /**
+   * A backup has one revision with three such files; the limit keeps any other archive out of
+   * memory.
+   */
+  private static final int MOST_OF_API_SERVER = 30;
+
   /** Reads the manifests. */
   BackupFiles {
     pods = Map.copyOf(pods);
+    apiServer = Map.copyOf(apiServer);
+  }
+
+  /** {@return the API server's manifest, if the backup has one} */
+  Optional<byte[]> apiServerManifest() {
+    return apiServer.entrySet().stream()
+        .filter(each -> each.getKey().endsWith(ApiServerRevision.MANIFEST))
+        .map(Map.Entry::getValue)
+        .findFirst();
   }
 
   /**
@@ -80,6 +98,7 @@ record BackupFiles(Path file, Map<String, OpenShift4Pod> pods) {
 
   private static BackupFiles read(Path file) throws IOException {
     Map<String, OpenShift4Pod> pods = new TreeMap<>();
+    Map<String, byte[]> apiServer = new TreeMap<>();
     try (InputStream in =
         new GZIPInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
       new ArchiveEntries()
@@ -87,14 +106,28 @@ record BackupFiles(Path file, Map<String, OpenShift4Pod> pods) {
               in,
               (path, content) -> {
                 String name = path.substring(path.lastIndexOf('/') + 1);
-                if (OpenShift4Files.CONTROL_PLANE.contains(name)) {
-                  byte[] manifest = content.readNBytes(LARGEST + 1);
-                  if (manifest.length <= LARGEST) {
-                    OpenShift4Pod.parse(manifest).ifPresent(pod -> pods.put(name, pod));
-                  }
+                String unpacked = "/etc/kubernetes/" + path;
+                boolean isManifest = OpenShift4Files.CONTROL_PLANE.contains(name);
+                boolean ofApiServer =
+                    isOfApiServer(unpacked) && apiServer.size() < MOST_OF_API_SERVER;
+                byte[] bytes =
+                    isManifest || ofApiServer ? content.readNBytes(LARGEST + 1) : new byte[0];
+                if (isManifest && bytes.length <= LARGEST) {
+                  OpenShift4Pod.parse(bytes).ifPresent(pod -> pods.put(name, pod));
+                }
+                if (ofApiServer && bytes.length <= LARGEST) {
+                  apiServer.put(unpacked, bytes);
                 }
               });
     }
-    return new BackupFiles(file, pods);
+    return new BackupFiles(file, pods, apiServer);
+  }
+
+  private static boolean isOfApiServer(String path) {
+    Matcher folder = ApiServerRevision.FOLDER.matcher(path);
+    return folder.lookingAt()
+        && List.of(
+                "/" + ApiServerRevision.MANIFEST, ApiServerRevision.CONFIG, ApiServerRevision.KEYS)
+            .contains(path.substring(folder.end()));
   }
 }

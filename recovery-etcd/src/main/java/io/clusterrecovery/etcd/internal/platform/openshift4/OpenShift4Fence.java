@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 /**
  * Keeps etcd of another master from running beside a restored one, and lets it go again.
  *
- * <p>From 4.18 on, only etcd is stopped, as {@code disable-etcd.sh} does it. Before, revisions are
- * not raised, so what has cached newer ones must not go on either.
+ * <p>From 4.18 on, only etcd is stopped, as {@code disable-etcd.sh} does it. Before, not every
+ * release can raise revisions, so what has cached newer ones must not go on either.
  */
 public final class OpenShift4Fence {
   private final OpenShift4Host pods;

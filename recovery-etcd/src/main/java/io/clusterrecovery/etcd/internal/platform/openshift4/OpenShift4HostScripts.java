@@ -135,13 +135,16 @@ final class OpenShift4HostScripts {
           exec /usr/local/bin/cluster-backup.sh --force "$1"
           """;
 
-  /** Runs a script of the release. Arguments: its name, and its own. */
+  /**
+   * Runs a script of the release. Arguments: its name, a variable for it or an empty word, and its
+   * own arguments.
+   */
   static final String RUN =
       ToolFolders.IN_PATH
           + """
-          script=/usr/local/bin/$1
-          shift
-          cd / && exec "$script" "$@"
+          script=/usr/local/bin/$1 variable=$2
+          shift 2
+          cd / && exec env ${variable:+"$variable"} "$script" "$@"
           """;
 
   /** Marks a backup as whole. Argument: its folder. */
@@ -151,6 +154,7 @@ final class OpenShift4HostScripts {
   static final String PLACE =
       """
       set -eu
+      mkdir -p "$(dirname "$2")"
       part=$(dirname "$2")/.${2##*/}.part
       cp "$1" "$part"
       sync "$part"

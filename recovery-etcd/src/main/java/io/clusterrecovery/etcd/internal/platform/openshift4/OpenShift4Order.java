@@ -38,8 +38,10 @@ record OpenShift4Order(
    * @param snapshot its snapshot
    * @param files the other file
    * @param unseen how far revisions may be ahead of the snapshot's, by all that was seen
+   * @param apiServer the folder of the API server's revision in the backup, if the SDK has to start
+   *     that revision
    */
-  record Backup(Snapshot snapshot, Path files, long unseen) {}
+  record Backup(Snapshot snapshot, Path files, long unseen, Optional<String> apiServer) {}
 
   /** {@return how large the backup is, or will be} */
   long size(HostFacts disk) {
@@ -47,13 +49,15 @@ record OpenShift4Order(
   }
 
   /**
-   * Whether no watcher has seen a higher revision. The pod of {@code cluster-restore.sh} adds 1.2
-   * times the raft index that etcd's operator has written down, from 4.18 on; that of {@code
-   * quorum-restore.sh} adds a fifth of it.
+   * Whether no watcher has seen a higher revision. Up to 4.17, revisions are raised by a fixed
+   * number, where {@link BumpSwitch} finds that possible. The pod of {@code cluster-restore.sh}
+   * adds 1.2 times the raft index that etcd's operator has written down, from 4.18 on; that of
+   * {@code quorum-restore.sh} adds a fifth of it.
    */
   boolean raisesRevisions(OpenShift4Facts facts) {
-    boolean raises = facts.release().filter(OpenShift4Release::hasQuorumRestore).isPresent();
-    long index = facts.raftIndex().orElse(-1);
+    boolean byIndex = facts.release().filter(OpenShift4Release::hasQuorumRestore).isPresent();
+    boolean raises = byIndex || BumpSwitch.works(host, facts);
+    long index = byIndex ? facts.raftIndex().orElse(-1) : -1;
     long raise = index < 0 ? RAISE_WITHOUT_INDEX : index + index / 5;
     return raises && backup.map(each -> raise > each.unseen()).orElse(true);
   }

@@ -16,12 +16,14 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Order.Backup;
+import io.clusterrecovery.etcd.internal.restore.EncryptionFit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Chooses by the release of a master how etcd is restored there, and plans it. */
 public final class OpenShift4Restorations {
@@ -59,7 +61,17 @@ public final class OpenShift4Restorations {
     }
     OpenShift4Release release = facts.release().orElseThrow();
     BackupRules.refusals(host.name(), release, files.pods(), manifests(host)).forEach(plan::refuse);
-    Backup backup = new Backup(order.snapshot(), files.file(), order.revisionBump() - MARGIN);
+    ApiServerChoice apiServer = chooseApiServer(order, release, files);
+    apiServer.tell(host.name(), plan);
+    Backup backup =
+        new Backup(
+            order.snapshot(),
+            files.file(),
+            order.revisionBump() - MARGIN,
+            apiServer
+                .ofBackup()
+                .filter(revision -> apiServer.replacesManifest())
+                .map(ApiServerRevision::folder));
     plan.fact("manifests of the backup", files.file().toString());
     return Optional.of(
         OpenShift4Restore.prepare(
@@ -125,13 +137,30 @@ public final class OpenShift4Restorations {
     return !refusals.isEmpty();
   }
 
+  /** The script unpacks the backup over the host's folders. */
+  private ApiServerChoice chooseApiServer(
+      Order order, OpenShift4Release release, BackupFiles backup) {
+    RemoteHost host = order.host();
+    Function<String, Optional<byte[]>> files =
+        path -> Optional.ofNullable(backup.apiServer().get(path)).or(() -> host.read(path));
+    return new ApiServerChoice(
+        release,
+        EncryptionFit.used(order.snapshot()),
+        backup.apiServerManifest().flatMap(manifest -> ApiServerRevision.of(manifest, files)),
+        manifest(host, ApiServerRevision.MANIFEST)
+            .flatMap(manifest -> ApiServerRevision.of(manifest, files)));
+  }
+
+  private Optional<byte[]> manifest(RemoteHost host, String name) {
+    return host.read(folder + "/manifests/" + name)
+        .or(() -> host.read(OpenShift4Files.MANIFESTS + "/" + name));
+  }
+
   /** The manifests that the host had before this run, wherever they are now. */
   private Map<String, OpenShift4Pod> manifests(RemoteHost host) {
     Map<String, OpenShift4Pod> found = new LinkedHashMap<>();
     for (String name : OpenShift4Files.CONTROL_PLANE) {
-      OpenShift4Pod.on(host, folder + "/manifests/" + name)
-          .or(() -> OpenShift4Pod.on(host, OpenShift4Files.MANIFESTS + "/" + name))
-          .ifPresent(pod -> found.put(name, pod));
+      manifest(host, name).flatMap(OpenShift4Pod::parse).ifPresent(pod -> found.put(name, pod));
     }
     return found;
   }

@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodScripts;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Does on a master what a restore consists of, each part safe to repeat. */
@@ -154,12 +155,13 @@ final class OpenShift4Work {
     if (!script.isRunning() && order.source().replacesData()) {
       tidy();
     }
-    Command command =
-        order.source().replacesData()
-            ? HostScripts.sh(OpenShift4HostScripts.RUN, order.source().script(), backupFolder())
-                .asRoot()
-            : HostScripts.sh(OpenShift4HostScripts.RUN, order.source().script()).asRoot();
-    script.run(command, run);
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(order.source().script(), BumpSwitch.works(host, facts) ? BumpSwitch.ON : ""));
+    if (order.source().replacesData()) {
+      arguments.add(backupFolder());
+    }
+    script.run(HostScripts.sh(OpenShift4HostScripts.RUN, arguments).asRoot(), run);
     Kind now = look().podKind();
     if (now != Kind.RESTORE) {
       throw run.failure(
@@ -173,7 +175,23 @@ final class OpenShift4Work {
     pods.moves(RESTORED_MANIFESTS).aside(OpenShift4Files.USERS);
   }
 
+  /** Puts the manifest that the script has unpacked among those that start after etcd. */
+  private void takeApiServerOfBackup() {
+    order
+        .backup()
+        .flatMap(Backup::apiServer)
+        .ifPresent(
+            revision ->
+                HostCommands.runScript(
+                    host,
+                    "taking the API server's manifest from the backup",
+                    OpenShift4HostScripts.PLACE,
+                    revision + "/" + ApiServerRevision.MANIFEST,
+                    folder + "/" + RESTORED_MANIFESTS + "/" + ApiServerRevision.MANIFEST));
+  }
+
   private void startUsualPod(RunContext run) {
+    takeApiServerOfBackup();
     pods.end(List.of(OpenShift4Files.ETCD), run);
     String aside = folder + "/manifests/" + OpenShift4Files.ETCD;
     boolean usual =

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupFilesTest {
-  private static final OpenShift4Release BEFORE_418 = new OpenShift4Release(17);
-  private static final OpenShift4Release FROM_418 = new OpenShift4Release(18);
+  private static final OpenShift4Release BEFORE_418 = new OpenShift4Release(4, 17);
+  private static final OpenShift4Release FROM_418 = new OpenShift4Release(4, 18);
 
   @TempDir Path folder;
 

@@ -43,12 +43,17 @@ final class FakeMaster implements RemoteHost {
 
   /** Whatever is asked without changing anything. */
   private static final List<String> LOOKS =
-      List.of(OpenShift4Facts.SCRIPT, OpenShift4HostScripts.RUNNING, "--initial-cluster-token");
+      List.of(
+          OpenShift4Facts.SCRIPT,
+          BumpSwitch.SCRIPT,
+          OpenShift4HostScripts.RUNNING,
+          "--initial-cluster-token");
 
   final Map<String, String> files = new TreeMap<>();
   final List<String> acts = new ArrayList<>();
   String data = OLD;
   String kept = "";
+  String variable = "";
   boolean kubelet = true;
   boolean image = true;
   boolean litter;
@@ -82,7 +87,11 @@ final class FakeMaster implements RemoteHost {
     act(OpenShift4HostScripts.MOVE_DATA, "move data", command -> moveData());
     act("copy of the etcd data directory", "copy data", command -> kept = data);
     act(OpenShift4HostScripts.TIDY, "tidy", command -> litter = false);
-    act(OpenShift4HostScripts.RUN, "script", command -> script(argument(command, 0)));
+    act(
+        OpenShift4HostScripts.RUN,
+        "script",
+        command -> script(argument(command, 0), argument(command, 1)));
+    host.on(BumpSwitch.SCRIPT).prints(version.equals("4.16") ? "yes\n" : "");
     act(OpenShift4HostScripts.PLACE, "place", command -> place(USUAL));
     act(OpenShift4HostScripts.CLEAN, "clean", command -> saved = false);
     act(OpenShift4HostScripts.MOVE_BACK, "move back", command -> moveBack());
@@ -224,7 +233,8 @@ final class FakeMaster implements RemoteHost {
     kept = "";
   }
 
-  private void script(String name) {
+  private void script(String name, String given) {
+    variable = given;
     if (kubelet) {
       throw new IllegalStateException("the script would wait for containers");
     }

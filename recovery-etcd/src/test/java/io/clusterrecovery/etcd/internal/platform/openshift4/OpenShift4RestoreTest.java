@@ -157,6 +157,17 @@ class OpenShift4RestoreTest {
                     Arguments.of("4.16", FRESH_BACKUP, reboots)));
   }
 
+  @ParameterizedTest
+  @CsvSource({"4.12, ''", "4.16, ETCD_ETCDCTL_RESTORE_ENABLE_BUMP=true", "4.21, ''"})
+  void carryOut_backup_asksForTheBumpOnlyWhereTheHostKnowsTheSwitch(
+      String release, String variable) {
+    FakeMaster master = new FakeMaster(release);
+
+    restored(master, BACKUP);
+
+    assertThat(master.variable).isEqualTo(variable);
+  }
+
   /** After a restore the raft index begins anew, so a second one can give revisions that were. */
   @ParameterizedTest
   @CsvSource({
@@ -164,13 +175,15 @@ class OpenShift4RestoreTest {
     "4.21, 1000, 1200, false",
     "4.21, 100, 2044, false",
     "4.21, '', 2044, true",
-    "4.16, 1000, 0, false"
+    "4.16, 1000, 2044, true",
+    "4.16, 1000, 1000000000, false",
+    "4.12, 1000, 0, false"
   })
   void raisesRevisions_byWhatTheScriptAdds_isAboveAllThatWereSeen(
       String release, String raftIndex, long unseen, boolean raises) {
     HostAnswers answers = new HostAnswers("release=" + release + "\nraft=" + raftIndex + "\n");
     OpenShift4Facts facts = new OpenShift4Facts(answers, Optional.empty(), Optional.empty());
-    Backup backup = new Backup(SnapshotFixture.whole("00"), folder, unseen);
+    Backup backup = new Backup(SnapshotFixture.whole("00"), folder, unseen, Optional.empty());
 
     assertThat(order(new FakeMaster(release), BACKUP, Optional.of(backup)).raisesRevisions(facts))
         .isEqualTo(raises);
@@ -232,7 +245,7 @@ class OpenShift4RestoreTest {
       Snapshot like = SnapshotFixture.whole(HexFormat.of().formatHex(digest));
       Snapshot snapshot =
           new Snapshot(file, like.size(), like.sha256(), like.checksum(), like.contents());
-      return new Backup(snapshot, file, 0);
+      return new Backup(snapshot, file, 0, Optional.empty());
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }

@@ -46,7 +46,17 @@ class OpenShift4RulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4.11, 4.11", "'', none", "5.1, 5.1"})
+  @CsvSource({"4.12, false", "4.17.3, false", "4.18, true", "5.0, true", "5.1.2, true"})
+  void platformRefusals_releaseFrom412_areNone(String version, boolean quorumRestore) {
+    OpenShift4Facts facts =
+        facts(GOOD.replace("release=4.21", "release=" + version), "etcdctl", "etcd");
+
+    assertThat(new OpenShift4Rules("m0", facts).platformRefusals()).isEmpty();
+    assertThat(facts.release().orElseThrow().hasQuorumRestore()).isEqualTo(quorumRestore);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4.11, 4.11", "'', none", "3.18, 3.18"})
   void platformRefusals_otherRelease_areOne(String version, String shown) {
     String printed = GOOD.replace("release=4.21", "release=" + version);
 
