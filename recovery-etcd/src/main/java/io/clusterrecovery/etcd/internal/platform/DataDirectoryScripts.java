@@ -23,13 +23,13 @@ public final class DataDirectoryScripts {
   static final String OWN =
       SelinuxLabels.FUNCTION
           + """
-      set -eu
-      [ -s "$2/member/snap/db" ] && [ -d "$2/member/wal" ] || { echo "nothing was restored" >&2; exit 1; }
-      chown -R --reference="$1" "$2"
-      chmod -R go= "$2"
-      for old in "$1/member" "$3-1/member" "$1"; do [ ! -e "$old" ] || break; done
-      copy_label "$old" "$2"
-      """;
+          set -eu
+          [ -s "$2/member/snap/db" ] && [ -d "$2/member/wal" ] || { echo "nothing was restored" >&2; exit 1; }
+          chown -R --reference="$1" "$2"
+          chmod -R go= "$2"
+          for old in "$1/member" "$3-1/member" "$1"; do [ ! -e "$old" ] || break; done
+          copy_label "$old" "$2"
+          """;
 
   /**
    * Moves data to a new numbered folder with a manifest, unless that was done. Arguments: data

@@ -46,6 +46,22 @@ class MemberExpanderTest {
   }
 
   @Test
+  void plan_newHostThatLacksAProgram_isRefused() {
+    RecordingHost lacking =
+        new RecordingHost("host-two").prints("missing-program=", "missing-program=flock\n");
+    MemberExpander expander =
+        MemberExpander.on(etcd.cluster())
+            .add("two", FakeEtcd.peer("two"), lacking)
+            .starter((m, run, plan) -> new FakeStart(etcd, m.name()))
+            .build();
+
+    assertThat(run().plan(expander).refusals())
+        .singleElement()
+        .asString()
+        .contains("TOOL_MISSING", "host-two lacks programs", "flock");
+  }
+
+  @Test
   void expand_answerOfThePromotionLostAtTheDeadline_stopsNothing() {
     etcd.silentAfterPromotion(Duration.ofSeconds(5));
     RunContext run = RunContext.builder().clock(clock).deadline(Duration.ofSeconds(1)).build();

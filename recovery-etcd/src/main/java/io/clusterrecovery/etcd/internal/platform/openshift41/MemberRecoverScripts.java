@@ -54,14 +54,14 @@ final class MemberRecoverScripts {
   private static final String REPLACE =
       SelinuxLabels.FUNCTION
           + """
-      set -eu
-      cat > "$1.part"
-      chmod --reference="$1" "$1.part"
-      chown --reference="$1" "$1.part"
-      copy_label "$1" "$1.part"
-      sync "$1.part"
-      mv -T "$1.part" "$1"
-      """;
+          set -eu
+          cat > "$1.part"
+          chmod --reference="$1" "$1.part"
+          chown --reference="$1" "$1.part"
+          copy_label "$1" "$1.part"
+          sync "$1.part"
+          mv -T "$1.part" "$1"
+          """;
 
   /**
    * Arguments: the folder that has assets, the folder of certificates. Of the client key that the

@@ -32,78 +32,78 @@ public final class OpenShift41Facts {
   private static final String SCRIPT =
       HostAddresses.FUNCTION
           + """
-      bin=/usr/local/bin/etcd-snapshot-restore.sh env=/run/etcd/environment
-      manifests=/etc/kubernetes/manifests assets=/home/core/assets data=/var/lib/etcd
-      near() { while [ ! -e "$1" ]; do set -- "$(dirname "$1")"; done; echo "$1"; }
-      room() { echo "$1=$(stat -c %d "$2") $(df -B1 --output=avail "$2" | tail -n 1)"; }
-      sums() {
-        find "$2" -maxdepth 1 -type f -exec sha256sum {} + 2>/dev/null | while read -r sum file; do
-          echo "$1=${file##*/} $sum"
-        done
-      }
-      [ -x "$bin" ] && echo "script=yes"
-      for tool in bash base64 cat crictl curl date dig find grep gzip ip ls mkdir sed systemctl tar \\
-        tr wc xargs; do
-        command -v "$tool" >/dev/null || echo "missing=$tool"
-      done
-      if ready=$(crictl pods -name etcd-member --state Ready -q 2>/dev/null); then
-        echo "crictl=yes"
-        [ -z "$ready" ] || echo "pod=ready"
-      fi
-      echo "release=$(cat "$bin" /usr/local/bin/openshift-recovery-tools 2>/dev/null \\
-        | grep -oE 'v3[.][0-9]+[.][0-9]+' | head -n 1)"
-      sums manifest "$manifests"
-      sums leftover "$assets/manifests-stopped"
-      etcd=$(cat "$manifests/etcd-member.yaml" 2>/dev/null \\
-        || cat "$assets/manifests-stopped/etcd-member.yaml" 2>/dev/null)
-      domain=$(printf '%s' "$etcd" | grep -oE 'discovery-srv=[^" ]+' | head -n 1 | cut -d= -f2)
-      echo "domain=$domain"
-      names=$(dig +short +time=2 +tries=2 SRV "_etcd-server-ssl._tcp.$domain" 2>/dev/null \\
-        | awk '{ sub("[.]$", "", $4); if ($4) print $4 }')
-      addresses=$(own_addresses) || exit
-      for name in $names; do
-        for address in $(getent ahostsv4 "$name" | cut -d' ' -f1 | sort -u); do
-          echo "peer=$name $address"
-          case " $addresses " in *" $address "*) srv="$name $address" ;; esac
-        done
-      done
-      if [ -s "$env" ]; then
-        dns=$(sed -n 's/^\\(export \\)\\{0,1\\}ETCD_DNS_NAME=//p' "$env" | tr -d "\\"'")
-        ip=$(sed -n 's/^\\(export \\)\\{0,1\\}ETCD_IPV4_ADDRESS=//p' "$env" | tr -d "\\"'")
-      else
-        echo "environment=none"
-        dns=${srv% *} ip=${srv#* }
-      fi
-      echo "dns=$dns"
-      echo "ip=$ip"
-      echo "resolved=$(getent ahostsv4 "${dns:-none.invalid}" | cut -d' ' -f1 | sort -u | tr '\\n' ' ')"
-      echo "addresses=$addresses"
-      for process in $(pgrep -x etcd); do
-        tr '\\000' '\\n' < "/proc/$process/environ" 2>/dev/null | sed -n 's/^ETCD_NAME=/name=/p'
-      done
-      for pod in /var/log/pods/*_etcd-member-*; do
-        [ -e "$pod" ] && pod=${pod##*/} && pod=${pod#*_} && echo "podname=${pod%_*}"
-      done
-      for script in etcd-snapshot-restore.sh etcd-member-recover.sh; do
-        pgrep -f "^[^ ]*bash /usr/local/bin/$script" >/dev/null && echo "running=$script"
-      done
-      echo "kubelet=$(systemctl is-active kubelet)"
-      [ -e "$data/member" ] && echo "member=yes" && echo "used=$(du -s -B1 "$data" | cut -f1)"
-      [ -d /home/core ] && echo "home=yes" && room homeroom /home/core
-      room dataroom "$(near "$data")"
-      room runroom "$(near "$1")"
-      [ -e "$assets" ] && echo "assets=yes"
-      [ -e "$assets/backup/etcd/member/snap/db" ] && echo "copy=yes"
-      [ -e "$1/etcd-data-1/member" ] && echo "kept=yes"
-      [ -e "$1/etcd-data-1/none" ] && echo "none=yes"
-      [ -d "$1/manifests" ] && echo "aside=yes"
-      [ -e "$1/script-complete" ] && echo "complete=yes"
-      if [ -e "$1/manifests-before" ]; then
-        (cd "$manifests" && sha256sum -c --quiet "$1/manifests-before" 2>/dev/null) \\
-          | sed -n 's/^\\(.*\\): FAILED.*/lacking=\\1/p'
-      fi
-      echo "looked=yes"
-      """;
+          bin=/usr/local/bin/etcd-snapshot-restore.sh env=/run/etcd/environment
+          manifests=/etc/kubernetes/manifests assets=/home/core/assets data=/var/lib/etcd
+          near() { while [ ! -e "$1" ]; do set -- "$(dirname "$1")"; done; echo "$1"; }
+          room() { echo "$1=$(stat -c %d "$2") $(df -B1 --output=avail "$2" | tail -n 1)"; }
+          sums() {
+            find "$2" -maxdepth 1 -type f -exec sha256sum {} + 2>/dev/null | while read -r sum file; do
+              echo "$1=${file##*/} $sum"
+            done
+          }
+          [ -x "$bin" ] && echo "script=yes"
+          for tool in bash base64 cat crictl curl date dig find grep gzip ip ls mkdir sed systemctl tar \\
+            tr wc xargs; do
+            command -v "$tool" >/dev/null || echo "missing=$tool"
+          done
+          if ready=$(crictl pods -name etcd-member --state Ready -q 2>/dev/null); then
+            echo "crictl=yes"
+            [ -z "$ready" ] || echo "pod=ready"
+          fi
+          echo "release=$(cat "$bin" /usr/local/bin/openshift-recovery-tools 2>/dev/null \\
+            | grep -oE 'v3[.][0-9]+[.][0-9]+' | head -n 1)"
+          sums manifest "$manifests"
+          sums leftover "$assets/manifests-stopped"
+          etcd=$(cat "$manifests/etcd-member.yaml" 2>/dev/null \\
+            || cat "$assets/manifests-stopped/etcd-member.yaml" 2>/dev/null)
+          domain=$(printf '%s' "$etcd" | grep -oE 'discovery-srv=[^" ]+' | head -n 1 | cut -d= -f2)
+          echo "domain=$domain"
+          names=$(dig +short +time=2 +tries=2 SRV "_etcd-server-ssl._tcp.$domain" 2>/dev/null \\
+            | awk '{ sub("[.]$", "", $4); if ($4) print $4 }')
+          addresses=$(own_addresses) || exit
+          for name in $names; do
+            for address in $(getent ahostsv4 "$name" | cut -d' ' -f1 | sort -u); do
+              echo "peer=$name $address"
+              case " $addresses " in *" $address "*) srv="$name $address" ;; esac
+            done
+          done
+          if [ -s "$env" ]; then
+            dns=$(sed -n 's/^\\(export \\)\\{0,1\\}ETCD_DNS_NAME=//p' "$env" | tr -d "\\"'")
+            ip=$(sed -n 's/^\\(export \\)\\{0,1\\}ETCD_IPV4_ADDRESS=//p' "$env" | tr -d "\\"'")
+          else
+            echo "environment=none"
+            dns=${srv% *} ip=${srv#* }
+          fi
+          echo "dns=$dns"
+          echo "ip=$ip"
+          echo "resolved=$(getent ahostsv4 "${dns:-none.invalid}" | cut -d' ' -f1 | sort -u | tr '\\n' ' ')"
+          echo "addresses=$addresses"
+          for process in $(pgrep -x etcd); do
+            tr '\\000' '\\n' < "/proc/$process/environ" 2>/dev/null | sed -n 's/^ETCD_NAME=/name=/p'
+          done
+          for pod in /var/log/pods/*_etcd-member-*; do
+            [ -e "$pod" ] && pod=${pod##*/} && pod=${pod#*_} && echo "podname=${pod%_*}"
+          done
+          for script in etcd-snapshot-restore.sh etcd-member-recover.sh; do
+            pgrep -f "^[^ ]*bash /usr/local/bin/$script" >/dev/null && echo "running=$script"
+          done
+          echo "kubelet=$(systemctl is-active kubelet)"
+          [ -e "$data/member" ] && echo "member=yes" && echo "used=$(du -s -B1 "$data" | cut -f1)"
+          [ -d /home/core ] && echo "home=yes" && room homeroom /home/core
+          room dataroom "$(near "$data")"
+          room runroom "$(near "$1")"
+          [ -e "$assets" ] && echo "assets=yes"
+          [ -e "$assets/backup/etcd/member/snap/db" ] && echo "copy=yes"
+          [ -e "$1/etcd-data-1/member" ] && echo "kept=yes"
+          [ -e "$1/etcd-data-1/none" ] && echo "none=yes"
+          [ -d "$1/manifests" ] && echo "aside=yes"
+          [ -e "$1/script-complete" ] && echo "complete=yes"
+          if [ -e "$1/manifests-before" ]; then
+            (cd "$manifests" && sha256sum -c --quiet "$1/manifests-before" 2>/dev/null) \\
+              | sed -n 's/^\\(.*\\): FAILED.*/lacking=\\1/p'
+          fi
+          echo "looked=yes"
+          """;
 
   private final HostAnswers answers;
 

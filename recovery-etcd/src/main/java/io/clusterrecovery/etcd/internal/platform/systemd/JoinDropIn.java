@@ -30,13 +30,13 @@ record JoinDropIn(RemoteHost host, String unit) {
   private static final String COPY =
       SelinuxLabels.FUNCTION
           + """
-      set -eu
-      umask 022
-      mkdir -p -- "$(dirname "$2")"
-      [ "$1" -ef "$2" ] || { rm -f -- "$2"; cp --preserve=mode,ownership -- "$1" "$2"; }
-      copy_label "$1" "$2"
-      cat > "$2"
-      """;
+          set -eu
+          umask 022
+          mkdir -p -- "$(dirname "$2")"
+          [ "$1" -ef "$2" ] || { rm -f -- "$2"; cp --preserve=mode,ownership -- "$1" "$2"; }
+          copy_label "$1" "$2"
+          cat > "$2"
+          """;
 
   /** Arguments: all files. Where none is there, nothing is done. */
   private static final String SETTLE =
