@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The hold with a real firewall and a real systemd, and with firewalls that do not work. */
+// Takes about 30 s: the host is held in each case, and reboots once.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ApiServerFirewallIT {
   private static final String NO_NFT = "ln -s /bin/false /usr/local/sbin/nft\n";

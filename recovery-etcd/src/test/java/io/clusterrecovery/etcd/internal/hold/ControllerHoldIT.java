@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A worker runs a pod that is newer than the snapshot, and a volume is attached to it. Nothing of
  * it is touched until the controllers are released.
  */
-// Takes about 200 s: kubeadm founds a cluster, and a worker joins it.
+// Takes about 220 s: kubeadm founds a cluster, and a worker joins it.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class ControllerHoldIT {
