@@ -54,7 +54,12 @@ record OvnPods(KubeApi api) {
       new ApiCalls(api, run).read("delete a pod " + app, () -> delete(pod));
     }
     Denials denials = new Denials(run.clock());
-    String name = "new pods %s are ready on %s".formatted(app, String.join(", ", nodes));
+    String name =
+        "new pods %s are ready on %s%s"
+            .formatted(
+                app,
+                String.join(", ", nodes),
+                nodes.stream().anyMatch(mayBeDead) ? ", or the node is down" : "");
     return run.await(
         Wait.named(name, limit).every(PACE),
         () ->

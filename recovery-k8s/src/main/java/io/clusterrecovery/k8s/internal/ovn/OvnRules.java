@@ -109,6 +109,10 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation observation) {
             new OvnPods(api)
                 .renew(
                     app, nodes, node -> !settings.hosts().containsKey(node), settings.limit(), run)
-                .forEach(node -> run.remains(taskOfDead(node))));
+                .forEach(
+                    node -> {
+                      run.line("The node " + node + " is down, so it is skipped.");
+                      run.remains(taskOfDead(node));
+                    }));
   }
 }
