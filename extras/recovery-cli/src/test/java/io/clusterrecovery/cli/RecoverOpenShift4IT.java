@@ -120,8 +120,8 @@ class RecoverOpenShift4IT {
       String[] options = {
         "site.yaml",
         "--lost=master-1,master-2",
-        "--snapshot=" + snapshot,
-        "--static-resources=elsewhere/files.tar.gz",
+        "--snapshot=" + folder.resolve(snapshot),
+        "--static-resources=" + folder.resolve("elsewhere/files.tar.gz"),
         "--new=master-3=" + third.address() + "+" + layout.secondAddress(third.address()),
         "--new=master-4=" + fourth.address() + "+" + layout.secondAddress(fourth.address()),
       };
