@@ -47,7 +47,7 @@ public final class EtcdDiagnoser {
   /**
    * {@return a builder}
    *
-   * @param method {@link SystemdEtcd} or {@link KubeadmStaticPods}
+   * @param method {@link SystemdEtcd}, {@link KubeadmStaticPods} or {@link OpenShift4Scripts}
    */
   public static Builder on(RestoreMethod method) {
     return new Builder(requireNonNull(method, "method"));

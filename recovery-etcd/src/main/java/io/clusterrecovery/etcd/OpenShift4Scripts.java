@@ -5,10 +5,12 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Fence;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Files;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Restart;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Restorations;
+import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Service;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Undo;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletPod;
 import io.clusterrecovery.internal.shared.Limits;
@@ -51,7 +53,7 @@ import java.util.function.Consumer;
  *   <li>moves the other manifests back, and waits for a container of each.
  * </ol>
  */
-public final class OpenShift4Scripts implements RestoreMethod {
+public final class OpenShift4Scripts extends SupervisedEtcd implements RestoreMethod {
   /** How long each script may take by default, in minutes: {@value}. */
   public static final int DEFAULT_LIMIT_MINUTES = 15;
 
@@ -87,6 +89,11 @@ public final class OpenShift4Scripts implements RestoreMethod {
    */
   public OpenShift4Scripts scriptLimit(Duration limit) {
     return new OpenShift4Scripts(staticResources, Limits.positive("scriptLimit", limit));
+  }
+
+  @Override
+  EtcdService service() {
+    return new OpenShift4Service();
   }
 
   @Override

@@ -114,7 +114,8 @@ final class OutageHistory {
                   List.of(),
                   off,
                   snapshot,
-                  false));
+                  false,
+                  Optional.empty()));
       world.tell(found.summary() + " " + found.advice());
       if (found.advice().isEmpty()) {
         requireWhole(found);

@@ -14,7 +14,6 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
-import io.clusterrecovery.etcd.internal.health.KubernetesCertificates;
 import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
@@ -118,7 +117,8 @@ public record ClusterObserver(
         causes,
         off,
         snapshot.map(InspectedSnapshot::snapshot),
-        service.renewsCertificates());
+        service.renewsCertificates(),
+        service.operator());
   }
 
   private static boolean hasSucceeded(CompletableFuture<Optional<Refusal>> login) {
@@ -161,7 +161,9 @@ public record ClusterObserver(
       List<Cause> causes = new ArrayList<>(Concurrently.join(more));
       if (seen.isEmpty()) {
         HostCauses.certificates(
-                each.name(), CertificateDates.of(host, KubernetesCertificates.on(host)))
+                each.name(),
+                CertificateDates.of(host, service.kubernetesCertificates(host)),
+                service.certificateCure())
             .ifPresent(causes::add);
       }
       return new Report(each, seen, Concurrently.join(ports), causes);

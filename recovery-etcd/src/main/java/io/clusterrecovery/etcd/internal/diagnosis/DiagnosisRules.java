@@ -33,7 +33,8 @@ import java.util.stream.Collectors;
  *   <li>Two histories: a person chooses ({@link ChoiceRules}).
  *   <li>A cause that no restore cures: its cure.
  *   <li>Stopped members whose start gives or keeps quorum: start them.
- *   <li>Quorum, and members that are broken or missing: replace them.
+ *   <li>Quorum, and members that are broken or missing: replace them, in an operator's way if there
+ *       is one ({@link OperatorRules}).
  *   <li>No quorum: switch silent hosts on, or restore ({@link RestoreAdviceRules}).
  * </ol>
  */
@@ -69,13 +70,12 @@ public final class DiagnosisRules {
           seen.snapshot());
     }
     List<Cause> causes = causes();
-    List<Advice> advice =
-        cures(causes.stream().filter(cause -> !MINOR.contains(cause.kind())).toList());
+    List<Advice> advice = cures(causes.stream().filter(this::comesFirst).toList());
     if (advice.isEmpty()) {
       advice = start();
     }
     if (advice.isEmpty()) {
-      advice = roster.hasQuorum() ? withQuorum() : withoutQuorum();
+      advice = roster.hasQuorum() ? withQuorumOnThisPlatform() : withoutQuorum();
     }
     Situation situation = situation();
     return new EtcdDiagnosis(
@@ -85,6 +85,19 @@ public final class DiagnosisRules {
         causes,
         advice.isEmpty() ? cures(causes) : advice,
         seen.snapshot());
+  }
+
+  private boolean comesFirst(Cause cause) {
+    return !MINOR.contains(cause.kind())
+        && (roster.hasQuorum()
+            || seen.operator().filter(operator -> operator.needsApi(cause)).isEmpty());
+  }
+
+  private List<Advice> withQuorumOnThisPlatform() {
+    List<Advice> usual = withQuorum();
+    return seen.operator()
+        .map(operator -> new OperatorRules(seen, roster, operator).adapt(usual))
+        .orElse(usual);
   }
 
   private Situation situation() {
@@ -386,7 +399,8 @@ public final class DiagnosisRules {
             look ->
                 roster.health(look).etcd() == Etcd.NEVER_STARTED && look.host() == Host.ANSWERS);
     boolean onlyLack =
-        unstarted.size() == 1
+        seen.operator().isEmpty()
+            && unstarted.size() == 1
             && roster.votes(unstarted.get(0))
             && !soundVoters().isEmpty()
             && roster

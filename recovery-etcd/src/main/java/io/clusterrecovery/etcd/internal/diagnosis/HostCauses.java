@@ -82,7 +82,7 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
                 List.of()));
   }
 
-  static Optional<Cause> certificates(String host, CertificateDates dates) {
+  static Optional<Cause> certificates(String host, CertificateDates dates, String cure) {
     List<HostState.CertificateSpan> expired = dates.expired();
     if (expired.isEmpty()) {
       return Optional.empty();
@@ -99,7 +99,7 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
             host,
             "Certificates have expired, one of them at %s: %s%s."
                 .formatted(expired.get(0).until(), named, more),
-            "Renew them, and restart the programs that use them.",
+            cure,
             List.of()));
   }
 

@@ -18,7 +18,6 @@ import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
-import io.clusterrecovery.etcd.internal.health.KubernetesCertificates;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
@@ -62,7 +61,7 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
         Concurrently.start(
             () -> DataCheck.of(host, method, () -> Concurrently.join(supervised).log()));
     CompletableFuture<List<String>> kubernetes =
-        Concurrently.start(() -> KubernetesCertificates.on(host));
+        Concurrently.start(() -> service.kubernetesCertificates(host));
     LocalClient client = new LocalClient(service.settings(host));
     Optional<String> directory = method.dataDirectory(host);
     Instant sent = Instant.now();
@@ -70,7 +69,8 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
     Duration half = Duration.between(sent, Instant.now()).dividedBy(2);
     List<String> files = new ArrayList<>(CertificateDates.ofEtcd(client.settings()));
     files.addAll(Concurrently.join(kubernetes));
-    Optional<Cause> expired = HostCauses.certificates(name, CertificateDates.of(host, files));
+    Optional<Cause> expired =
+        HostCauses.certificates(name, CertificateDates.of(host, files), service.certificateCure());
 
     Asked asked = Concurrently.join(asking);
     ServiceState state = renamed(Concurrently.join(supervised), name);

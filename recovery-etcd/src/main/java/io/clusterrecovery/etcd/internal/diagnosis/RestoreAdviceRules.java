@@ -10,11 +10,14 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
+import io.clusterrecovery.etcd.internal.health.EtcdOperator;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which data a cluster without quorum is restored from: a pure function of what was seen. The sound
@@ -36,7 +39,11 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
                 look.host() == Host.ANSWERS
                     && look.run() != Run.NOT_INSTALLED
                     && roster.votes(look));
-    Optional<MemberLook> sound = usable.stream().filter(roster::isSound).max(FURTHEST);
+    Optional<MemberLook> sound =
+        usable.stream()
+            .filter(roster::isSound)
+            .filter(look -> whyNotOwnData(look).isEmpty())
+            .max(FURTHEST);
     if (sound.isPresent()) {
       return List.of(fromSound(sound.get()));
     }
@@ -65,6 +72,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
             ? fromSnapshot(usable.get(0), Optional.empty())
             : fromSnapshot(readable.filter(known::contains).orElse(known.get(0)), snapshot);
     if (readable.isEmpty()
+        || seen.operator().isPresent()
         || (!known.isEmpty()
             && snapshot
                 .filter(file -> file.contents().revision() >= readable.get().revision())
@@ -76,6 +84,22 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
             readable.get(),
             "Its log is of no use, so the last writes before the failure may be lost."),
         fromSnapshot);
+  }
+
+  private Optional<String> whyNotOwnData(MemberLook look) {
+    return seen.operator()
+        .flatMap(operator -> operator.whyNotOwnData(look.service(), look.run() == Run.ANSWERS));
+  }
+
+  /** {@return what a platform with an operator adds to the advice to restore a snapshot} */
+  private String backupNotes() {
+    Optional<String> unused =
+        roster.those(roster::isSound).stream()
+            .flatMap(look -> whyNotOwnData(look).stream())
+            .findFirst();
+    return Stream.concat(seen.operator().map(EtcdOperator::backupNote).stream(), unused.stream())
+        .map(note -> " " + note)
+        .collect(Collectors.joining());
   }
 
   private boolean isOfThisCluster(Snapshot snapshot) {
@@ -90,9 +114,10 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
   private Advice fromSound(MemberLook on) {
     boolean learners = roster.listed().stream().anyMatch(member -> !member.votes());
     boolean forcible =
-        ForceNewCluster.Version.in(on.service().version())
-            .filter(version -> ForceNewCluster.refusal(on.name(), version, learners).isEmpty())
-            .isPresent();
+        seen.operator().isPresent()
+            || ForceNewCluster.Version.in(on.service().version())
+                .filter(version -> ForceNewCluster.refusal(on.name(), version, learners).isEmpty())
+                .isPresent();
     return forcible
         ? restore(
             Action.RESTORE_OWN_DATA,
@@ -138,7 +163,8 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
           Action.RESTORE_SNAPSHOT,
           on,
           "you can restore a snapshot on %s. This loses all changes after the snapshot.%s"
-              .formatted(on.name(), given),
+                  .formatted(on.name(), given)
+              + backupNotes(),
           List.of(),
           Need.SNAPSHOT);
     }
@@ -160,7 +186,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
     return restore(
         Action.RESTORE_SNAPSHOT,
         on,
-        text,
+        text + backupNotes(),
         former,
         former.isEmpty() ? Need.NOTHING : Need.WORD_THAT_OFF);
   }
@@ -181,16 +207,23 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
                 + sentence;
     return new Advice(
         action,
-        text
-            + (joining.isEmpty()
-                ? ""
-                : " %s %s again with empty data."
-                    .formatted(words(joining), joining.size() == 1 ? "joins" : "join")),
+        text + rejoining(joining),
         List.of(on.name()),
         Roster.names(silent),
         Advices.reinstalled(joining),
         former,
         List.of(),
         needs == Need.NOTHING && !vouched ? Need.WORD_THAT_OFF : needs);
+  }
+
+  private String rejoining(List<MemberLook> joining) {
+    if (joining.isEmpty()) {
+      return "";
+    }
+    return seen.operator().isPresent()
+        ? " This stops etcd on %s. The next diagnosis tells how to go on there."
+            .formatted(words(joining))
+        : " %s %s again with empty data."
+            .formatted(words(joining), joining.size() == 1 ? "joins" : "join");
   }
 }

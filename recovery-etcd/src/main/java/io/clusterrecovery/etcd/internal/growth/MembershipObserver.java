@@ -27,7 +27,7 @@ public final class MembershipObserver {
   }
 
   /** What every voter reports, in the order of the first list that was found. */
-  List<VoterReport> reports() {
+  public List<VoterReport> reports() {
     List<EtcdMember> voters = members().stream().filter(EtcdMember::votes).toList();
     return Concurrently.map(voters, this::report);
   }

@@ -9,12 +9,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/**
- * What starts etcd on the hosts of a platform. All methods only read.
- *
- * <p>A platform that has one also promises this of its restore: it starts etcd on a survivor that
- * the same run has fenced.
- */
+/** What starts etcd on the hosts of a platform. All methods only read. */
 public interface EtcdService {
   /** The settings that name a certificate of etcd. */
   List<String> CERTIFICATES =
@@ -34,6 +29,32 @@ public interface EtcdService {
   /** {@return whether the SDK can renew the platform's certificates} */
   default boolean renewsCertificates() {
     return false;
+  }
+
+  /** {@return what a person does about an expired certificate that the SDK does not renew} */
+  default String certificateCure() {
+    return "Renew them, and restart the programs that use them.";
+  }
+
+  /**
+   * {@return the files of the Kubernetes programs' certificates that keep the control plane down
+   * when they expire}
+   */
+  default List<String> kubernetesCertificates(RemoteHost host) {
+    return KubernetesCertificates.on(host);
+  }
+
+  /**
+   * {@return whether the platform's restore starts etcd on a survivor that the same run has fenced}
+   * A rewind and a restore from a copy of the database need that.
+   */
+  default boolean startsFencedSurvivor() {
+    return true;
+  }
+
+  /** {@return the operator that adds members, if the platform has one} */
+  default Optional<EtcdOperator> operator() {
+    return Optional.empty();
   }
 
   /** {@return the settings that a diagnosis needs, as far as they are set} */

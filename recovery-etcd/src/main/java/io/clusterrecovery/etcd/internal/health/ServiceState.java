@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * What the supervisor of etcd says on one host.
  *
- * @param version etcd's version, as text that contains it; empty if unknown
+ * @param version etcd's version, as text that contains it, or the release of a platform with an
+ *     {@link EtcdOperator}; empty if unknown
  * @param restarts how often the supervisor has started etcd again
  * @param controls how a person starts and stops etcd there
  * @param causes what the platform itself knows to be wrong there

@@ -8,6 +8,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
@@ -23,7 +24,7 @@ record SurvivorFence(RestoreSettings settings, List<Change> changes, Consumer<Ru
   private static final String MARK = "/survivor-fenced";
 
   static SurvivorFence prepare(RestoreSettings settings, RunContext run, Plan.Builder whole) {
-    if (settings.service().isEmpty()) {
+    if (settings.service().filter(EtcdService::startsFencedSurvivor).isEmpty()) {
       whole.refuse(
           Code.PLATFORM_UNSUPPORTED,
           "%s can neither rewind nor restore from a copy of the database."

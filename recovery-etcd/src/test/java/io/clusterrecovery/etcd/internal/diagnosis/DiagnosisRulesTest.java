@@ -15,12 +15,17 @@ import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Operator;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +76,144 @@ class DiagnosisRulesTest {
         .isEqualTo(Optional.ofNullable(action).map(expected -> expected + " " + hosts));
   }
 
+  /** All advice, in order. "unlisted" is a host that etcd does not list, and whose pod waits. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    4.21 | serves  serves  serves   |
+    4.21 | serves  serves  damaged  | REPLACE c
+    4.21 | serves  serves  silent   | SWITCH_ON c, REPLACE c
+    4.21 | serves  serves  unlisted | WAIT c, ADD c
+    4.21 | serves  serves  left     | REPLACE c
+    4.21 | serves  serves  kubelet  | CURE c
+    4.21 | kubelet silent  silent   | SWITCH_ON b c, RESTORE_OWN_DATA a
+    4.21 | damaged stopped damaged  | RESTORE_OWN_DATA b
+    4.16 | damaged stopped damaged  | RESTORE_SNAPSHOT b
+    4.16 | damaged alone   damaged  | RESTORE_OWN_DATA b
+    4.21 | damaged damaged badlog   | RESTORE_SNAPSHOT c
+    """)
+  void decide_onOpenShift_advisesOnlyWhatWorksBesideTheOperator(
+      String release, String states, @Nullable String advice) {
+    String[] each = states.split(" +", -1);
+    boolean two = List.of("unlisted", "left").contains(each[2]);
+    List<MemberLook> looks =
+        IntStream.range(0, 3)
+            .mapToObj(
+                i -> onOpenShift(NAMES.get(i), each[i], release, MEMBERS.subList(0, two ? 2 : 3)))
+            .toList();
+
+    EtcdDiagnosis found =
+        DiagnosisRules.decide(
+            new ClusterLook(
+                looks,
+                List.of(),
+                Set.of(),
+                Optional.empty(),
+                false,
+                Optional.of(new OpenShift4Operator())));
+
+    assertThat(
+            found.advice().stream()
+                .map(one -> one.action() + " " + String.join(" ", one.hosts()))
+                .collect(Collectors.joining(", ")))
+        .isEqualTo(Objects.requireNonNullElse(advice, ""));
+  }
+
+  @Test
+  void decide_onOpenShiftTwoOfFiveAreLost_namesTheVendorsProcedure() {
+    List<EtcdMember> five =
+        Stream.of("a", "b", "c", "d", "e")
+            .map(
+                name ->
+                    new EtcdMember(
+                        name, name, List.of(peerUrl(name)), List.of(), EtcdMember.Role.VOTER))
+            .toList();
+    List<MemberLook> looks =
+        five.stream()
+            .map(
+                member ->
+                    onOpenShift(
+                        member.name(),
+                        member.name().compareTo("d") < 0 ? "serves" : "silent",
+                        "4.21",
+                        five))
+            .toList();
+
+    EtcdDiagnosis found =
+        DiagnosisRules.decide(
+            new ClusterLook(
+                looks,
+                List.of(),
+                Set.of("d", "e"),
+                Optional.empty(),
+                false,
+                Optional.of(new OpenShift4Operator())));
+
+    assertThat(found.advice())
+        .singleElement()
+        .asString()
+        .contains("'Replacing an unhealthy etcd member'", "d and e");
+  }
+
+  private static MemberLook onOpenShift(
+      String name, String state, String release, List<EtcdMember> members) {
+    MemberLook like =
+        switch (state) {
+          case "unlisted" -> answering(name, Run.CRASHES, Data.NONE, Optional.empty(), false);
+          case "left" -> look(name, "silent");
+          case "alone" -> answering(name, Run.ANSWERS, Data.SOUND, view(name, "c1", 9, 1), false);
+          case "kubelet" ->
+              look(name, "stopped")
+                  .with(
+                      view(name, "c1", 9, 1),
+                      List.of(
+                          new Cause(
+                              Cause.Kind.CERTIFICATE_EXPIRED,
+                              name,
+                              "It is so.",
+                              OpenShift4Operator.KUBELET_CURE,
+                              List.of())));
+          default -> look(name, state);
+        };
+    Optional<View> view =
+        like.view()
+            .map(
+                seen ->
+                    new View(
+                        seen.owner(),
+                        members,
+                        Set.of(),
+                        seen.index(),
+                        seen.revision(),
+                        Optional.empty(),
+                        false,
+                        List.of(),
+                        seen.hash()));
+    ServiceState service =
+        new ServiceState(
+            ServiceState.Supervision.STARTED,
+            release,
+            0,
+            EtcdLog.EMPTY,
+            ServiceState.Controls.NONE,
+            List.of());
+    return new MemberLook(
+        name,
+        name,
+        peerUrl(name),
+        like.host(),
+        like.run(),
+        like.quorum(),
+        like.data(),
+        view,
+        service,
+        List.of(),
+        like.causes(),
+        List.of());
+  }
+
   @Test
   void decide_forcedMemberHasOvertakenTheMajorityThatItDropped_isAChoice() {
     View forced =
@@ -107,7 +250,8 @@ class DiagnosisRulesTest {
 
   private static EtcdDiagnosis decide(MemberLook... looks) {
     return DiagnosisRules.decide(
-        new ClusterLook(List.of(looks), List.of(), Set.of(), Optional.empty(), false));
+        new ClusterLook(
+            List.of(looks), List.of(), Set.of(), Optional.empty(), false, Optional.empty()));
   }
 
   private static MemberLook look(String name, String state) {

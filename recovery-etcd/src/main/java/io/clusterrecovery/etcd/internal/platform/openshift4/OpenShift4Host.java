@@ -49,6 +49,19 @@ record OpenShift4Host(RemoteHost host, String runFolder) {
         });
   }
 
+  /** Gives the kubelet the manifest of the newest revision, unless it has a usual one. */
+  void placeUsualPod(OpenShift4Facts now) {
+    if (now.podKind() != OpenShift4Pod.Kind.USUAL) {
+      String newest = now.newestRevision() + "/" + OpenShift4Files.ETCD;
+      runScript(
+          host,
+          "replacing etcd's manifest",
+          OpenShift4HostScripts.PLACE,
+          newest,
+          OpenShift4Files.ETCD_MANIFEST);
+    }
+  }
+
   void startKubelet() {
     runChecked(host, "starting the kubelet", SystemdUnit.start("kubelet"));
   }

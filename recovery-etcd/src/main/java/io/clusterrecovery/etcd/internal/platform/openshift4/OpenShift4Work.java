@@ -199,7 +199,7 @@ final class OpenShift4Work {
     if (usual) {
       pods.moves("manifests").back(List.of(OpenShift4Files.ETCD));
     } else {
-      placeUsualPod(look());
+      pods.placeUsualPod(look());
     }
     pods.startKubelet();
     pods.await(OpenShift4Files.ETCD, "etcdctl", run);
@@ -210,18 +210,6 @@ final class OpenShift4Work {
   void clean() {
     HostCommands.runScript(
         host, "removing copies of the backup", OpenShift4HostScripts.CLEAN, folder);
-  }
-
-  private void placeUsualPod(OpenShift4Facts now) {
-    if (now.podKind() != Kind.USUAL) {
-      String newest = now.newestRevision() + "/" + OpenShift4Files.ETCD;
-      HostCommands.runScript(
-          host,
-          "replacing etcd's manifest",
-          OpenShift4HostScripts.PLACE,
-          newest,
-          OpenShift4Files.ETCD_MANIFEST);
-    }
   }
 
   List<String> logged(List<String> phrases) {

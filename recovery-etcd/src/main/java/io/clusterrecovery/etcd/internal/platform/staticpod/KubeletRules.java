@@ -21,21 +21,16 @@ record KubeletRules(String host, HostAnswers seen, StaticPodFiles files, boolean
     if (files.etcd().isEmpty()) {
       return seen.is("joined") ? Supervision.STOPPED : Supervision.NOT_INSTALLED;
     }
-    if (isStopped()) {
-      return Supervision.STOPPED;
-    }
-    return seen.is("young") ? Supervision.STARTING : Supervision.STARTED;
-  }
-
-  private boolean isStopped() {
-    return seen.text("kubelet").equals("inactive");
+    return new KubeletState(host, seen).supervision();
   }
 
   List<Cause> causes() {
     if (files.etcd().isEmpty()) {
       return seen.is("joined") ? List.of(missingManifest()) : List.of();
     }
-    return Stream.of(forced(), runtime().or(this::kubelet)).flatMap(Optional::stream).toList();
+    return Stream.of(forced(), new KubeletState(host, seen).cause(runs))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   private Cause missingManifest() {
@@ -65,52 +60,6 @@ record KubeletRules(String host, HostAnswers seen, StaticPodFiles files, boolean
                     Kind.LEFTOVER,
                     "etcd's manifest has --force-new-cluster. At each start, etcd drops all other members.",
                     "Remove that flag from %s/%s.".formatted(files.folder(), StaticPodFiles.ETCD)));
-  }
-
-  private Optional<Cause> runtime() {
-    String runtime = seen.text("runtime");
-    return seen.is("runtime_runs") || runtime.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            cause(
-                Kind.RUNTIME_DOWN,
-                "The container runtime %s does not run.".formatted(runtime),
-                "Start the runtime.",
-                "systemctl",
-                "start",
-                runtime));
-  }
-
-  private Optional<Cause> kubelet() {
-    if (seen.text("kubelet").equals("active") || (isStopped() && !runs)) {
-      return Optional.empty();
-    }
-    if (isStopped()) {
-      return Optional.of(
-          cause(
-              Kind.KUBELET_DOWN,
-              "The kubelet is stopped, so nothing restarts the control plane's pods.",
-              "Start the kubelet.",
-              "systemctl",
-              "start",
-              "kubelet"));
-    }
-    String error = seen.text("error");
-    // "running with swap on is not supported" (pkg/kubelet/cm/container_manager_linux.go)
-    if (seen.is("swap") && error.contains("swap")) {
-      return Optional.of(
-          cause(
-              Kind.SWAP,
-              "The kubelet refuses to run, because swap is on.",
-              "Turn swap off, and remove it from /etc/fstab.",
-              "swapoff",
-              "-a"));
-    }
-    return Optional.of(
-        cause(
-            Kind.KUBELET_DOWN,
-            "The kubelet fails at each start%s.".formatted(error.isEmpty() ? "" : ": " + error),
-            "Read 'journalctl -u kubelet', mend the cause, and restart the kubelet."));
   }
 
   private Cause cause(Kind kind, String evidence, String cure, String... command) {

@@ -1,19 +1,14 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
-import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +18,6 @@ import java.util.stream.Stream;
 
 /** etcd as a static pod that kubeadm has set up. */
 public record StaticPodService() implements EtcdService {
-  private static final String STATE =
-      EtcdLog.FILTER + HostScripts.load(StaticPodService.class, "kubelet-state.sh");
 
   /** {@return the manifests of a host, also if a run has fenced it} */
   public static StaticPodFiles files(RemoteHost host) {
@@ -56,29 +49,25 @@ public record StaticPodService() implements EtcdService {
 
   @Override
   public ServiceState state(RemoteHost host) {
-    CompletableFuture<HostAnswers> asked =
-        Concurrently.start(
-            () -> new HostAnswers(runScript(host, "reading the kubelet's state", STATE).out()));
+    CompletableFuture<KubeletState> asked =
+        Concurrently.start(() -> KubeletState.of(host, "kube-system"));
     StaticPodFiles files = files(host);
     boolean fenced = files.isAnyAside(host);
     Optional<PodManifest> etcd = files.etcd();
     Optional<Long> pid =
         etcd.flatMap(StaticPodProcesses.on(host)::running).map(process -> process.pid());
     List<Cause> causes = new ArrayList<>(ManifestCopies.on(host, files.folder()));
-    HostAnswers answers = Concurrently.join(asked);
-    KubeletRules rules = new KubeletRules(host.name(), answers, files, pid.isPresent());
+    KubeletState kubelet = Concurrently.join(asked);
+    KubeletRules rules = new KubeletRules(host.name(), kubelet.seen(), files, pid.isPresent());
     causes.addAll(rules.causes());
-    List<String> restarts = answers.all("restarts");
+
     return new ServiceState(
         fenced ? Supervision.FENCED : rules.supervision(),
         etcd.flatMap(manifest -> StaticPodVersion.of(host, manifest))
             .map(Object::toString)
             .orElse(""),
-        restarts.stream()
-            .filter(count -> count.matches("\\d{1,9}"))
-            .mapToInt(Integer::parseInt)
-            .reduce(0, (older, newer) -> newer),
-        EtcdLog.parse(answers.all("log")),
+        kubelet.restarts(),
+        kubelet.log(),
         new ServiceState.Controls(
             List.of(new HostCommand(host.name(), List.of("systemctl", "restart", "kubelet"))),
             // A kubelet that has not reached an API server does not end a pod whose manifest is

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Prints the state of kubelet and container runtime, manifests of etcd that somebody has moved away,
 # and the telling lines of etcd's log. The kubelet names each log after the container's restart count
-# (BuildContainerLogsDirectory, pkg/kubelet/kuberuntime/helpers.go).
+# (BuildContainerLogsDirectory, pkg/kubelet/kuberuntime/helpers.go). Argument: the namespace of etcd's pod.
 echo "kubelet=$(systemctl show kubelet --property=ActiveState --value)"
 echo "error=$(journalctl --unit=kubelet --lines=60 --output=cat --no-pager 2> /dev/null |
   grep -aE 'command failed|[Ff]ailed to run [Kk]ubelet' | tail -n 1 | sed 's/^[^]]*] //' | cut -c 1-240)"
@@ -17,7 +17,7 @@ for file in /etc/kubernetes/etcd.y* /etc/kubernetes/*/etcd.yaml /root/etcd.y* /r
   [ ! -f "$file" ] || [ "$(stat -c %u -- "$file")" != 0 ] || echo "moved=$file"
 done
 [ ! -e /etc/kubernetes/pki/etcd/server.crt ] || echo joined=yes
-logs=$(stat -c '%Y %n' /var/log/pods/kube-system_etcd-*/etcd/*.log 2> /dev/null | sort -n | tail -n 2 | cut -d ' ' -f 2)
+logs=$(stat -c '%Y %n' /var/log/pods/"$1"_etcd-*/etcd/*.log 2> /dev/null | sort -n | tail -n 2 | cut -d ' ' -f 2)
 for log in $logs; do
   echo "restarts=$(basename "$log" .log)"
 done

@@ -1,0 +1,157 @@
+package io.clusterrecovery.etcd.internal.platform.openshift4;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.Membership;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.growth.MemberRetirement;
+import io.clusterrecovery.etcd.internal.growth.MembershipObserver;
+import io.clusterrecovery.etcd.internal.host.CopyLock;
+import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.etcd.internal.members.Quorum;
+import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Empties the member of a master that lives, so that etcd's operator adds it again.
+ *
+ * <p>The order is that of "Replacing an unhealthy etcd member whose etcd pod is crashlooping"
+ * (github.com/openshift/openshift-docs, {@code
+ * modules/restore-replace-crashlooping-etcd-member.adoc}). The member is removed only when its data
+ * is gone, because the operator adds a successor as soon as it sees a pod that waits.
+ *
+ * @param method how etcd runs on the host
+ */
+public record MemberReset(
+    EtcdEndpoints cluster, RestoreMethod method, String name, URI peerUrl, RemoteHost host)
+    implements RecoveryStep<Membership> {
+  private static final String OPERATION = "empty a member";
+  private static final String END_FENCES =
+      HostScripts.load(MemberReset.class, "manifests-after-fence.sh");
+
+  @Override
+  public String operation() {
+    return OPERATION;
+  }
+
+  @Override
+  public List<RemoteHost> hosts() {
+    return List.of(host);
+  }
+
+  @Override
+  public Prepared<Membership> prepare(RunContext run) {
+    String folder = RunFolder.of(run.runId());
+    OpenShift4Facts facts = OpenShift4Facts.of(host, folder);
+    Prepared<Membership> removal =
+        new MemberRetirement(
+                cluster,
+                method,
+                List.of(new MemberRetirement.Leaving(name, peerUrl, Optional.empty(), true)),
+                OPERATION)
+            .prepared(run);
+    // A resumed run leaves the data of a successor alone.
+    boolean empties =
+        !facts.hasMoved()
+            && (!removal.plan().changes().isEmpty()
+                || new MembershipObserver(cluster).members().stream().noneMatch(this::isItself));
+    boolean starts = empties || !facts.kubeletRuns() || facts.podKind() != Kind.USUAL;
+    Plan.Builder plan = Plan.of(OPERATION, host.name());
+    new OpenShift4Rules(host.name(), facts).platformRefusals().forEach(plan::refuse);
+    if (empties) {
+      quorumRefusal().ifPresent(plan::refuse);
+      plan.change(stop()).change(move());
+    }
+    plan.addAll(removal.plan());
+    if (starts) {
+      plan.change(start());
+    }
+    OpenShift4Host pods = new OpenShift4Host(host, folder);
+    return new Prepared<>(
+        plan.build(),
+        acting -> {
+          if (empties) {
+            acting.change(stop(), () -> pods.end(List.of(OpenShift4Files.ETCD), acting));
+            acting.change(
+                move(),
+                () ->
+                    CopyLock.run(
+                        host,
+                        "moving etcd's old data aside",
+                        OpenShift4HostScripts.MOVE_DATA,
+                        OpenShift4Files.DATA,
+                        folder + "/etcd-data-1"));
+          }
+          Membership left = removal.act().apply(acting);
+          if (starts) {
+            acting.change(start(), () -> startUsualPod(pods));
+          }
+          return left;
+        });
+  }
+
+  private boolean isItself(EtcdMember member) {
+    return member.name().equals(name) || member.peerUrls().contains(peerUrl);
+  }
+
+  /** The member still counts while it is stopped, so the others must be a majority of all. */
+  private Optional<Refusal> quorumRefusal() {
+    List<VoterReport> voters = new MembershipObserver(cluster).reports();
+    long others =
+        voters.stream().filter(report -> report.isHealthy() && !isItself(report.voter())).count();
+    return others >= new Quorum(voters.size()).needed()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.MEMBERSHIP_UNHEALTHY,
+                "With etcd on %s stopped, %s of %s voters would be healthy, which is no quorum."
+                    .formatted(host.name(), others, voters.size()),
+                "Mend or add another member first. 'recover diagnose' tells how."));
+  }
+
+  private void startUsualPod(OpenShift4Host pods) {
+    runScript(host, "moving fenced manifests back", END_FENCES, OpenShift4Files.MANIFESTS);
+    pods.placeUsualPod(OpenShift4Facts.of(host, pods.runFolder()));
+    pods.startKubelet();
+  }
+
+  private Change stop() {
+    return change("stop", "stop kubelet and etcd", "as it is", "stopped");
+  }
+
+  private Change move() {
+    return change(
+        "move-aside",
+        "move the old data aside",
+        OpenShift4Files.DATA,
+        "/var/lib/cluster-recovery/RUN/etcd-data-1");
+  }
+
+  private Change start() {
+    return change(
+        "start", "start kubelet with etcd's usual pod", "stopped", "waits for etcd's operator");
+  }
+
+  private Change change(String id, String what, String from, String to) {
+    return Change.of("reset/" + id + "@" + host.name(), what, host.name(), from, to).withoutUndo();
+  }
+
+  @Override
+  public String toString() {
+    return OPERATION + ": " + name + " of " + cluster;
+  }
+}

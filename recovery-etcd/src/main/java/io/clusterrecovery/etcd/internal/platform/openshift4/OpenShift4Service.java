@@ -1,0 +1,67 @@
+package io.clusterrecovery.etcd.internal.platform.openshift4;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.health.CertificateDates;
+import io.clusterrecovery.etcd.internal.health.EtcdOperator;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletState;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** etcd as a static pod that OpenShift's operator has set up. */
+public record OpenShift4Service() implements EtcdService {
+  private static final String STATE = HostScripts.load(OpenShift4Service.class, "member-state.sh");
+  private static final String KUBELET_CERTIFICATE =
+      "/var/lib/kubelet/pki/kubelet-client-current.pem";
+
+  @Override
+  public Map<String, String> settings(RemoteHost host) {
+    return EtcdEnvironment.on(host).settings();
+  }
+
+  @Override
+  public ServiceState state(RemoteHost host) {
+    CompletableFuture<KubeletState> kubelet =
+        Concurrently.start(
+            () -> KubeletState.of(host, OpenShift4Files.namespace(OpenShift4Files.ETCD)));
+    CompletableFuture<CertificateDates> certificate =
+        Concurrently.start(() -> CertificateDates.of(host, List.of(KUBELET_CERTIFICATE)));
+    HostAnswers seen =
+        new HostAnswers(runScript(host, "reading the state of etcd's pod", STATE).out());
+    return new PodRules(
+            seen,
+            OpenShift4Pod.on(host, OpenShift4Files.ETCD_MANIFEST),
+            Concurrently.join(kubelet),
+            Concurrently.join(certificate))
+        .state();
+  }
+
+  @Override
+  public String certificateCure() {
+    return "etcd's operator renews them only while etcd works. Ask Red Hat's support, and see 'etcd certificates' in OpenShift's documentation.";
+  }
+
+  /** OpenShift renews these by itself once etcd works. The kubelet's is part of {@link #state}. */
+  @Override
+  public List<String> kubernetesCertificates(RemoteHost host) {
+    return List.of();
+  }
+
+  @Override
+  public boolean startsFencedSurvivor() {
+    return false;
+  }
+
+  @Override
+  public Optional<EtcdOperator> operator() {
+    return Optional.of(new OpenShift4Operator());
+  }
+}
