@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "recover replace HOST|SITE.yaml MASTER,... [OPTIONS]",
     description = {
       "Replace masters while etcd has quorum. Shows the plan and asks.",
-      "Without --new, the same host joins again with empty data."
+      "Without --new or --replace-machines, the same host joins again with empty data."
     })
 final class ReplaceCommand extends RemedyCommand {
   @Parameters(
@@ -42,9 +42,21 @@ final class ReplaceCommand extends RemedyCommand {
               + RemedyArguments.FURTHER)
   List<String> fresh = List.of();
 
+  @Option(
+      names = "--replace-machines",
+      description = "On OpenShift, let the Machine API make the new masters.")
+  boolean replaceMachines;
+
   @Override
   Remedy remedy(ClusterDescription cluster) {
     MasterChange change = MasterChange.of(cluster);
+    if (replaceMachines) {
+      if (!fresh.isEmpty()) {
+        throw new IllegalArgumentException("give --new or --replace-machines, not both");
+      }
+      names.forEach(change::replaceMachine);
+      return change.build();
+    }
     Map<String, Master> successors =
         successors(
             names.stream().map(name -> cluster.host(name).master()).toList(),

@@ -21,6 +21,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -188,6 +189,9 @@ final class ClusterDiscovery {
    * that it was founded with, and those of the snapshot, are asked for their lists.
    */
   private List<EtcdMember> members(Told own) {
+    if (own.platform() instanceof OperatedPlatform && !own.members().isEmpty()) {
+      return withItself(own, withOperatorsMasters(own));
+    }
     if (own.members().size() > 1) {
       return withItself(own, own.members());
     }
@@ -219,6 +223,32 @@ final class ClusterDiscovery {
           "Name another master, or give a snapshot.");
     }
     return withItself(own, members);
+  }
+
+  /**
+   * The operator's settings name its masters, also those that etcd lacks. For a while after a
+   * replacement they name the old master too, so they count only if etcd has fewer members.
+   */
+  private static List<EtcdMember> withOperatorsMasters(Told own) {
+    List<EtcdMember> masters = own.setup().founders();
+    Stream<EtcdMember> lacking =
+        masters.stream()
+            .filter(master -> own.members().size() < masters.size())
+            .filter(master -> find(own.members(), master).isEmpty());
+    return Stream.concat(
+            own.members().stream()
+                .map(member -> member.started() ? member : find(masters, member).orElse(member)),
+            lacking)
+        .toList();
+  }
+
+  private static Optional<EtcdMember> find(List<EtcdMember> members, EtcdMember wanted) {
+    return members.stream()
+        .filter(
+            member ->
+                member.name().equals(wanted.name())
+                    || !Collections.disjoint(member.peerUrls(), wanted.peerUrls()))
+        .findFirst();
   }
 
   private static List<EtcdMember> membersOf(Path file) {

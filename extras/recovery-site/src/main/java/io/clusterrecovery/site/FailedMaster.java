@@ -3,19 +3,14 @@ package io.clusterrecovery.site;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Master;
-import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Runbook;
-import io.clusterrecovery.StepRef;
 import io.clusterrecovery.etcd.EtcdCluster;
-import io.clusterrecovery.etcd.MemberRemover;
 import io.clusterrecovery.internal.shared.SetOnce;
-import io.clusterrecovery.k8s.ControlPlane;
-import io.clusterrecovery.k8s.CsrApprover;
-import io.clusterrecovery.k8s.EtcdSecrets;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  *       the guard on. The documentation turns the guard off earlier; the operator needs that only
  *       now.
  * </ol>
+ *
+ * <p>{@link MasterChange} does the same from a {@link ClusterDescription}, and finds the time
+ * itself.
  *
  * <p>Not thread-safe; each setting can be given once.
  */
@@ -103,48 +101,15 @@ public final class FailedMaster {
     ApiClient client = SetOnce.required("kubernetes", kubernetes);
     EtcdCluster cluster = SetOnce.required("etcd", etcd);
     List<Master> working = SetOnce.required("others", others);
-    Runbook.Builder book = Runbook.named(name);
-    book.step("remove the failed member", MemberRemover.of(cluster, failed.name()));
-    book.step("forget the failed node", new LostNodes(client, List.of(failed.name()), failedAt));
-    book.step("delete its etcd certificates", EtcdSecrets.of(client, failed.name(), failedAt));
-    if (replacement == null) {
-      StepRef<List<Master>> made =
-          book.step(
-              "replace its Machine",
-              new LostMachines(client, List.of(failed), working)
-                  .replaced(failedAt, fresh -> approver(client, fresh)));
-      book.step("wait for the node", r -> node(client, r.get(made)));
-      book.step("grow etcd by its operator", r -> growth(client, cluster, working, r.get(made)));
-    } else {
-      List<Master> given = List.of(replacement);
-      book.step("approve certificate requests", approver(client, given));
-      book.step("wait for the node", node(client, given));
-      book.step("grow etcd by its operator", growth(client, cluster, working, given));
-    }
-    return book;
-  }
-
-  private CsrApprover approver(ApiClient client, List<Master> masters) {
-    CsrApprover.Builder approver = CsrApprover.on(client).createdAfter(failedAt);
-    masters.forEach(
-        m -> approver.expectNode(m.name(), m.address(), m.addresses().toArray(String[]::new)));
-    return approver.build();
-  }
-
-  private ControlPlane node(ApiClient client, List<Master> masters) {
-    return ControlPlane.on(client)
-        .nodes(masters.stream().map(Master::name).toList())
-        .heartbeatAfter(failedAt)
-        .build();
-  }
-
-  private RecoveryStep<Boolean> growth(
-      ApiClient client, EtcdCluster cluster, List<Master> working, List<Master> fresh) {
-    List<Master> all = new ArrayList<>(working);
-    all.addAll(fresh);
-    return new OpenShiftRollouts(client, cluster, "replaced-" + failed.name() + "-" + failedAt)
-        .growthByItself(all)
-        .map(members -> true);
+    return new OperatorChange(
+            client,
+            cluster,
+            working,
+            List.of(failed),
+            Map.of(),
+            Stream.ofNullable(replacement).toList(),
+            replacement == null)
+        .runbook(name, failedAt);
   }
 
   @Override

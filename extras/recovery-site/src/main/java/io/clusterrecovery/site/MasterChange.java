@@ -20,8 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Describes a change of the masters while etcd has quorum, under systemd or with kubeadm. Nothing
- * is restored.
+ * Describes a change of the masters while etcd has quorum. Nothing is restored.
  *
  * <ol>
  *   <li>Removes the members that leave, and fences their hosts where these answer.
@@ -29,6 +28,9 @@ import java.util.stream.Stream;
  *   <li>Lets new masters join, with their certificate requests, DNS records and load balancer
  *       targets, and cleans up after those that have left.
  * </ol>
+ *
+ * <p>On OpenShift 4.12 and later, etcd's operator adds the members, and a master is replaced as
+ * {@link FailedMaster} does it.
  *
  * <p>Not thread-safe.
  */
@@ -38,6 +40,7 @@ public final class MasterChange {
   private final List<ClusterHost> rejoining = new ArrayList<>();
   private final Map<ClusterHost, Master> successors = new LinkedHashMap<>();
   private final List<Master> added = new ArrayList<>();
+  private final List<ClusterHost> byMachines = new ArrayList<>();
   private final List<String> words = new ArrayList<>();
 
   private MasterChange(ClusterDescription cluster) {
@@ -66,6 +69,19 @@ public final class MasterChange {
     ClusterHost host = host("replace", name);
     leaving.add(host);
     successors.put(host, SiteAssembly.asDescribed(cluster, successor));
+    return this;
+  }
+
+  /** Removes a master that has failed, and lets OpenShift's Machine API make its successor. */
+  public MasterChange replaceMachine(String name) {
+    if (!cluster.platform().hasMachines()) {
+      throw new IllegalArgumentException(
+          "masters of the platform '%s' have no Machines to replace. Name a new host"
+              .formatted(cluster.platform().name()));
+    }
+    ClusterHost host = host("replace", name);
+    leaving.add(host);
+    byMachines.add(host);
     return this;
   }
 
@@ -127,6 +143,9 @@ public final class MasterChange {
     List<Master> fresh = Stream.concat(successors.values().stream(), added.stream()).toList();
     SiteAssembly.requireDistinct(
         fresh, Stream.concat(others.stream(), rejoining.stream()).toList());
+    if (cluster.platform() instanceof OperatedPlatform operated) {
+      return byOperator(operated, others, fresh);
+    }
     SitePlatform platform =
         cluster.platform().onSite(cluster.site().platformSettings(), others.get(0).master());
     if (platform.rejoining().isEmpty()) {
@@ -134,7 +153,7 @@ public final class MasterChange {
           Code.PLATFORM_UNSUPPORTED,
           "The SDK cannot change the masters of the platform '%s' in this way."
               .formatted(cluster.platform().name()),
-          "On OpenShift 4.12 and later, use FailedMaster in Java. Otherwise follow the platform's own procedure.");
+          "Follow the platform's own procedure.");
     }
     List<ClusterHost> answering = answering(fresh);
     List<ClusterHost> staying = others.stream().filter(answering::contains).toList();
@@ -160,6 +179,44 @@ public final class MasterChange {
     return new Remedy(
         String.join(", ", words),
         name -> built.parts().startingWith(first).build().runbook(name),
+        cluster.connect(working.name()),
+        Optional.empty());
+  }
+
+  private Remedy byOperator(
+      OperatedPlatform platform, List<ClusterHost> others, List<Master> fresh) {
+    if (!byMachines.isEmpty() && !fresh.isEmpty()) {
+      throw new IllegalArgumentException(
+          "give new hosts or let the Machine API make them, not both");
+    }
+    List<ClusterHost> gone =
+        Stream.concat(successors.keySet().stream(), byMachines.stream()).toList();
+    if (leaving.stream().anyMatch(host -> !gone.contains(host) && !rejoining.contains(host))) {
+      throw refused(
+          Code.PLATFORM_UNSUPPORTED,
+          "The SDK removes no master of OpenShift without a successor: etcd's operator decides how many members there are.",
+          "Replace the master, or follow 'Managing control plane machines' in OpenShift's documentation.");
+    }
+    List<ClusterHost> answering = answering(fresh);
+    ClusterHost working = working(others.stream().filter(answering::contains).toList());
+    requireAnswering(answering);
+    List<EtcdMember> members = EtcdMember.listedBy(cluster.etcd(working.name()));
+    List<ClusterHost> staying =
+        Stream.concat(
+                Stream.of(working),
+                others.stream()
+                    .filter(
+                        host ->
+                            !host.equals(working)
+                                && members.stream()
+                                    .anyMatch(member -> member.name().equals(host.member()))))
+            .toList();
+    return new Remedy(
+        String.join(", ", words),
+        platform.change(
+            cluster,
+            new OperatedPlatform.Request(
+                staying, gone, List.copyOf(rejoining), fresh, !byMachines.isEmpty())),
         cluster.connect(working.name()),
         Optional.empty());
   }

@@ -3,18 +3,26 @@ package io.clusterrecovery.site;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.OpenShift4;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.k8s.OvnAction;
+import io.kubernetes.client.openapi.ApiClient;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Masters of OpenShift 4.12 and later. */
-final class OpenShift4Type implements PlatformType {
+final class OpenShift4Type implements PlatformType, OperatedPlatform {
   private static final String RESOURCES = "/etc/kubernetes/static-pod-resources/";
   private static final String CERTIFICATES = RESOURCES + "etcd-certs/";
 
@@ -110,6 +118,32 @@ final class OpenShift4Type implements PlatformType {
   public String kubeconfig() {
     return RESOURCES
         + "kube-apiserver-certs/secrets/node-kubeconfigs/localhost-recovery.kubeconfig";
+  }
+
+  @Override
+  public Function<String, Runbook.Builder> change(ClusterDescription cluster, Request request) {
+    ClusterHost working = request.staying().get(0);
+    EtcdCluster etcd = cluster.etcd(working.name());
+    ApiClient client = cluster.connections().kubernetes(working.master());
+    Function<ClusterHost, URI> peerUrl = host -> cluster.connections().peerUrl(host, host.master());
+    Map<Master, RecoveryStep<?>> resets = new LinkedHashMap<>();
+    request
+        .emptied()
+        .forEach(
+            host ->
+                resets.put(
+                    host.master(),
+                    OpenShift4.memberReset(
+                        etcd, host.member(), peerUrl.apply(host), cluster.connect(host.name()))));
+    return new OperatorChange(
+            client,
+            etcd,
+            SiteAssembly.masters(request.staying()),
+            SiteAssembly.masters(request.gone()),
+            resets,
+            request.fresh(),
+            request.byMachines())
+        ::runbook;
   }
 
   @Override

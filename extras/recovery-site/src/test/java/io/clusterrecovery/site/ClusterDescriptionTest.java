@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.OpenShift4Scripts;
 import io.clusterrecovery.site.ClusterHost.Role;
@@ -58,6 +59,28 @@ class ClusterDescriptionTest {
           .isInstanceOfSatisfying(
               RefusedException.class,
               e -> assertThat(e.code()).isEqualTo(Code.PLATFORM_UNSUPPORTED));
+    }
+  }
+
+  @Test
+  void change_thatDoesNotFitThePlatform_isRefusedBeforeAnyHostIsReached() throws IOException {
+    String masters = "\nmasters: {a: 192.0.2.1, b: 192.0.2.2, c: 192.0.2.3}";
+    try (ClusterDescription openShift = read("platform: openshift4" + masters);
+        ClusterDescription kubeadm = read("platform: kubeadm" + masters)) {
+      assertThatThrownBy(() -> MasterChange.of(openShift).remove("c").build())
+          .isInstanceOfSatisfying(
+              RefusedException.class,
+              e -> assertThat(e.code()).isEqualTo(Code.PLATFORM_UNSUPPORTED))
+          .hasMessageContaining("OpenShift's documentation");
+      assertThatThrownBy(
+              () ->
+                  MasterChange.of(openShift)
+                      .replaceMachine("c")
+                      .add(new Master("d", "192.0.2.4"))
+                      .build())
+          .hasMessageContaining("not both");
+      assertThatThrownBy(() -> MasterChange.of(kubeadm).replaceMachine("c"))
+          .hasMessageContaining("no Machines");
     }
   }
 

@@ -1,0 +1,60 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.Membership;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The first step of an {@link OperatorChange} whose caller does not know when the masters failed.
+ * It removes their members, and gives that time. Later steps are planned only then, so this step
+ * refuses for them.
+ *
+ * @param later gives those steps, by the time of the failure
+ * @param tasks what people must do afterwards
+ */
+record ChangeStart(
+    FailedMembers removal,
+    FailureTime time,
+    Function<Instant, List<RecoveryStep<?>>> later,
+    List<String> tasks)
+    implements RecoveryStep<Instant> {
+  private static final String FAILED_AT = "failedAt";
+
+  @Override
+  public String operation() {
+    return removal.operation();
+  }
+
+  @Override
+  public Prepared<Instant> prepare(RunContext run) {
+    Optional<Instant> earlier = run.remembered(FAILED_AT).map(Instant::parse);
+    Instant at = earlier.orElseGet(() -> time.find(run.clock().now()));
+    Prepared<List<Membership>> members = removal.prepare(run);
+    Plan.Builder plan =
+        Plan.of(members.plan().operation(), members.plan().target()).addAll(members.plan());
+    if (earlier.isEmpty()) {
+      later.apply(at).forEach(step -> run.plan(step).refusals().forEach(plan::refuse));
+    }
+    time.failed()
+        .forEach(
+            node ->
+                plan.warn(
+                    "The node %s and its etcd certificates are deleted. Its old host must stay off."
+                        .formatted(node)));
+    plan.warn(
+        "The quorum guard is off while etcd's operator adds members. Its rollout can interrupt the API for a moment.");
+    tasks.forEach(plan::remains);
+    return new Prepared<>(
+        plan.build(),
+        acting -> {
+          Instant kept = Instant.parse(acting.once(FAILED_AT, at::toString));
+          return members.act().andThen(left -> kept).apply(acting);
+        });
+  }
+}

@@ -1,0 +1,80 @@
+package io.clusterrecovery.site;
+
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.kubernetes.client.openapi.ApiClient;
+import io.kubernetes.client.openapi.ApiException;
+import io.kubernetes.client.openapi.apis.CoordinationV1Api;
+import io.kubernetes.client.openapi.models.V1LeaseSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The time that divides the objects of failed masters from those of their successors. A new host
+ * asks for its certificate when it boots, which can be long before the run begins.
+ *
+ * @param failed the names of the failed nodes
+ * @param hostsExist whether the new hosts were made before the run
+ */
+record FailureTime(ApiClient client, List<String> failed, boolean hostsExist) {
+  /**
+   * A kubelet that has reported within this time counts as alive (the controller manager's {@code
+   * --node-monitor-grace-period}).
+   */
+  private static final Duration GRACE = Duration.ofSeconds(40);
+
+  /**
+   * A kubelet makes a new request after this time (client-go, {@code certificateWaitTimeout}, and
+   * the pause after it).
+   */
+  private static final Duration REQUEST_AGE = Duration.ofMinutes(20);
+
+  private static final int NOT_FOUND = 404;
+
+  /**
+   * {@return the time just after the kubelets' last report; without a report, one that is early
+   * enough}
+   */
+  Instant find(Instant now) {
+    Instant latest = now.minus(GRACE);
+    return failed.stream()
+        .flatMap(node -> lastReport(node).stream())
+        .min(Comparator.naturalOrder())
+        .map(report -> report.plusSeconds(1))
+        .map(after -> after.isBefore(latest) ? after : latest)
+        .orElse(hostsExist ? now.minus(REQUEST_AGE) : latest);
+  }
+
+  private Optional<Instant> lastReport(String node) {
+    try {
+      return Optional.ofNullable(
+              new CoordinationV1Api(client)
+                  .readNamespacedLease(node, "kube-node-lease")
+                  .execute()
+                  .getSpec())
+          .map(V1LeaseSpec::getRenewTime)
+          .map(OffsetDateTime::toInstant);
+    } catch (ApiException e) {
+      if (e.getCode() == NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw refused(
+          Code.API_UNREACHABLE,
+          "The API does not tell when the node %s has last reported: %s."
+              .formatted(
+                  node,
+                  e.getCode() == 0
+                      ? FailureText.of(Objects.requireNonNullElse(e.getCause(), e))
+                      : "status " + e.getCode()),
+          "A change of masters on OpenShift needs the API, as an administrator. 'recover diagnose' shows what is wrong.",
+          e);
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Runbook;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * A platform whose operator adds the members of etcd, so that its masters change in another way
+ * than {@link MasterChange} does by itself.
+ */
+interface OperatedPlatform {
+  /**
+   * What is to change.
+   *
+   * @param staying the masters that stay as they are; the etcd of the first one answers
+   * @param gone masters whose hosts leave the cluster
+   * @param emptied masters whose hosts join again with empty data
+   * @param fresh new hosts that the caller has made
+   * @param byMachines whether the Machine API makes the successors of those that are gone
+   */
+  record Request(
+      List<ClusterHost> staying,
+      List<ClusterHost> gone,
+      List<ClusterHost> emptied,
+      List<Master> fresh,
+      boolean byMachines) {}
+
+  /** {@return what makes the runbook of that change, from its name} */
+  Function<String, Runbook.Builder> change(ClusterDescription cluster, Request request);
+}

@@ -1,0 +1,180 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Results;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.StepRef;
+import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.k8s.ControlPlane;
+import io.clusterrecovery.k8s.CsrApprover;
+import io.clusterrecovery.k8s.EtcdSecrets;
+import io.kubernetes.client.openapi.ApiClient;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The steps by which masters of OpenShift 4.12 or later change while etcd has quorum, as {@link
+ * FailedMaster} lists them. etcd's operator adds each member.
+ *
+ * @param working the masters that stay as they are
+ * @param failed the masters whose hosts are gone
+ * @param resets for each master whose host joins again, the step that empties its member
+ * @param fresh the new hosts that the caller has made
+ * @param byMachines whether the Machine API makes new hosts instead
+ */
+record OperatorChange(
+    ApiClient client,
+    EtcdCluster etcd,
+    List<Master> working,
+    List<Master> failed,
+    Map<Master, RecoveryStep<?>> resets,
+    List<Master> fresh,
+    boolean byMachines) {
+  private static final String REMOVE = "remove the failed member";
+
+  private static final String AWAIT = "wait for the node";
+  private static final String GROW = "grow etcd by its operator";
+
+  /** {@return the runbook for a caller who knows when the masters failed} */
+  Runbook.Builder runbook(String name, Instant failedAt) {
+    Runbook.Builder book = Runbook.named(name);
+    book.step(REMOVE, new FailedMembers(etcd, failed));
+    addRest(
+        book,
+        new Steps() {
+          @Override
+          public <R> StepRef<R> add(String title, Function<Instant, RecoveryStep<R>> step) {
+            return book.step(title, step.apply(failedAt));
+          }
+
+          @Override
+          public Instant failedAt(Results results) {
+            return failedAt;
+          }
+        });
+    return book;
+  }
+
+  /** {@return the runbook whose first step finds out when the masters failed} */
+  Runbook.Builder runbook(String name) {
+    Runbook.Builder book = Runbook.named(name);
+    FailureTime time = new FailureTime(client, names(failed), !fresh.isEmpty());
+    StepRef<Instant> start =
+        book.step(
+            failed.isEmpty() ? "check the cluster" : REMOVE,
+            new ChangeStart(new FailedMembers(etcd, failed), time, this::laterSteps, tasks()));
+    addRest(
+        book,
+        new Steps() {
+          @Override
+          public <R> StepRef<R> add(String title, Function<Instant, RecoveryStep<R>> step) {
+            return book.step(title, results -> step.apply(failedAt(results)));
+          }
+
+          @Override
+          public Instant failedAt(Results results) {
+            return results.get(start);
+          }
+        });
+    return book;
+  }
+
+  /** Adds steps that tell old objects from new ones by the time of the failure. */
+  private interface Steps {
+    <R> StepRef<R> add(String title, Function<Instant, RecoveryStep<R>> step);
+
+    Instant failedAt(Results results);
+  }
+
+  private void addRest(Runbook.Builder book, Steps steps) {
+    if (!failed.isEmpty()) {
+      steps.add("forget the failed node", this::nodeRemoval);
+    }
+    failed.forEach(
+        master ->
+            steps.add(
+                failed.size() == 1
+                    ? "delete its etcd certificates"
+                    : "delete the etcd certificates of " + master.name(),
+                at -> EtcdSecrets.of(client, master.name(), at)));
+    resets.forEach((master, reset) -> book.step("empty the member of " + master.name(), reset));
+    if (byMachines) {
+      StepRef<List<Master>> made = steps.add("replace its Machine", this::machines);
+
+      book.step(AWAIT, results -> nodes(results.get(made), steps.failedAt(results)));
+      book.step(GROW, results -> growth(results.get(made), steps.failedAt(results)));
+      return;
+    }
+    if (!fresh.isEmpty()) {
+      steps.add("approve certificate requests", at -> approver(fresh, at));
+      steps.add(AWAIT, at -> nodes(fresh, at));
+    }
+    steps.add(GROW, at -> growth(fresh, at));
+  }
+
+  /** {@return the later steps whose refusals can be known before the first change} */
+  private List<RecoveryStep<?>> laterSteps(Instant at) {
+    List<RecoveryStep<?>> steps = new ArrayList<>();
+    if (!failed.isEmpty()) {
+      steps.add(nodeRemoval(at));
+    }
+    steps.add(byMachines ? machines(at) : growth(fresh, at));
+    return steps;
+  }
+
+  /** The Machine API registers its hosts with the load balancers by itself. */
+  private List<String> tasks() {
+    List<String> moved =
+        names(
+            fresh.stream()
+                .filter(
+                    master ->
+                        failed.stream().noneMatch(old -> old.address().equals(master.address())))
+                .toList());
+    return moved.isEmpty()
+        ? List.of()
+        : List.of(
+            "Add %s to the API's load balancers, and take the lost masters out of them."
+                .formatted(String.join(", ", moved)));
+  }
+
+  private RecoveryStep<List<String>> nodeRemoval(Instant at) {
+    return new LostNodes(client, names(failed), at);
+  }
+
+  private RecoveryStep<List<Master>> machines(Instant at) {
+    return new LostMachines(client, failed, staying()).replaced(at, made -> approver(made, at));
+  }
+
+  private CsrApprover approver(List<Master> masters, Instant at) {
+    CsrApprover.Builder approver = CsrApprover.on(client).createdAfter(at);
+    masters.forEach(
+        m -> approver.expectNode(m.name(), m.address(), m.addresses().toArray(String[]::new)));
+    return approver.build();
+  }
+
+  private ControlPlane nodes(List<Master> masters, Instant at) {
+    return ControlPlane.on(client).nodes(names(masters)).heartbeatAfter(at).build();
+  }
+
+  private RecoveryStep<Boolean> growth(List<Master> joining, Instant at) {
+    String reason =
+        "replaced-" + String.join("-", names(failed.isEmpty() ? working : failed)) + "-" + at;
+    return new OpenShiftRollouts(client, etcd, reason)
+        .growthByItself(Stream.concat(staying().stream(), joining.stream()).toList())
+        .map(members -> true);
+  }
+
+  private List<Master> staying() {
+    return Stream.concat(working.stream(), resets.keySet().stream()).toList();
+  }
+
+  private static List<String> names(List<Master> masters) {
+    return masters.stream().map(Master::name).toList();
+  }
+}

@@ -1,0 +1,75 @@
+package io.clusterrecovery.site;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.RefusedException;
+import io.kubernetes.client.openapi.ApiClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The API is a server of this test, which has one lease. */
+class FailureTimeTest {
+  private static final Instant NOW = Instant.parse("2026-05-01T10:00:00Z");
+
+  /** The last column is the time of the failure. */
+  @ParameterizedTest
+  @CsvSource({
+    "dead, 08:00:00, true, 08:00:01",
+    "dead, 08:00:00, false, 08:00:01",
+    "dead, 09:59:55, true, 09:59:20",
+    "deleted, 08:00:00, true, 09:40:00",
+    "deleted, 08:00:00, false, 09:59:20"
+  })
+  void find_byTheLastReport_isBeforeNewHostsAndLeavesLivingNodesAlive(
+      String node, String renewed, boolean hostsExist, String failed) throws IOException {
+    HttpServer api =
+        serving(200, "{\"spec\": {\"renewTime\": \"2026-05-01T%s.000000Z\"}}".formatted(renewed));
+    try {
+      assertThat(new FailureTime(client(api), List.of(node), hostsExist).find(NOW))
+          .isEqualTo("2026-05-01T" + failed + "Z");
+    } finally {
+      api.stop(0);
+    }
+  }
+
+  @Test
+  void find_apiFails_isRefused() throws IOException {
+    HttpServer api = serving(503, "{}");
+    try {
+      assertThatThrownBy(() -> new FailureTime(client(api), List.of("dead"), true).find(NOW))
+          .isInstanceOfSatisfying(
+              RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.API_UNREACHABLE));
+    } finally {
+      api.stop(0);
+    }
+  }
+
+  private static HttpServer serving(int status, String lease) throws IOException {
+    HttpServer api =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    api.createContext(
+        "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/dead",
+        exchange -> {
+          exchange.getResponseHeaders().add("Content-Type", "application/json");
+          exchange.sendResponseHeaders(status, 0);
+          exchange.getResponseBody().write(lease.getBytes(UTF_8));
+          exchange.close();
+        });
+    api.start();
+    return api;
+  }
+
+  private static ApiClient client(HttpServer api) {
+    return new ApiClient().setBasePath("http://localhost:" + api.getAddress().getPort());
+  }
+}
