@@ -3,6 +3,7 @@ package io.clusterrecovery.drill.outages;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,21 @@ public record Outage(
     boolean fromSnapshot,
     String host) {
 
-  /** A lab. Each outage leaves its lab healthy, so the next one uses it too. */
-  record Kind(int hosts, UnaryOperator<LabBuilder> setUp, boolean hasKubernetes, boolean hasPods) {
+  /**
+   * A lab. Each outage leaves its lab healthy, so the next one uses it too.
+   *
+   * @param backUp saves a snapshot in the lab's folder, and gives its name
+   */
+  record Kind(
+      int hosts,
+      UnaryOperator<LabBuilder> setUp,
+      boolean hasKubernetes,
+      boolean hasPods,
+      Function<OutageLab, String> backUp) {
+    Kind(int hosts, UnaryOperator<LabBuilder> setUp, boolean hasKubernetes, boolean hasPods) {
+      this(hosts, setUp, hasKubernetes, hasPods, OutageLab::saveSnapshot);
+    }
+
     Lab boot() {
       return setUp
           .apply(

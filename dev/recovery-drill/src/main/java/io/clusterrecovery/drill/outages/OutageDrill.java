@@ -5,7 +5,6 @@ import io.clusterrecovery.drill.Tool;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,14 +83,13 @@ public final class OutageDrill {
     return results;
   }
 
-  private boolean attempt(Outage outage, OutageLab lab, Map<String, String> results)
-      throws IOException {
+  private boolean attempt(Outage outage, OutageLab lab, Map<String, String> results) {
     out.println("\n== " + outage.name());
     Instant start = Instant.now();
     try {
-      write(outage, lab);
+      String snapshot = write(outage, lab);
       outage.breaking().accept(lab);
-      follow(outage, lab);
+      follow(outage, lab, snapshot);
       check(outage, lab);
       results.put(
           outage.name(),
@@ -103,23 +101,26 @@ public final class OutageDrill {
     }
   }
 
-  /** etcd writes to its database a moment after it has acknowledged a write. */
-  private static void write(Outage outage, OutageLab lab) throws IOException {
+  /**
+   * {@return the name of a snapshot between two writes} etcd writes to its database a moment after
+   * it has acknowledged a write.
+   */
+  private static String write(Outage outage, OutageLab lab) {
     Tool etcdctl = lab.etcdctl("master-0");
-    Path snapshot = lab.folder().resolve(OutageLab.SNAPSHOT);
-    Files.deleteIfExists(snapshot);
+
     lab.await("a write", () -> etcdctl.run("put", "/outage/early", outage.name()));
-    etcdctl.run("snapshot", "save", snapshot.toString());
+    String snapshot = outage.kind().backUp().apply(lab);
     etcdctl.run("put", "/outage/late", "late-value of " + outage.name());
     lab.awaitOn(
         "grep -qa 'late-value of %s' /var/lib/etcd/member/snap/db".formatted(outage.name()),
         lab.members().stream().mapToInt(name -> name.charAt(name.length() - 1) - '0').toArray());
+    return snapshot;
   }
 
-  private static void follow(Outage outage, OutageLab lab) {
+  private static void follow(Outage outage, OutageLab lab, String snapshot) {
     String diagnose =
         "recover diagnose %s --snapshot %s --ssh-config %s"
-            .formatted(outage.host(), OutageLab.SNAPSHOT, lab.lab().sshConfig());
+            .formatted(outage.host(), snapshot, lab.lab().sshConfig());
     OutageLab.Typed found = lab.type(diagnose);
     if (!Pattern.compile(outage.shows())
         .matcher(found.screen() + found.screen().replaceAll("\\s*\\\\?\\n\\s*", " "))

@@ -120,6 +120,12 @@ final class OutageLab implements AutoCloseable {
             });
   }
 
+  /** {@return the name of a new snapshot of master-0} */
+  String saveSnapshot() {
+    etcdctl("master-0").run("snapshot", "save", folder.resolve(SNAPSHOT).toString());
+    return SNAPSHOT;
+  }
+
   Tool etcdctl(String host) {
     return new LabTools(lab).etcdctl(List.of(lab.host(host)));
   }
