@@ -1,6 +1,8 @@
 package io.clusterrecovery.drill;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.drill.outages.OpenShift4Outages;
+import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.site.OpenShift4Platform;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.ssh.SshHost;
@@ -87,6 +89,11 @@ class OpenShift4Drill implements DrillPlatform {
   @Override
   public List<Check> checks(DrillLab drill, LabTools tools) {
     return new OpenShift4Checks(drill, tools).all();
+  }
+
+  @Override
+  public List<Outage> outages() {
+    return OpenShift4Outages.all(layout());
   }
 
   /** Where the release's scripts and operators write. */
