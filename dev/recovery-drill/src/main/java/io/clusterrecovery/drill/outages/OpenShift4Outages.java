@@ -17,9 +17,7 @@ public final class OpenShift4Outages {
 
   private OpenShift4Outages() {}
 
-  /**
-   * {@return the outages, in the order in which they run; those that change the hosts come last}
-   */
+  /** {@return the outages, in the order in which they run} */
   public static List<Outage> all(OpenShift4Layout layout) {
     String platform = layout == OpenShift4Layout.FROM_4_12 ? "openshift412" : "openshift4";
     Outage.Kind kind =
@@ -40,19 +38,19 @@ public final class OpenShift4Outages {
         Outage.of(
             platform + "-two-damaged", kind, "--own-data", lab -> crash(lab, BAD_DATABASE, 1, 2)),
         Outage.of(
-                platform + "-all-damaged",
-                kind,
-                "static_kuberesources",
-                lab -> crash(lab, BAD_DATABASE, 0, 1, 2))
-            .losingChanges(),
-        Outage.of(
                 platform + "-host-lost",
                 kind,
                 "recover replace master-0 master-2 --new",
                 lab -> lose(lab, 2))
             .mendedBy(lab -> replaceByHand(lab, layout)),
         Outage.of(platform + "-machine-lost", kind, "--replace-machines", lab -> lose(lab, 1))
-            .mendedBy(OpenShift4Outages::replaceMachine));
+            .mendedBy(OpenShift4Outages::replaceMachine),
+        Outage.of(
+                platform + "-all-damaged",
+                kind,
+                "static_kuberesources",
+                lab -> crash(lab, BAD_DATABASE, lab.memberNumbers()))
+            .losingChanges());
   }
 
   /** Runs the release's own script, which saves two files. */

@@ -113,7 +113,7 @@ public final class OutageDrill {
     etcdctl.run("put", "/outage/late", "late-value of " + outage.name());
     lab.awaitOn(
         "grep -qa 'late-value of %s' /var/lib/etcd/member/snap/db".formatted(outage.name()),
-        lab.members().stream().mapToInt(name -> name.charAt(name.length() - 1) - '0').toArray());
+        lab.memberNumbers());
     return snapshot;
   }
 

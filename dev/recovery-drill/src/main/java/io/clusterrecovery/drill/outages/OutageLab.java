@@ -69,6 +69,10 @@ final class OutageLab implements AutoCloseable {
     return members;
   }
 
+  int[] memberNumbers() {
+    return members.stream().mapToInt(name -> name.charAt(name.length() - 1) - '0').toArray();
+  }
+
   static String master(int number) {
     return "master-" + number;
   }
