@@ -10,14 +10,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * Prints how a run goes on, in lines of 80 columns: each step, the warnings in its plan, its
- * changes, and each wait that took longer than a second. On a terminal, the last line tells what is
- * being done or waited for right now, for how long, and until when. What tools print appears only
- * if something fails. Thread-safe.
+ * changes, each wait that took longer than a second, and the reason of a wait that takes long. On a
+ * terminal, the last line tells what is being done or waited for right now, for how long, and until
+ * when. What tools print appears only if something fails. Thread-safe.
  */
 public final class ConsoleProgress implements EventListener {
   private static final Duration WORTH_TELLING = Duration.ofSeconds(1);
@@ -30,6 +32,9 @@ public final class ConsoleProgress implements EventListener {
 
   /** The step and the change that are going on, the innermost first. */
   private final Deque<String> doing = new ArrayDeque<>();
+
+  /** The reason that was printed last, by the name of the wait. */
+  private final Map<String, Event.WaitProgress> reasons = new HashMap<>();
 
   private ConsoleProgress(PrintStream out, LiveLine live) {
     this.out = out;
@@ -98,6 +103,7 @@ public final class ConsoleProgress implements EventListener {
     } else if (event instanceof Event.WaitStarted e) {
       live.show(since(e), "waiting for: %s%s".formatted(e.awaited(), atMost(e.limit())));
     } else if (event instanceof Event.WaitProgress e) {
+      tellReason(e);
       live.show(
           since(e), "waiting for: %s%s: %s".formatted(e.awaited(), atMost(e.limit()), e.seen()));
     } else if (event instanceof Event.WaitFinished e) {
@@ -129,7 +135,19 @@ public final class ConsoleProgress implements EventListener {
     }
   }
 
+  /** The live line has no room for a reason, and a log has no live line. */
+  private void tellReason(Event.WaitProgress now) {
+    Event.WaitProgress last = reasons.get(now.awaited());
+    Duration quiet = last == null ? now.elapsed() : now.elapsed().minus(last.elapsed());
+    if (quiet.compareTo(Waiting.LASTING) >= 0
+        && (last == null || !last.seen().equals(now.seen()))) {
+      reasons.put(now.awaited(), now);
+      line(now, "  still waiting for: %s. Last seen: %s".formatted(now.awaited(), now.seen()));
+    }
+  }
+
   private void waited(Event.WaitFinished event) {
+    reasons.remove(event.awaited());
     showCurrentWork(event);
     if (event.outcome() != Outcome.DONE) {
       failed(event, "waiting for: " + event.awaited(), event.outcome());

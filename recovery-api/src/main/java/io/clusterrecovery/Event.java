@@ -37,7 +37,7 @@ public sealed interface Event {
   /** A wait begins. */
   record WaitStarted(Instant at, String step, String awaited, Duration limit) implements Event {}
 
-  /** A wait continues; sent when the observed state has changed. */
+  /** A wait continues; sent when the observed state has changed, and again if it lasts for 20 s. */
   record WaitProgress(
       Instant at, String step, String awaited, String seen, Duration elapsed, Duration limit)
       implements Event {

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One wait as it goes on. */
 final class Waiting<T> {
+  /** A state that has stood for so long is told once more, since it is why the wait is long. */
+  static final Duration LASTING = Duration.ofSeconds(20);
+
   private final RunSettings settings;
   private final String step;
   private final Wait wait;
@@ -14,6 +17,7 @@ final class Waiting<T> {
   private final Duration start;
   private final Duration limit;
   private String seen = "nothing yet";
+  private @Nullable Duration againAt;
   private Outcome outcome = Outcome.FAILED;
 
   Waiting(RunSettings settings, String step, Wait wait, ChangeRecorder changes, String system) {
@@ -66,7 +70,9 @@ final class Waiting<T> {
   }
 
   private void tellIfNew(String look) {
-    if (!look.equals(seen)) {
+    boolean changed = !look.equals(seen);
+    if (changed || (againAt != null && elapsed().compareTo(againAt) >= 0)) {
+      againAt = changed ? elapsed().plus(LASTING) : null;
       seen = look;
       settings.tell(
           new Event.WaitProgress(

@@ -74,6 +74,27 @@ class ConsoleProgressTest {
   }
 
   @Test
+  void to_longWait_printsEachLastingReasonOnce() {
+    ManualClock clock = new ManualClock();
+    RunContext run = RunContext.builder().clock(clock).listener(ConsoleProgress.to(out)).build();
+
+    run.await(
+        Wait.named("a host", LIMIT),
+        () -> {
+          long seconds = clock.elapsed().toSeconds();
+          return seconds == 100
+              ? Poll.done(true)
+              : Poll.notYet(seconds < 3 ? "asked" : seconds < 30 ? "no quota" : "booting");
+        });
+
+    assertThat(printed().lines())
+        .containsExactly(
+            "    23 s    still waiting for: a host. Last seen: no quota",
+            "    50 s    still waiting for: a host. Last seen: booting",
+            "1:40 min    waited 1 min 40 s: a host");
+  }
+
+  @Test
   void to_transfer_isToldWhenTheFileIsThere() {
     ConsoleProgress console = ConsoleProgress.to(out);
     console.on(transfer(1, 50));
