@@ -96,7 +96,10 @@ public final class OpenShift4Outages {
         .forEach(host -> lab.members().add(host.name()));
   }
 
-  /** The person forgets the new host's second address at first, and follows the advice. */
+  /**
+   * The person forgets the new host's second address at first, follows the advice, and deletes the
+   * old Machine as the report says.
+   */
   private static void replaceByHand(OutageLab lab, OpenShift4Layout layout) {
     LabHost host = lab.lab().create("master-3");
     lab.members().add(host.name());
@@ -114,5 +117,13 @@ public final class OpenShift4Outages {
       throw new IllegalStateException("the request with the second address was not held");
     }
     lab.recover(resume.group(1) + fresh + "+" + layout.secondAddress(host.address()));
+    lab.kubectl(
+        "master-0",
+        "-n",
+        "openshift-machine-api",
+        "delete",
+        "machine",
+        "lab-master-2",
+        "--wait=false");
   }
 }
