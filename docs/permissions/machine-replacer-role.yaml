@@ -11,7 +11,6 @@ rules:
   resources: [controlplanemachinesets]
   verbs: [list]
 # Of nodes in kube-node-lease: a lost node that renews its lease is not lost.
-# With get on nodes besides, it also sees their heartbeats, and that such a node is off again.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [get]
@@ -19,3 +18,7 @@ rules:
 - apiGroups: [metal3.io]
   resources: [baremetalhosts]
   verbs: [list]
+# Optional: shows the heartbeats of a lost node, that it is off again, and Machines whose node is gone.
+- apiGroups: [""]
+  resources: [nodes]
+  verbs: [get]

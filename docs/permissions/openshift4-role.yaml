@@ -21,7 +21,7 @@ rules:
   resourceNames: [cluster]
   verbs: [get]
 # Optional: without these, OperatorGrowth does not see that a master has no Machine, and OvnRenewal
-# takes each node for a living master.
+# takes each node for a living one.
 - apiGroups: [machine.openshift.io]
   resources: [machines]
   verbs: [list]

@@ -60,13 +60,14 @@ public final class OvnRenewal implements RecoveryStep<List<Change>> {
   }
 
   /**
-   * {@return this renewal on the masters alone} Operators that the control plane needs run there.
+   * {@return this renewal on the masters whose hosts were given} Operators that the control plane
+   * needs run there.
    */
   public OvnRenewal onMasters() {
     return new OvnRenewal(plan.on(OvnScope.MASTERS));
   }
 
-  /** {@return this renewal on the other nodes, for after {@link #onMasters()}} */
+  /** {@return this renewal on the workers, for after {@link #onMasters()}} */
   public OvnRenewal onWorkers() {
     return new OvnRenewal(plan.on(OvnScope.WORKERS));
   }

@@ -2,6 +2,8 @@ package io.clusterrecovery.k8s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.k8s.internal.csr.RequestFixture;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
@@ -51,6 +53,18 @@ class JoinedNodeTest extends ApproverSetup {
     run().carryOut(approver().build());
 
     assertThat(api.approved()).containsExactly("serving");
+  }
+
+  @Test
+  void plan_foreignServingRequestBeforeTheHostHasBooted_isNoRefusal() {
+    api.add(
+        RequestFixture.serving(NODE, Keys.p256(), Pkcs10s.dns(NODE), Pkcs10s.ip("192.0.2.66"))
+            .named("forged"));
+
+    Plan plan = run().plan(approver().build());
+
+    assertThat(plan.refusals()).isEmpty();
+    assertThat(plan.changes()).extracting(Change::id).contains("approve-csr/master-3/client");
   }
 
   private void node(int created, int renewed, String address) throws InterruptedException {

@@ -209,6 +209,22 @@ class MachineReplacerTest {
         .allMatch(why -> why.found().endsWith(refusal));
   }
 
+  @Test
+  void plan_anotherMachineHasLostItsNode_isRefusedUntilItIsDeleted() {
+    cluster.put(SET, "{'metadata': {'name': 'cluster'}, 'spec': {'state': 'Active'}}");
+    cluster.controllers = call -> {};
+    machine("prod-master-9", "node-9", "10.0.0.19");
+    cluster.objects.keySet().removeIf(path -> path.matches("/api/v1/nodes/node-[129]"));
+
+    assertThat(replacer().plan().refusals())
+        .singleElement()
+        .asString()
+        .endsWith("delete machine prod-master-9");
+
+    cluster.objects.remove(MACHINES + "/prod-master-9");
+    assertThat(replacer().plan().refusals()).isEmpty();
+  }
+
   private void heartbeat(String node) {
     cluster.put(
         "/api/v1/nodes/" + node,
@@ -299,6 +315,7 @@ class MachineReplacerTest {
         """
             .formatted(name));
     cluster.at(MACHINES + "/" + name).add("status", status(node, address));
+    cluster.put("/api/v1/nodes/" + node, "{}");
   }
 
   private static JsonObject status(String node, String address) {

@@ -135,8 +135,12 @@ class OvnRenewalTest {
   }
 
   @Test
-  void plan_mastersAndWorkers_shareTheChanges() {
+  void plan_mastersAndWorkers_shareTheChangesAndLeaveNewMastersOut() {
     openShift("5.0.0", "ovnkube-control-plane");
+    pod("ovnkube-node", "m3");
+    cluster.put(
+        "/api/v1/nodes/m3",
+        "{'metadata': {'name': 'm3', 'labels': {'node-role.kubernetes.io/master': ''}}}");
     worker("True");
 
     assertThat(renewal().build().onMasters().plan().changes())
@@ -174,6 +178,20 @@ class OvnRenewalTest {
 
     assertThat(book.build().run().orThrow().remaining())
         .anyMatch(task -> task.startsWith("The node w0 is down."));
+  }
+
+  @Test
+  void renew_newPodOfTheControlPlaneIsOnAnotherMaster_counts() {
+    openShift("4.14.0", "ovnkube-control-plane");
+    cluster.controllers =
+        call -> {
+          if (call.startsWith("DELETE")) {
+            pod("ovnkube-control-plane", "m2");
+          }
+        };
+
+    assertThat(carryOut(renewal().without(OvnAction.DATABASES).without(OvnAction.NODES).build()))
+        .hasSize(1);
   }
 
   private void worker(String ready) {

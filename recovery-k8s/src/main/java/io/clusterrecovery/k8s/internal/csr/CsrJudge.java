@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param requester who may ask for client certificates in this cluster
  */
 public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule requester) {
+  private static final Duration BOOTING = Duration.ofMinutes(3);
   private static final KubeletLook NO_HOST = new KubeletLook.Unknown("no host was given");
 
   public Judgement judge(CsrObservation observation) {
@@ -47,7 +49,12 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
             ? ServingNeed.SETTLED
             : ServingNeed.of(signs);
     return new NodeProgress(
-        node, requester.asksForClient() && joined.isEmpty(), need, kubelet, judged);
+        node,
+        requester.asksForClient() && joined.isEmpty(),
+        isBooting(node, judged, observation),
+        need,
+        kubelet,
+        judged);
   }
 
   /** Then the living Node is not the whole story: its host may have been installed again. */
@@ -59,6 +66,22 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
                     j.concerns(node, CsrKind.CLIENT)
                         && j.countsAsAsked()
                         && j.request().state() != CsrState.ISSUED);
+  }
+
+  /**
+   * A kubelet takes the addresses for its serving request from its Node
+   * (pkg/kubelet/certificate/kubelet.go). So a request without a Node is somebody else's, and the
+   * real kubelet gets some time.
+   */
+  private static boolean isBooting(
+      String node, List<JudgedCsr> judged, CsrObservation observation) {
+    return observation.objects().getOrDefault(node, List.of()).stream().noneMatch(OldObject::isNode)
+        && judged.stream()
+            .filter(j -> j.concerns(node, CsrKind.SERVING))
+            .allMatch(
+                j ->
+                    j.request().state() != CsrState.ISSUED
+                        && observation.seenFor(j.request()).compareTo(BOOTING) < 0);
   }
 
   private Optional<LivingNode> joined(String node, CsrObservation observation) {

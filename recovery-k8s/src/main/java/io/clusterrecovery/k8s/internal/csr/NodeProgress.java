@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * How far one expected node has come.
  *
  * @param asksForClient whether it still has to get its client certificate by a request
+ * @param booting whether its host may not have started its kubelet yet
  * @param serving whether a request for its serving certificate is awaited
  * @param kubelet what was seen on its host
  * @param requests all that was judged
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 record NodeProgress(
     String node,
     boolean asksForClient,
+    boolean booting,
     ServingNeed serving,
     KubeletLook kubelet,
     List<JudgedCsr> requests) {
@@ -125,6 +127,12 @@ record NodeProgress(
   /** A kubelet that lacked its client certificate at that time will make another request. */
   private boolean isOutdated(JudgedCsr serving) {
     if (kubelet instanceof KubeletLook.Running running && running.lacksCertificate()) {
+      return true;
+    }
+
+    if (asksForClient
+        && booting
+        && of(CsrKind.CLIENT).stream().noneMatch(JudgedCsr::countsAsAsked)) {
       return true;
     }
     return of(CsrKind.CLIENT).stream()

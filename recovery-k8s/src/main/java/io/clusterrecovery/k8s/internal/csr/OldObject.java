@@ -12,8 +12,14 @@ import java.util.Optional;
  */
 record OldObject(String what, Instant created, Optional<LivingNode> living) {
 
+  static final String NODE = "Node object";
+
   OldObject(String what, Instant created) {
     this(what, created, Optional.empty());
+  }
+
+  boolean isNode() {
+    return what.equals(NODE);
   }
 
   @Override

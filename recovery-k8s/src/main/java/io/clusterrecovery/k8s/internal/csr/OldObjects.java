@@ -43,7 +43,7 @@ final class OldObjects {
                       found,
                       node,
                       new OldObject(
-                          "Node object", created(r.body()), LivingNode.read(api, r.body(), now))));
+                          OldObject.NODE, created(r.body()), LivingNode.read(api, r.body(), now))));
     }
     for (JsonObject machine : machines()) {
       String name = "Machine " + PrintableText.text(JsonDocument.name(machine));

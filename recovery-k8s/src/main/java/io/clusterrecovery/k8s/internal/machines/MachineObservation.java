@@ -19,8 +19,10 @@ import java.util.Set;
  * @param documents the Machines of the control plane
  * @param managed whether a ControlPlaneMachineSet makes a new one for each that is deleted
  * @param alive the names of lost nodes whose kubelets still report
+ * @param orphans the names of Machines whose nodes are gone, if there is such a set
  */
-record MachineObservation(List<JsonObject> documents, boolean managed, Set<String> alive) {
+record MachineObservation(
+    List<JsonObject> documents, boolean managed, Set<String> alive, List<String> orphans) {
 
   static MachineObservation of(KubeApi api, ReplacementSettings settings, Instant restoredAt) {
     Set<String> alive = new HashSet<>();
@@ -29,8 +31,10 @@ record MachineObservation(List<JsonObject> documents, boolean managed, Set<Strin
         alive.add(master.name());
       }
     }
+    List<JsonObject> machines = MachineDocuments.list(api);
+    boolean managed = MachineSet.active(api).isPresent();
     return new MachineObservation(
-        MachineDocuments.list(api), MachineSet.active(api).isPresent(), alive);
+        machines, managed, alive, managed ? MachineDocuments.orphans(api, machines) : List.of());
   }
 
   /** {@return the Machine of that master from before the restore} */

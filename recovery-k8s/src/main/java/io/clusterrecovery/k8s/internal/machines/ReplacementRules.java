@@ -65,6 +65,7 @@ record ReplacementRules(
       }
       action.old().flatMap(this::survivor).ifPresent(refusals::add);
     }
+    blocking(actions).ifPresent(refusals::add);
     int coming = actions.size() + observation.fresh(restoredAt).size();
     if (refusals.isEmpty() && coming < settings.lost().size() && !observation.managed()) {
       refusals.add(
@@ -76,6 +77,20 @@ record ReplacementRules(
                   + " name."));
     }
     return refusals;
+  }
+
+  private Optional<Refusal> blocking(List<MachineAction> actions) {
+    List<String> others = new ArrayList<>(observation.orphans());
+    actions.forEach(action -> action.old().map(MachineAction::name).ifPresent(others::remove));
+    return actions.isEmpty() || others.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.OPERATOR_STALLED,
+                "The ControlPlaneMachineSet makes no Machine while another one names a node that is gone: %s."
+                    .formatted(String.join(", ", others)),
+                "If that master is lost too, name it as lost. If it has been replaced already, delete its Machine with its host: oc -n openshift-machine-api delete machine "
+                    + String.join(" ", others)));
   }
 
   private Optional<Refusal> survivor(JsonObject machine) {

@@ -7,7 +7,6 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,19 +23,7 @@ record GrowthMachines(List<JsonObject> machines, List<String> orphans) {
   static GrowthMachines of(KubeApi api) {
     List<JsonObject> machines =
         ApiFailure.ifAllowed(() -> MachineDocuments.list(api)).orElse(List.of());
-    return new GrowthMachines(
-        machines,
-        machines.stream()
-            .filter(machine -> !MachineDocuments.isDeleted(machine))
-            .map(MachineDocuments::read)
-            .filter(
-                machine ->
-                    machine.registered()
-                        && ApiFailure.ifAllowed(
-                                () -> api.find("/api/v1/nodes/" + machine.node()).isEmpty())
-                            .orElse(false))
-            .map(machine -> PrintableText.text(machine.name()))
-            .toList());
+    return new GrowthMachines(machines, MachineDocuments.orphans(api, machines));
   }
 
   /** {@return why the operator will not add one of these masters} */

@@ -3,10 +3,12 @@ package io.clusterrecovery.k8s.internal.openshift;
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.k8s.Machine;
+import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Pages;
+import io.clusterrecovery.k8s.internal.api.PrintableText;
 import io.clusterrecovery.k8s.internal.csr.DnsName;
 import java.time.Instant;
 import java.util.List;
@@ -58,6 +60,23 @@ public final class MachineDocuments {
     List<JsonObject> all =
         ApiResource.MACHINES.isOn(api) ? Pages.all(api, ApiResource.MACHINES.path()) : List.of();
     return all.stream().filter(machine -> ofControlPlane(machine).isPresent()).toList();
+  }
+
+  /**
+   * {@return the names of the Machines whose nodes are gone} None if the client may not read nodes.
+   */
+  public static List<String> orphans(KubeApi api, List<JsonObject> machines) {
+    return machines.stream()
+        .filter(machine -> !isDeleted(machine))
+        .map(MachineDocuments::read)
+        .filter(
+            machine ->
+                machine.registered()
+                    && ApiFailure.ifAllowed(
+                            () -> api.find("/api/v1/nodes/" + machine.node()).isEmpty())
+                        .orElse(false))
+        .map(machine -> PrintableText.text(machine.name()))
+        .toList();
   }
 
   public static boolean isDeleted(JsonObject machine) {

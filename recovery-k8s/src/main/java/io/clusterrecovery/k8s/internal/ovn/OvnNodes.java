@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * The nodes of a cluster, by name. A node that the client may not read counts as a living master.
- */
+/** The nodes of a cluster, by name. A node that the client may not read counts as living. */
 record OvnNodes(Map<String, NodeState> nodes) {
   static final String PATH = "/api/v1/nodes";
 
@@ -28,6 +26,10 @@ record OvnNodes(Map<String, NodeState> nodes) {
             .flatMap(reply -> reply)
             .map(reply -> Map.of(name, NodeState.of(reply.body())))
             .orElse(Map.of()));
+  }
+
+  boolean isMaster(String name) {
+    return nodes.containsKey(name) && nodes.get(name).role();
   }
 
   boolean isWorker(String name) {

@@ -46,11 +46,10 @@ record OvnObservation(
   private static OvnObservation read(OvnPlan plan, Release release) {
     OvnPods pods = new OvnPods(plan.api());
     OvnNodes known = OvnNodes.of(plan.api());
+    Predicate<String> inScope =
+        node -> plan.scope().has(node, known, plan.settings().hosts().containsKey(node));
     Predicate<String> wanted =
-        node ->
-            !node.isEmpty()
-                && !plan.lost().contains(node)
-                && plan.scope().has(known.isWorker(node));
+        node -> !node.isEmpty() && !plan.lost().contains(node) && inScope.test(node);
     // A master that the caller reaches may not have reported since the restore.
     Predicate<String> dead =
         node ->
@@ -59,7 +58,7 @@ record OvnObservation(
     Predicate<String> alive = wanted.and(dead.negate());
     List<String> nodes = pods.nodes(OvnFacts.NODE);
     Map<String, RemoteHost> hosts = new LinkedHashMap<>(plan.settings().hosts());
-    hosts.keySet().removeIf(node -> dead.test(node) || !plan.scope().has(known.isWorker(node)));
+    hosts.keySet().removeIf(node -> dead.test(node) || !inScope.test(node));
     return new OvnObservation(
         release,
         sorted(pods.nodes(OvnFacts.of(release).controlPlane()), alive),

@@ -25,14 +25,16 @@ record OvnPods(KubeApi api) {
 
   /** {@return the pods with that label on these nodes} */
   private List<JsonObject> of(String app, Set<String> nodes) {
-    return Pages.all(api, PODS, "labelSelector", "app=" + app).stream()
-        .filter(pod -> nodes.contains(node(pod)))
-        .toList();
+    return all(app).stream().filter(pod -> nodes.contains(node(pod))).toList();
+  }
+
+  private List<JsonObject> all(String app) {
+    return Pages.all(api, PODS, "labelSelector", "app=" + app);
   }
 
   /** {@return the nodes that have pods with that label} */
   List<String> nodes(String app) {
-    return Pages.all(api, PODS, "labelSelector", "app=" + app).stream().map(OvnPods::node).toList();
+    return all(app).stream().map(OvnPods::node).toList();
   }
 
   private static String node(JsonObject pod) {
@@ -40,7 +42,8 @@ record OvnPods(KubeApi api) {
   }
 
   /**
-   * Deletes them, and waits until as many new ones are ready.
+   * Deletes them, and waits until as many new ones are ready. The scheduler may put a new pod of
+   * the control plane on another master.
    *
    * @param mayBeDead whether the wait for a node ends when its kubelet does not report
    * @return the nodes that were given up for that reason
@@ -49,7 +52,11 @@ record OvnPods(KubeApi api) {
       String app, Set<String> nodes, Predicate<String> mayBeDead, Duration limit, RunContext run) {
     List<JsonObject> old =
         new ApiCalls(api, run).read("read the pods " + app, () -> of(app, nodes));
-    Set<String> gone = old.stream().map(pod -> JsonDocument.uid(pod)).collect(Collectors.toSet());
+    Set<String> before =
+        new ApiCalls(api, run)
+            .read("read the pods " + app, () -> all(app)).stream()
+                .map(pod -> JsonDocument.uid(pod))
+                .collect(Collectors.toSet());
     for (JsonObject pod : old) {
       new ApiCalls(api, run).read("delete a pod " + app, () -> delete(pod));
     }
@@ -70,7 +77,8 @@ record OvnPods(KubeApi api) {
                           .filter(mayBeDead.and(node -> OvnNodes.of(api, node).isDead(node)))
                           .collect(Collectors.toSet());
                   long count = old.stream().filter(pod -> !dead.contains(node(pod))).count();
-                  return judge(of(app, nodes), gone, count, dead);
+                  return judge(
+                      app.equals(OvnFacts.NODE) ? of(app, nodes) : all(app), before, count, dead);
                 }));
   }
 
@@ -88,9 +96,9 @@ record OvnPods(KubeApi api) {
   }
 
   private static Poll<Set<String>> judge(
-      List<JsonObject> now, Set<String> gone, long count, Set<String> dead) {
+      List<JsonObject> now, Set<String> before, long count, Set<String> dead) {
     List<JsonObject> fresh =
-        now.stream().filter(pod -> !gone.contains(JsonDocument.uid(pod))).toList();
+        now.stream().filter(pod -> !before.contains(JsonDocument.uid(pod))).toList();
     long ready =
         fresh.stream()
             .filter(

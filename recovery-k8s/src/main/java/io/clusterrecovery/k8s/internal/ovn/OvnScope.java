@@ -6,7 +6,13 @@ public enum OvnScope {
   MASTERS,
   WORKERS;
 
-  boolean has(boolean worker) {
-    return this == ALL || worker == (this == WORKERS);
+  /** A master whose host was not given has joined since the restore, and is in neither part. */
+  boolean has(String node, OvnNodes known, boolean given) {
+    boolean master = given ? !known.isWorker(node) : known.isMaster(node);
+    return switch (this) {
+      case ALL -> true;
+      case MASTERS -> master && given;
+      case WORKERS -> !master;
+    };
   }
 }
