@@ -15,9 +15,13 @@ enum PackedFile {
   TAR("ustar", 257, "tar", Kind.ARCHIVE, ""),
   GZIP("\u001f\u008b", 0, "gzip", Kind.COMPRESSED, CompressorStreamFactory.GZIP),
   ZSTD("(\u00b5/\u00fd", 0, "zstd", Kind.COMPRESSED, CompressorStreamFactory.ZSTANDARD),
+  // pzstd begins with a frame that decoders skip (contrib/pzstd/SkippableFrame.h of zstd).
+  PZSTD("P*M\u0018", 0, "zstd", Kind.COMPRESSED, CompressorStreamFactory.ZSTANDARD),
   BZIP2("BZh", 0, "bzip2", Kind.COMPRESSED, CompressorStreamFactory.BZIP2),
   XZ("\u00fd7zXZ\0", 0, "xz", Kind.COMPRESSED, CompressorStreamFactory.XZ),
   LZ4("\4\"M\u0018", 0, "lz4", Kind.COMPRESSED, CompressorStreamFactory.LZ4_FRAMED),
+  LEGACY_LZ4("\2!L\u0018", 0, "the legacy format of lz4", Kind.CLOSED, "Unpack"),
+  LZMA("]\0\0", 0, "lzma", Kind.CLOSED, "Unpack"),
   SEVEN_ZIP("7z\u00bc\u00af'\u001c", 0, "7z", Kind.CLOSED, "Unpack"),
   OPENSSL("Salted__", 0, "openssl", Kind.CLOSED, "Decrypt"),
   AGE("age-encryption.org/", 0, "age", Kind.CLOSED, "Decrypt"),

@@ -52,6 +52,8 @@ class PackedFileTest {
   @ParameterizedTest
   @CsvSource({
     "377abcaf271c, is packed with 7z, Unpack it first",
+    "02214c18, is packed with the legacy format of lz4, Unpack it first",
+    "5d000080, is packed with lzma, Unpack it first",
     "53616c7465645f5f, is encrypted with openssl, Decrypt it first",
   })
   void inspect_onlyAPersonCanOpenIt_saysWhatToDo(String hex, String found, String next)
@@ -88,6 +90,15 @@ class PackedFileTest {
       assertThat(snapshot.file()).hasBinaryContent(plain);
       assertThat(snapshot).asString().startsWith("snapshot backup/snapshot.db in " + packed + ", ");
     }
+  }
+
+  @Test
+  void inspect_packedByPzstd_isReadAsTheSnapshotInIt() throws Exception {
+    byte[] frame = compressed("zstd", plain);
+    ByteBuffer file = ByteBuffer.allocate(12 + frame.length).order(ByteOrder.LITTLE_ENDIAN);
+    file.putInt(0x184d2a50).putInt(4).putInt(frame.length).put(frame);
+
+    assertThat(Snapshot.inspect(write("s.db.zst", file.array())).file()).hasBinaryContent(plain);
   }
 
   @Test

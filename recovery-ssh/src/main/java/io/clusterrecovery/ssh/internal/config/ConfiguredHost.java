@@ -57,7 +57,7 @@ public final class ConfiguredHost {
   public int port() {
     return config
         .first("port")
-        .map(p -> valid(p, port -> SshName.port(Integer.parseInt(port))))
+        .map(p -> valid(p, port -> SshName.port(Services.port(port))))
         .orElse(Defaults.PORT);
   }
 

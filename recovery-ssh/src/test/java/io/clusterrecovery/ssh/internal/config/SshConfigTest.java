@@ -61,6 +61,13 @@ class SshConfigTest {
   }
 
   @Test
+  void settings_portByTheNameOfItsService_isTaken() throws IOException {
+    assertThat(settings("Host master-0\n  Port ssh\n").address()).isEqualTo("master-0");
+    assertThatThrownBy(() -> settings("Host master-0\n  Port no-such-service\n"))
+        .hasMessageContaining("'no-such-service' is neither a port nor a service");
+  }
+
+  @Test
   void settings_nothingSaid_areThoseOfOpenssh() throws IOException {
     SshSettings host = settings("Host other\n  User x\n");
     assertThat(host.address()).isEqualTo("master-0");
