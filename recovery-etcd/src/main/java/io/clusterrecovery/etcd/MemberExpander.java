@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
@@ -72,6 +73,16 @@ public final class MemberExpander implements RecoveryStep<Membership> {
    */
   public Membership expand() {
     return RunContext.standalone().carryOut(this);
+  }
+
+  /**
+   * Adds the members exactly as that plan says.
+   *
+   * @throws RefusedException with the code {@code PLAN_DRIFTED} and the differences, if the cluster
+   *     no longer matches the plan; or as {@link #expand()}
+   */
+  public Membership expand(Plan accepted) {
+    return RunContext.standalone().carryOut(this, accepted);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.clusterrecovery.k8s;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
@@ -106,6 +107,17 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
    */
   public CsrReport approve() {
     return RunContext.standalone().carryOut(this);
+  }
+
+  /**
+   * Approves the expected requests exactly as that plan says. The plan names nodes, not requests:
+   * it also covers a node's requests that arrive later.
+   *
+   * @throws RecoveryException with the code {@code PLAN_DRIFTED} and the differences, if the
+   *     cluster no longer matches the plan; or as {@link #approve()}
+   */
+  public CsrReport approve(Plan accepted) {
+    return RunContext.standalone().carryOut(this, accepted);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.clusterrecovery.k8s;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonParser;
 import io.clusterrecovery.Change;
@@ -61,6 +62,19 @@ class ServingRequestsTest extends ApproverSetup {
         .containsExactly("approved by somebody else (AutoApproved: by a test)");
     assertThat(api.writes()).isEmpty();
     assertThat(run().plan(approver().build()).satisfied()).isTrue();
+  }
+
+  @Test
+  void approve_planIsOutdated_isRefused() {
+    alive("master-0", clock.now());
+    configured("{}");
+    api.add(RequestFixture.client(NODE).named("client"));
+    CsrApprover approver = approver().build();
+    Plan before = run().plan(approver);
+    api.approveByCluster("client");
+
+    assertThatThrownBy(() -> approver.approve(before)).hasMessageContaining("PLAN_DRIFTED");
+    assertThat(approver.approve(approver.plan()).approved()).isEmpty();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.Code;
@@ -38,6 +39,16 @@ class GrowthGoalTest {
   private Optional<String> version = Optional.empty();
   private OptionalLong quota = OptionalLong.empty();
   private Runnable atStart = () -> {};
+
+  @Test
+  void expand_planIsOutdated_isRefused() {
+    MemberExpander expander = adding().build();
+    Plan before = run().plan(expander);
+    run().carryOut(expander);
+
+    assertThatThrownBy(() -> expander.expand(before)).hasMessageContaining("PLAN_DRIFTED");
+    assertThat(expander.expand(expander.plan()).changed()).isEmpty();
+  }
 
   @Test
   void expand_allIsWell_leavesNoTask() {
