@@ -182,7 +182,7 @@ public record Report(
    */
   public void bundle(Path zip) {
     try {
-      new ReportBundle(this).write(requireNonNull(zip, "zip"));
+      ReportBundle.of(this).write(requireNonNull(zip, "zip"));
     } catch (IOException e) {
       throw new UncheckedIOException("the bundle cannot be written to " + zip, e);
     }

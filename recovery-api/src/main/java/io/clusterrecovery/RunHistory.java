@@ -4,12 +4,17 @@ import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.DecisionLog;
 import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.TaskLog;
+import io.clusterrecovery.internal.report.ReportBundle;
 import io.clusterrecovery.internal.report.ReportCollector;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** What a journal tells about its latest run, across all attempts. Immutable. */
 public final class RunHistory {
@@ -85,6 +90,23 @@ public final class RunHistory {
     collector.earlier(name, attempts, new DecisionLog(journal, "").decisions());
     collector.remains(name, end, remaining());
     return Optional.of(collector.report(name, new RunId(attempts.run()), Outcome.DONE, null, null));
+  }
+
+  /**
+   * Writes a zip archive for people who help, as {@link Report#bundle} does, also of a run that was
+   * killed. It has the accepted plan, and the journal with its stored values masked.
+   *
+   * @param texts further files by their names, such as a report that you have kept
+   * @throws UncheckedIOException if the file cannot be written or already exists
+   */
+  public void bundle(Path zip, Map<String, String> texts) {
+    Map<String, String> all = new TreeMap<>(texts);
+    accepted().ifPresent(plan -> all.put("accepted-plan.txt", plan.details() + "\n"));
+    try {
+      ReportBundle.of(journal.entries(), all).write(zip);
+    } catch (IOException e) {
+      throw new UncheckedIOException("the bundle cannot be written to " + zip, e);
+    }
   }
 
   @Override

@@ -55,7 +55,7 @@ final class DiagnoseCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Optional<Path> file = RemedyArguments.snapshot(snapshot);
-    try (ClusterDescription cluster = site.open(ssh, file)) {
+    try (ClusterDescription cluster = site.open(ssh.reader(), file)) {
       ClusterDiagnoser.Builder diagnoser =
           ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new));
       file.ifPresent(diagnoser::snapshot);

@@ -41,6 +41,8 @@ final class DiffCommand implements Callable<Integer> {
             .addAll("kinds", "kinds", diff.kinds().stream().map(KindChanges::phrase).toList())
             .addAll(
                 "objects", "objects", diff.objects().stream().map(ObjectChange::phrase).toList())
+            .field("kindDetails", diff.kinds())
+            .field("objectDetails", diff.objects())
             .add("unnamed", "not listed", diff.unnamed(), diff.unnamed() + " more objects"));
     return 0;
   }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.clusterrecovery.Printable;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What a command found, for people as lines of 80 columns and for programs as JSON. */
 final class Facts {
@@ -18,7 +20,7 @@ final class Facts {
   private static final int WIDTH = 80;
   private static final String INDENT = " ".repeat(17);
 
-  private final Map<String, Object> values = new LinkedHashMap<>();
+  private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
   private final List<String> lines = new ArrayList<>();
 
   /**
@@ -57,12 +59,23 @@ final class Facts {
     return this;
   }
 
+  /** Adds a fact for programs alone. */
+  Facts field(String key, @Nullable Object value) {
+    values.put(key, value);
+    return this;
+  }
+
+  private void tell(String name, String text, String indent) {
+    lines.add(wrapped("%-16s ".formatted(name), text, indent));
+  }
+
   /**
    * Breaks a text that is too long for a line. A word that is longer than a line stays whole, so
    * that it can be copied.
    */
-  private void tell(String name, String text, String indent) {
-    String line = "%-16s ".formatted(name);
+  static String wrapped(String label, String text, String indent) {
+    List<String> lines = new ArrayList<>();
+    String line = label;
     int empty = line.length();
     for (String word : Printable.line(text).split(" ", -1)) {
       boolean first = line.length() == empty;
@@ -75,6 +88,15 @@ final class Facts {
       line += (first ? "" : " ") + word;
     }
     lines.add(line);
+    return String.join(System.lineSeparator(), lines);
+  }
+
+  static JsonNode parse(String json) {
+    try {
+      return JSON.readTree(json);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("a stored report is damaged: " + e.getOriginalMessage(), e);
+    }
   }
 
   String json() {

@@ -8,10 +8,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
     name = "init",
@@ -20,7 +18,7 @@ import picocli.CommandLine.Spec;
       "Comments say what could not be found. Changes nothing on the master."
     })
 final class InitCommand implements Callable<Integer> {
-  @Spec CommandSpec command = CommandSpec.create();
+  @Mixin Output output = new Output();
   @Mixin SshOptions ssh = new SshOptions();
 
   @Parameters(paramLabel = "HOST", description = "A master, as ssh calls it.")
@@ -38,15 +36,21 @@ final class InitCommand implements Callable<Integer> {
       throw new IllegalArgumentException(file + " exists already; name another file");
     }
     String text = ssh.reader().siteFile(target);
-    if (file == null) {
-      Output.escaping(command.commandLine().getOut()).printf("%s", text);
-    } else {
+    if (file != null) {
       Files.createFile(file, OwnerOnly.file(file));
       Files.writeString(file, text);
-      command
-          .commandLine()
-          .getOut()
-          .println("Written to %s. Read it, and fill in what it lacks.".formatted(file));
+    }
+    if (output.json) {
+      output.print(
+          new Facts().field("file", file == null ? null : file.toString()).field("text", text));
+    } else {
+      output
+          .out()
+          .printf(
+              "%s",
+              file == null
+                  ? text
+                  : "Written to %s. Read it, and fill in what it lacks.%n".formatted(file));
     }
     return 0;
   }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EncryptedBy;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.KubernetesContents;
@@ -27,48 +28,52 @@ final class InspectCommand implements Callable<Integer> {
   public Integer call() {
     Snapshot snapshot = Snapshot.inspect(file);
     snapshot.release();
+
+    output.print(facts(snapshot, file));
+    return 0;
+  }
+
+  static Facts facts(Snapshot snapshot, Path file) {
     SnapshotContents contents = snapshot.contents();
     KubernetesContents kubernetes = contents.kubernetes();
     String packed = snapshot.file().equals(file) ? "" : " (unpacked)";
     boolean checked = snapshot.checksum() == Snapshot.Checksum.MATCHES;
-    output.print(
-        new Facts()
-            .add(
-                "checksum",
-                "state",
-                snapshot.checksum().name(),
-                checked
-                    ? "undamaged: its checksum matches"
-                    : "no damage seen, but no checksum: a restore needs --accept-snapshot-without-checksum")
-            .add("file", "file", file.toString())
-            .add(
-                "bytes",
-                "size",
-                snapshot.size(),
-                String.format(Locale.ROOT, "%,d bytes%s", snapshot.size(), packed))
-            .add(
-                "newestChange",
-                "newest change",
-                kubernetes.newest().map(Object::toString).orElse(""),
-                kubernetes
-                    .newest()
-                    .map(Object::toString)
-                    .orElse("unknown: a restore needs --accept-snapshot-age"))
-            .add(
-                "cluster",
-                "cluster",
-                kubernetes.identity().map(id -> "kube-system has " + id.phrase()))
-            .add("revision", "revision", contents.revision())
-            .add("keys", "keys", contents.keys())
-            .add("etcdVersion", "etcd", contents.clusterVersion())
-            .addAll(
-                "members", "members", snapshot.members().stream().map(EtcdMember::phrase).toList())
-            .addAll(
-                "encryption",
-                "encryption",
-                kubernetes.encryption().stream().map(EncryptedBy::phrase).toList())
-            .addAll("alarms", "alarms", contents.alarms())
-            .add("sha256", "sha256", snapshot.sha256(), snapshot.sha256() + packed));
-    return 0;
+    return new Facts()
+        .add(
+            "checksum",
+            "state",
+            snapshot.checksum().name(),
+            checked
+                ? "undamaged: its checksum matches"
+                : "no damage seen, but no checksum: a restore needs --accept-snapshot-without-checksum")
+        .add("file", "file", file.toString())
+        .add(
+            "bytes",
+            "size",
+            snapshot.size(),
+            String.format(Locale.ROOT, "%,d bytes%s", snapshot.size(), packed))
+        .add(
+            "newestChange",
+            "newest change",
+            kubernetes.newest().map(Object::toString).orElse(""),
+            kubernetes
+                .newest()
+                .map(Object::toString)
+                .orElse("unknown: a restore needs --accept-snapshot-age"))
+        .add(
+            "cluster", "cluster", kubernetes.identity().map(id -> "kube-system has " + id.phrase()))
+        .add("revision", "revision", contents.revision())
+        .add("keys", "keys", contents.keys())
+        .add("etcdVersion", "etcd", contents.clusterVersion())
+        .addAll("members", "members", snapshot.members().stream().map(EtcdMember::phrase).toList())
+        .addAll(
+            "encryption",
+            "encryption",
+            kubernetes.encryption().stream().map(EncryptedBy::phrase).toList())
+        .addAll("alarms", "alarms", contents.alarms())
+        .field("clusterUid", kubernetes.identity().map(ClusterIdentity::uid).orElse(null))
+        .field("memberDetails", snapshot.members())
+        .field("encryptionDetails", kubernetes.encryption())
+        .add("sha256", "sha256", snapshot.sha256(), snapshot.sha256() + packed);
   }
 }

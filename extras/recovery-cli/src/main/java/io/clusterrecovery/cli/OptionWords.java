@@ -2,50 +2,34 @@ package io.clusterrecovery.cli;
 
 import static java.util.Map.entry;
 
+import io.clusterrecovery.internal.shared.Resources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Shows the Java calls in the SDK's advice as the options and site keys that do the same. */
 final class OptionWords {
   private static final int WIDTH = 80;
 
-  private static final List<Map.Entry<String, String>> WORDS =
-      List.of(
-          entry("\\brewind\\(\\)\\s+or\\s+|MemberExpander\\s+or\\s+", ""),
-          entry("\\bcall(?=\\s+from(OwnData|DatabaseCopy)\\()", "use"),
-          entry("\\bfromOwnData\\(\\)", "--own-data"),
-          entry("\\bfromDatabaseCopy\\(\\)", "--database-copy"),
-          entry("\\bfromSnapshot\\(…\\)", "--snapshot"),
-          entry(
-              "\\blost\\(\"([^\"]*)\"\\)",
-              "--former $1, or with --lost $1 if it is a master of the site"),
-          entry("\\blost\\(…\\)", "--lost"),
-          entry("\\bacceptUncheckedHost\\(\"([^\"]*)\"\\)", "--accept-unchecked-host $1"),
-          entry("\\bacceptMemberListOfSnapshot\\(\\)", "--accept-member-list-of-snapshot"),
-          entry("\\bacceptSnapshotWithoutChecksum\\(\\)", "--accept-snapshot-without-checksum"),
-          entry("\\bacceptSnapshotAge\\(…\\)", "--accept-snapshot-age"),
-          entry("\\bacceptNewPeerUrl\\(\\)", "--accept-new-peer-url"),
-          entry("\\bdisarmNoSpaceAlarm\\(\\)", "--disarm-no-space-alarm"),
-          entry("\\blastKnownResourceVersion\\(…\\)", "--last-known-resource-version"),
-          entry("\\btakeOver\\(\"([^\"]*)\"\\)", "--take-over $1"),
-          entry("\\btakeOver\\(…\\)", "--take-over"),
-          entry("\\brequireWitness\\(\\)", "--require-witness"),
-          entry("\\bsurvivor\\(…\\)", "--survivor"),
-          entry("\\bmasters\\(…\\)", "--new"),
-          entry("\\breplacingMachines\\(\\)", "--replace-machines"),
-          entry("\\bstaticResources\\(…\\)", "--static-resources"),
-          entry("\\bidentity\\(…\\)", "IdentityFile in the SSH configuration"),
-          entry("\\btools\\(…\\)", "the site file's key 'etcdutl:'"),
-          entry("\\bsafetySnapshotsIn\\(…\\)", "the site file's key 'backups:'"),
-          entry("\\bSystemdEtcd\\.unit\\(…\\)", "the site file's key 'unit:'"),
-          entry("\\b(etcd\\(…\\)|tls\\(ca,\\s+cert,\\s+key\\))", "the site file's key 'etcd:'"),
-          entry("\\bmember(Host)?\\((\"[^\"]*\",\\s+)?…\\)", "the site file's key 'masters:'"),
-          entry("(?<=\\bwith\\s)rollback\\(\\)", "'recover rollback'"));
+  private static final List<Map.Entry<Pattern, String>> WORDS =
+      Resources.text(OptionWords.class, "option-words.txt")
+          .lines()
+          .filter(line -> !line.isBlank() && !line.startsWith("#"))
+          .map(line -> line.split(" => ?", 2))
+          .map(sides -> entry(pattern(sides[0]), sides[1]))
+          .toList();
 
   private OptionWords() {}
+
+  /** A line may have been broken at any blank. */
+  private static Pattern pattern(String words) {
+    String literal =
+        "\\Q" + words.replace(" ", "\\E\\s+\\Q").replace("%s", "\\E([^\"]*)\\Q") + "\\E";
+    return Pattern.compile(Character.isLetter(words.charAt(0)) ? "\\b" + literal : literal);
+  }
 
   /**
    * {@return the text for a screen} A line that has grown too long passes its end on to the next
@@ -53,8 +37,8 @@ final class OptionWords {
    */
   static String of(String text) {
     String replaced = text;
-    for (Map.Entry<String, String> word : WORDS) {
-      replaced = replaced.replaceAll(word.getKey(), word.getValue());
+    for (Map.Entry<Pattern, String> word : WORDS) {
+      replaced = word.getKey().matcher(replaced).replaceAll(word.getValue());
     }
     Set<String> unchanged = text.lines().collect(Collectors.toSet());
     if (text.lines().count() <= 1) {

@@ -28,8 +28,13 @@ final class PlanCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ClusterDescription cluster = site.open(ssh, options.snapshot())) {
-      return detail.show(run.applyTo(options.of(cluster).build().runbook()).build().plan(), output);
+    try (ClusterDescription cluster = site.open(run.applyTo(ssh.reader()), options.snapshot())) {
+      return detail.show(
+          new Recording(output, false, options.restore.hold)
+              .asking(run.applyTo(options.of(cluster).build().runbook()))
+              .build()
+              .plan(),
+          output);
     }
   }
 }

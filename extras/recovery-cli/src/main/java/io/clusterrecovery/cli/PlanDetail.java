@@ -18,7 +18,7 @@ final class PlanDetail {
   /** Prints a plan that nobody is asked about, and returns the exit status. */
   int show(RunbookPlan plan, Output output) {
     if (output.json) {
-      output.out().println(plan.toJson());
+      output.printJson(plan.toJson());
     } else {
       output.out().println(of(plan));
       Acceptance.tell(plan, output.out());

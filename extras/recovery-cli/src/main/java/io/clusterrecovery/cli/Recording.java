@@ -1,15 +1,15 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Change;
-import io.clusterrecovery.ConsoleProgress;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Outcome;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,10 +21,15 @@ import picocli.CommandLine;
 final class Recording {
   private static final String RELEASE = "release/";
 
+  /** The exit status of a run whose controllers wait, as was asked for. */
+  private static final int HELD = 6;
+
   private final Output output;
   private final boolean interactive;
+  private final boolean holding;
   private boolean reported;
   private boolean released;
+  private boolean held;
 
   /** The two runbooks that a stored run can have. */
   enum Part {
@@ -51,7 +56,13 @@ final class Recording {
     }
   }
 
-  Recording(Output output, boolean interactive) {
+  /**
+   * Creates the recording of one command.
+   *
+   * @param holding whether the run stops before the release of the controllers, if nobody is asked
+   */
+  Recording(Output output, boolean interactive, boolean holding) {
+    this.holding = holding;
     this.output = output;
     this.interactive = interactive;
   }
@@ -72,13 +83,22 @@ final class Recording {
     screen().println(detail.of(plan));
     if (!plan.refusals().isEmpty()) {
       if (output.json) {
-        output.out().println(plan.toJson());
+        output.printJson(plan.toJson());
       }
       Acceptance.tell(plan, screen());
       return Outcome.REFUSED.exitStatus();
     }
     if (!acceptance.of(plan)) {
       screen().println("The plan was not accepted, so this command has changed nothing.");
+      output.printFailure(
+          new Failure(
+              Outcome.REFUSED,
+              List.of(
+                  new Refusal(
+                      Code.NOT_CONFIRMED,
+                      "The plan was not accepted.",
+                      "To carry it out, give --accept %s.".formatted(plan.fingerprint()))),
+              null));
       return Outcome.REFUSED.exitStatus();
     }
     return carryingOut.call();
@@ -86,7 +106,7 @@ final class Recording {
 
   /** Sets who is asked. A plan depends on that, so this comes before the runbook's plan. */
   Runbook.Builder asking(Runbook.Builder book) {
-    return interactive ? book.confirming(this::confirms) : book;
+    return interactive || holding ? book.confirming(this::confirms) : book;
   }
 
   /**
@@ -103,38 +123,37 @@ final class Recording {
   /** Runs a runbook, and keeps its report. */
   Report record(StoredRun run, Part part, Runbook.Builder book, Function<Runbook, Report> action)
       throws IOException {
-    PrintStream stream = output.json ? System.err : System.out;
-    asking(book)
-        .listener(
-            Terminal.isThere() ? ConsoleProgress.terminal(stream) : ConsoleProgress.to(stream));
+    asking(book).listener(output.progress());
     screen().println("Run %s. Its files: %s".formatted(run.name(), run.folder()));
-    Thread interrupted = new Thread(() -> tellInterrupted(run, part));
-    Runtime.getRuntime().addShutdownHook(interrupted);
-    Report report;
-    try {
-      report = action.apply(book.build());
-    } finally {
-      Runtime.getRuntime().removeShutdownHook(interrupted);
-    }
+    Report report =
+        Interruption.telling(() -> tellInterrupted(run, part), () -> action.apply(book.build()));
     run.keep(part, report);
     return report;
   }
 
-  /** Shows a report, and returns the exit status. */
-  int show(Report report) {
-    output.out().println(output.json ? report.toJson() : OptionWords.of(report.toString()));
+  /**
+   * Shows a report, and returns the exit status.
+   *
+   * @param next the command that continues the run; "" if there is none
+   */
+  int show(StoredRun run, Report report, String next) {
     if (output.json) {
+      output.printJson(RunJson.of(report.toJson(), run, report.failure(), next));
       tell(report.remaining());
+    } else {
+      output.out().println(OptionWords.of(report.toString()));
     }
     reported = true;
-    return report.exitStatus();
+    return held ? HELD : report.exitStatus();
   }
 
   /** Shows a report and, after a failure, how to continue. Returns the exit status. */
   int show(StoredRun run, Part part, Report report) {
-    int status = show(report);
-    if (report.failure() != null) {
-      screen().println("To continue: " + part.again(run));
+    String next =
+        report.failure() == null ? "" : part.again(run) + (held ? " --release-controllers" : "");
+    int status = show(run, report, next);
+    if (!next.isEmpty()) {
+      screen().println((held ? "The controllers wait. To continue:\n  " : "To continue: ") + next);
     }
     return status;
   }
@@ -179,10 +198,12 @@ final class Recording {
     if (!change.id().startsWith(RELEASE) || released) {
       return true;
     }
+    held = !interactive;
     released =
-        Terminal.agrees(
-            "The controllers wait. Create again what the restored state lacks.\n"
-                + "Type yes to let the controllers act on the restored state: ");
+        interactive
+            && Terminal.agrees(
+                "The controllers wait. Create again what the restored state lacks.\n"
+                    + "Type yes to let the controllers act on the restored state: ");
     return released;
   }
 
@@ -191,7 +212,11 @@ final class Recording {
     screen.println();
     screen.println("INTERRUPTED. To continue: " + part.again(run));
     screen.flush();
-    tell(RunHistory.read(part.journal(run)).remaining());
+    List<String> tasks = RunHistory.read(part.journal(run)).remaining();
+    tell(tasks);
     screen.flush();
+    if (output.json) {
+      output.printJson(RunJson.interrupted(run, part.again(run), tasks));
+    }
   }
 }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -47,6 +48,8 @@ import picocli.CommandLine.ScopeType;
       ReportCommand.class,
       InspectCommand.class,
       DiffCommand.class,
+      SaveCommand.class,
+      RehearseCommand.class,
       SurvivorsCommand.class,
       InitCommand.class,
       GenerateCompletion.class,
@@ -56,7 +59,7 @@ import picocli.CommandLine.ScopeType;
     footer = {
       "  0 done, 1 diagnose has found something, 2 wrong usage or site file, 3 no",
       "  suitable Java, 4 refused and nothing changed, 5 a step failed or timed out,",
-      "  130 interrupted"
+      "  6 the controllers wait, 130 interrupted"
     })
 public final class Recover {
   private static final int WIDTH = 80;
@@ -70,7 +73,12 @@ public final class Recover {
       System.err.println("recover: tested on Linux only");
     }
     Snapshot.removeAbandonedCopies();
-    System.exit(commandLine(Path.of("")).execute(arguments));
+    CommandLine command = commandLine(Path.of(""));
+    Interruption.install();
+    System.exit(
+        Interruption.telling(
+            () -> Output.printFailure(Failure.INTERRUPTED, wantsJson(List.of(arguments)), command),
+            () -> command.execute(arguments)));
   }
 
   /**
@@ -85,13 +93,14 @@ public final class Recover {
         SiteArgument.class,
         text -> new SiteArgument(text, folder.resolve(OptionValues.path(text))));
     command.registerConverter(Duration.class, OptionValues::duration);
+    command.setCaseInsensitiveEnumValuesAllowed(true);
     command.setUsageHelpWidth(WIDTH);
-    command.setParameterExceptionHandler((e, arguments) -> usage(e));
+    command.setParameterExceptionHandler((e, arguments) -> usage(e, List.of(arguments)));
     command.setExecutionExceptionHandler((e, failed, parsed) -> failed(e, failed));
     return command;
   }
 
-  private static int usage(CommandLine.ParameterException e) {
+  private static int usage(CommandLine.ParameterException e, List<String> arguments) {
     CommandLine command = e.getCommandLine();
     String name = command.getCommandSpec().qualifiedName();
     String message =
@@ -100,49 +109,51 @@ public final class Recover {
                 "Error: Missing required argument (specify one of these)",
                 "Missing one of these options")
             .replace("option option", "option");
-    command.getErr().println("recover: " + Printable.lines(message));
+    command.getErr().println(wrapped("recover: ", message));
+    Output.printFailure(
+        new Failure(Outcome.REFUSED, List.of(), message), wantsJson(arguments), command);
     if (!CommandLine.UnmatchedArgumentException.printSuggestions(e, command.getErr())) {
       command.getErr().println("'%s --help' shows the options.".formatted(name));
     }
     return ExitCode.USAGE;
   }
 
+  private static boolean wantsJson(List<String> arguments) {
+    return arguments.contains("--json") || arguments.contains("--json=true");
+  }
+
   private static int failed(Exception e, CommandLine command) {
+    boolean usage =
+        e instanceof SiteFileException
+            || e instanceof IllegalArgumentException
+            || e instanceof IllegalStateException;
+    Outcome outcome = usage || e instanceof RefusedException ? Outcome.REFUSED : Outcome.FAILED;
+    Failure failure =
+        e instanceof RecoveryException known
+            ? new Failure(outcome, reasons(known), null)
+            : new Failure(outcome, List.of(), OptionWords.of(FailureText.of(e)));
     PrintWriter err = command.getErr();
-    if (e instanceof SiteFileException
-        || e instanceof IllegalArgumentException
-        || e instanceof IllegalStateException) {
-      err.println("recover: " + OptionWords.of(FailureText.of(e)));
-      return ExitCode.USAGE;
+    Optional.ofNullable(failure.error())
+        .ifPresent(error -> err.println(wrapped("recover: ", error)));
+    for (Refusal reason : failure.refusals()) {
+      err.println(wrapped(reason.code() + ": ", reason.found()));
+      err.println(wrapped("Next: ", OptionWords.of(reason.next())));
     }
-    if (e instanceof RefusedException refused) {
-      print(refused.refusals(), Outcome.REFUSED, command);
-      return Outcome.REFUSED.exitStatus();
-    }
-    if (e instanceof RecoveryException recovery) {
-      print(
-          List.of(new Refusal(recovery.code(), recovery.found(), recovery.next())),
-          Outcome.FAILED,
-          command);
-      return Outcome.FAILED.exitStatus();
-    }
-    err.println("recover: " + FailureText.of(e));
-    return Outcome.FAILED.exitStatus();
+    Output.printFailure(
+        failure, command.getParseResult().matchedOptionValue("--json", false), command);
+    return usage ? ExitCode.USAGE : outcome.exitStatus();
   }
 
-  /** With {@code --json}, a program gets the reasons too. */
-  private static void print(List<Refusal> reasons, Outcome outcome, CommandLine command) {
-    for (Refusal reason : reasons) {
-      command.getErr().println(Printable.line(reason.code() + ": " + reason.found()));
-      command.getErr().println(Printable.line("Next: " + OptionWords.of(reason.next())));
-    }
-    if (command.getParseResult().matchedOptionValue("--json", false)) {
-      command.getOut().println(Facts.json(new Failure(outcome, reasons)));
-    }
+  static List<Refusal> reasons(RecoveryException failure) {
+    return failure instanceof RefusedException refused
+        ? refused.refusals()
+        : List.of(new Refusal(failure.code(), failure.found(), failure.next()));
   }
 
-  /** The JSON of a command that ended without a result. */
-  record Failure(Outcome outcome, List<Refusal> refusals) {}
+  /** A person reads lines that fit the terminal; a log keeps one line for each message. */
+  private static String wrapped(String label, String text) {
+    return Terminal.isThere() ? Facts.wrapped(label, text, "  ") : Printable.line(label + text);
+  }
 
   /** The version of the jar. */
   static final class Version implements IVersionProvider {

@@ -40,6 +40,11 @@ abstract class RemedyCommand implements Callable<Integer> {
     return Optional.empty();
   }
 
+  /** {@return whether the run stops before the controllers are released, if nobody can be asked} */
+  boolean holdsControllers() {
+    return false;
+  }
+
   /** Takes these values in place of those of {@code --new}. */
   void correctNewMasters(List<String> masters) {
     if (!masters.isEmpty()) {
@@ -52,15 +57,15 @@ abstract class RemedyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (ClusterDescription cluster = site.open(ssh, snapshot())) {
+    try (ClusterDescription cluster = site.open(run.applyTo(ssh.reader()), snapshot())) {
       Remedy remedy = remedy(cluster);
-      if (planOnly) {
-        return detail.show(run.applyTo(remedy.runbook()).build().plan(), output);
-      }
-      Recording recording = new Recording(output, acceptance.interactive());
+      Recording recording =
+          new Recording(output, !planOnly && acceptance.interactive(), holdsControllers());
       RunbookPlan plan = recording.asking(run.applyTo(remedy.runbook())).build().plan();
-      return recording.decide(
-          plan, detail, acceptance, () -> carryOut(cluster, remedy, recording, plan));
+      return planOnly
+          ? detail.show(plan, output)
+          : recording.decide(
+              plan, detail, acceptance, () -> carryOut(cluster, remedy, recording, plan));
     }
   }
 

@@ -1,11 +1,13 @@
 package io.clusterrecovery.cli;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "report", description = "Show the report of a run. Without a run, list all runs.")
@@ -15,18 +17,41 @@ final class ReportCommand implements Callable<Integer> {
   @Parameters(arity = "0..1", paramLabel = "RUN", description = "Its name or its folder.")
   @Nullable String name;
 
+  @Option(
+      names = "--bundle",
+      paramLabel = "FILE",
+      description =
+          "Write the run's reports and journal to a new zip archive, for people who help. Stored values are masked.")
+  @Nullable Path bundle;
+
   @Override
   public Integer call() throws Exception {
+    if (name == null && bundle != null) {
+      throw new IllegalArgumentException(
+          "--bundle needs the name of a run. 'recover report' lists all");
+    }
     if (name == null) {
       list(StoredRun.all(StoredRun.home()));
       return 0;
     }
-    StoredRunReport report = new StoredRunReport(StoredRun.find(StoredRun.home(), name));
-    return new Recording(output, false)
+    StoredRun run = StoredRun.find(StoredRun.home(), name);
+    if (bundle != null) {
+      run.bundle(bundle);
+      output.print(new Facts().add("file", "written to", bundle.toString()));
+      return 0;
+    }
+    StoredRunReport report = new StoredRunReport(run);
+    return new Recording(output, false, false)
         .orTasks(
             report.remaining(),
             () -> {
-              output.out().println(output.json ? report.json() : report.text());
+              output
+                  .out()
+                  .println(
+                      output.json
+                          ? Facts.json(
+                              Facts.parse(RunJson.of(report.json(), run, null, report.next())))
+                          : OptionWords.of(report.text()));
               return 0;
             });
   }

@@ -56,7 +56,20 @@ final class RestoreOptions {
       description = "Keep no snapshots of the time before and after the restore.")
   boolean withoutSafety;
 
+  @Option(
+      names = "--name-loss",
+      description = "List what the restore loses, however long that takes to read.")
+  boolean namingLoss;
+
+  @Option(
+      names = "--hold-controllers",
+      description =
+          "Without a terminal too, keep the controllers waiting after the restore. The run stops with exit status 6, and 'recover resume RUN --release-controllers' goes on.")
+  boolean hold;
+
   void apply(QuorumRestorerBuilder restorer) {
+    when(namingLoss, restorer::namingLoss);
+    when(hold, restorer::holdControllers);
     restorer.lost(former.toArray(String[]::new));
     Optional.ofNullable(lastKnownVersion).ifPresent(restorer::lastKnownResourceVersion);
     Optional.ofNullable(snapshotAge).ifPresent(restorer::acceptSnapshotAge);

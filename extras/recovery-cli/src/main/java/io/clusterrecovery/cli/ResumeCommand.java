@@ -31,6 +31,7 @@ final class ResumeCommand implements Callable<Integer> {
 
   @Mixin StoredRunOptions stored = new StoredRunOptions();
   @Mixin SshOptions ssh = new SshOptions();
+  @Mixin LimitOptions limits = new LimitOptions();
   @Mixin Acceptance acceptance = new Acceptance();
   @Mixin PlanDetail detail = new PlanDetail();
   @Mixin Output output = new Output();
@@ -43,6 +44,11 @@ final class ResumeCommand implements Callable<Integer> {
       description = "Correct the new masters of the run. Name all of them.")
   List<String> fresh = List.of();
 
+  @Option(
+      names = "--release-controllers",
+      description = "Let the controllers act on the restored state, without a question.")
+  boolean release;
+
   @Override
   public Integer call() throws Exception {
     StoredRun run = stored.run();
@@ -50,7 +56,11 @@ final class ResumeCommand implements Callable<Integer> {
       throw ended(run, "was rolled back");
     }
     boolean withPlan = acceptance.fingerprint != null || !fresh.isEmpty();
-    Recording recording = new Recording(output, acceptance.interactive());
+    Recording recording =
+        new Recording(
+            output,
+            !release && acceptance.interactive(),
+            !release && StoredRemedy.asked(run).holdsControllers());
     if (RunHistory.read(run.journal()).state() == RunHistory.State.FINISHED) {
       if (withPlan) {
         throw ended(run, "has finished");
@@ -61,7 +71,7 @@ final class ResumeCommand implements Callable<Integer> {
   }
 
   private int resume(StoredRun run, Recording recording, boolean withPlan) throws Exception {
-    try (StoredRemedy recovery = StoredRemedy.open(run, ssh, fresh)) {
+    try (StoredRemedy recovery = StoredRemedy.open(run, ssh, limits, fresh)) {
       if (withPlan) {
         return decide(run, recovery, recording);
       }
@@ -75,8 +85,15 @@ final class ResumeCommand implements Callable<Integer> {
         recording.screen().printf("%n%s%n%n", failure.found());
         return decide(run, recovery, recording);
       }
-      int status = recording.show(report);
-      offer(run, plan(recovery, recording), recording);
+      RunbookPlan rest = plan(recovery, recording);
+      int status =
+          recording.show(
+              run,
+              report,
+              rest.refusals().isEmpty()
+                  ? "recover resume %s --accept %s".formatted(run.name(), rest.fingerprint())
+                  : "");
+      offer(run, rest, recording);
       return status;
     }
   }

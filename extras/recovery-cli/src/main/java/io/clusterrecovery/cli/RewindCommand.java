@@ -50,4 +50,9 @@ final class RewindCommand extends RemedyCommand {
   Optional<Path> snapshot() {
     return RemedyArguments.snapshot(file);
   }
+
+  @Override
+  boolean holdsControllers() {
+    return options.hold;
+  }
 }

@@ -32,7 +32,7 @@ final class RollbackCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     StoredRun run = stored.run();
-    Recording recording = new Recording(output, false);
+    Recording recording = new Recording(output, false, false);
     return recording.continuing(run.undoing(), () -> rollBack(run, recording));
   }
 

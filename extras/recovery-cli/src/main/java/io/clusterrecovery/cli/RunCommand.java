@@ -39,6 +39,11 @@ final class RunCommand extends RemedyCommand {
   }
 
   @Override
+  boolean holdsControllers() {
+    return options.restore.hold;
+  }
+
+  @Override
   void correctNewMasters(List<String> masters) {
     options.fresh = masters;
   }

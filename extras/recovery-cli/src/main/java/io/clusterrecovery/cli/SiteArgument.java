@@ -26,8 +26,7 @@ record SiteArgument(String typed, Path path) {
    *
    * @param snapshot names the members if the host cannot
    */
-  ClusterDescription open(SshOptions ssh, Optional<Path> snapshot) {
-    ClusterReader reader = ssh.reader();
+  ClusterDescription open(ClusterReader reader, Optional<Path> snapshot) {
     snapshot.ifPresent(reader::snapshot);
     return isFile() ? reader.read(path) : reader.discover(typed);
   }

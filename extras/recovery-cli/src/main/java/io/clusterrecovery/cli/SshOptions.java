@@ -11,8 +11,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How hosts are reached. Passwords are asked for at the terminal, and never an argument. */
+/** How hosts are reached. A password is never an argument. */
 final class SshOptions {
+  private static final String KEY_PASSWORD = "RECOVER_ETCD_KEY_PASSWORD";
+
   @Option(
       names = "--ssh-config",
       paramLabel = "FILE",
@@ -24,13 +26,23 @@ final class SshOptions {
       description = "Ask for the password that sudo wants on the hosts.")
   boolean askSudo;
 
+  @Option(
+      names = "--ask-key-password",
+      description =
+          "Ask for the password of the key with which clients reach etcd. A script sets "
+              + KEY_PASSWORD
+              + " instead.")
+  boolean askKey;
+
   private @Nullable Secret sudo;
+  private @Nullable Secret key;
 
   /** {@return a reader of descriptions whose hosts are reached in this way} */
   ClusterReader reader() {
     ClusterReader reader = CliPlatforms.reader();
     Optional.ofNullable(config).ifPresent(reader::sshConfig);
     sudo().ifPresent(reader::sudoPassword);
+    keyPassword().ifPresent(reader::etcdKeyPassword);
     return reader;
   }
 
@@ -44,13 +56,29 @@ final class SshOptions {
 
   private Optional<Secret> sudo() {
     if (askSudo && sudo == null) {
-      if (!Terminal.isThere()) {
-        throw new IllegalArgumentException("--ask-sudo-password needs a terminal");
-      }
-      char[] typed = Terminal.secret("Password for sudo on the hosts: ");
-      sudo = Secret.of(String.valueOf(typed));
-      Arrays.fill(typed, ' ');
+      sudo = ask("--ask-sudo-password", "Password for sudo on the hosts: ");
     }
     return Optional.ofNullable(sudo);
+  }
+
+  private Optional<Secret> keyPassword() {
+    Optional<Secret> set =
+        Optional.ofNullable(System.getenv(KEY_PASSWORD))
+            .filter(text -> !text.isEmpty())
+            .map(Secret::of);
+    if (set.isEmpty() && askKey && key == null) {
+      key = ask("--ask-key-password", "Password of etcd's client key: ");
+    }
+    return set.or(() -> Optional.ofNullable(key));
+  }
+
+  private static Secret ask(String option, String question) {
+    if (!Terminal.isThere()) {
+      throw new IllegalArgumentException(option + " needs a terminal");
+    }
+    char[] typed = Terminal.secret(question);
+    Secret secret = Secret.of(String.valueOf(typed));
+    Arrays.fill(typed, ' ');
+    return secret;
   }
 }

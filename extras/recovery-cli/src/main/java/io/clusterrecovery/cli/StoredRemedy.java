@@ -33,8 +33,10 @@ final class StoredRemedy implements AutoCloseable {
    *
    * @param fresh names and addresses that replace those of the run's new masters; or none
    */
-  static StoredRemedy open(StoredRun run, SshOptions ssh, List<String> fresh) throws IOException {
+  static StoredRemedy open(StoredRun run, SshOptions ssh, LimitOptions limits, List<String> fresh)
+      throws IOException {
     RemedyCommand command = asked(run, ssh);
+    command.run.limits.override(limits);
     List<String> corrected = fresh.isEmpty() ? run.correctedNewMasters() : fresh;
     if (!corrected.isEmpty()) {
       command.correctNewMasters(corrected);
@@ -66,7 +68,8 @@ final class StoredRemedy implements AutoCloseable {
 
   private static StoredRemedy open(StoredRun run, RemedyCommand command, SshOptions ssh)
       throws IOException {
-    ClusterDescription cluster = ssh.reader().readCopy(run.site(), run.asked().site());
+    ClusterDescription cluster =
+        command.run.applyTo(ssh.reader()).readCopy(run.site(), run.asked().site());
     try {
       return new StoredRemedy(run, command, cluster, command.remedy(cluster));
     } catch (RuntimeException e) {
@@ -75,17 +78,22 @@ final class StoredRemedy implements AutoCloseable {
     }
   }
 
+  /** {@return the command that began a run} */
+  static RemedyCommand asked(StoredRun run) throws IOException {
+    Asked asked = run.asked();
+    return Recover.commandLine(asked.folder())
+        .parseArgs(asked.arguments().toArray(String[]::new))
+        .subcommand()
+        .commandSpec()
+        .commandLine()
+        .getCommand();
+  }
+
   /** Also adds the run's options for SSH to those of now. */
   private static RemedyCommand asked(StoredRun run, SshOptions ssh) throws IOException {
-    Asked asked = run.asked();
-    RemedyCommand command =
-        Recover.commandLine(asked.folder())
-            .parseArgs(asked.arguments().toArray(String[]::new))
-            .subcommand()
-            .commandSpec()
-            .commandLine()
-            .getCommand();
+    RemedyCommand command = asked(run);
     ssh.askSudo |= command.ssh.askSudo;
+    ssh.askKey |= command.ssh.askKey;
     ssh.config = ssh.config == null ? command.ssh.config : ssh.config;
     command.resumeAs(run);
     return command;

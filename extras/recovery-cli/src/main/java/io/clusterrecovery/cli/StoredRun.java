@@ -16,7 +16,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -182,6 +184,20 @@ record StoredRun(Path folder) {
     write(name + ".txt", report + System.lineSeparator());
     write(name + ".json", report.toJson());
     write(name + ".html", report.toHtml());
+  }
+
+  /** Writes the reports and the journal to a new archive. */
+  void bundle(Path zip) throws IOException {
+    if (Files.exists(zip)) {
+      throw new IllegalArgumentException(zip + " exists already; name another file");
+    }
+    Map<String, String> texts = new HashMap<>();
+    for (Recording.Part part : Recording.Part.values()) {
+      for (String suffix : List.of("txt", "json", "html")) {
+        report(part, suffix).ifPresent(text -> texts.put(part.files + "." + suffix, text));
+      }
+    }
+    RunHistory.read(journal()).bundle(zip, texts);
   }
 
   private void write(String name, String text) throws IOException {

@@ -56,7 +56,7 @@ record StoredRunReport(StoredRun run) {
         run.report(last, "html").isPresent()
             ? "\nAs a page: " + run.folder().resolve(last.files + ".html")
             : "";
-    String again = is(last, State.STOPPED) ? "\nTo continue: " + last.again(run) : "";
+    String again = next().isEmpty() ? "" : "\nTo continue: " + next();
     return RemainingTasks.after(
             before + RemainingTasks.without(report) + page, RemainingTasks.in(report))
         + again;
@@ -80,6 +80,11 @@ record StoredRunReport(StoredRun run) {
     whole.set("rollback", rollback);
     whole.set("remaining", JSON.valueToTree(remaining()));
     return whole.toPrettyString();
+  }
+
+  /** {@return the command that continues the run or its rollback; "" if neither has stopped} */
+  String next() {
+    return is(last(), State.STOPPED) ? last().again(run) : "";
   }
 
   private Part last() {

@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.SurvivorChoice;
 import io.clusterrecovery.etcd.SurvivorOption;
 import io.clusterrecovery.site.PlatformType;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,29 @@ final class SurvivorsCommand implements Callable<Integer> {
         .add("recommended", "recommended", advice.recommended())
         .addAll("reasons", "reasons", advice.reasons())
         .addAll(
-            "options", "choices", advice.options().stream().map(SurvivorOption::phrase).toList());
+            "options", "choices", advice.options().stream().map(SurvivorOption::phrase).toList())
+        .field("optionDetails", advice.options().stream().map(Choice::new).toList());
+  }
+
+  /** An option in the output of {@code --json}. */
+  record Choice(
+      String name,
+      String what,
+      long commitIndex,
+      long revision,
+      @Nullable String newest,
+      long revisionsLost,
+      @Nullable Long secondsLost) {
+    Choice(SurvivorOption option) {
+      this(
+          option.name(),
+          option.what(),
+          option.commitIndex(),
+          option.revision(),
+          option.newest().map(Object::toString).orElse(null),
+          option.revisionsLost(),
+          option.timeLost().map(Duration::toSeconds).orElse(null));
+    }
   }
 
   private SurvivorChoice choice(Map<String, RemoteHost> hosts) {

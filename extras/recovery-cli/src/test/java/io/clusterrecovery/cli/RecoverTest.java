@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** The commands that need no cluster, as they are typed. */
@@ -43,6 +48,55 @@ class RecoverTest {
     JsonNode json = new ObjectMapper().readTree(out.toString());
     assertThat(json.path("checksum").asText()).isEqualTo("MATCHES");
     assertThat(json.path("revision").asLong()).isEqualTo(4);
+    assertThat(json.at("/members/0").asText()).contains("voter default");
+    assertThat(json.at("/memberDetails/0/name").asText()).isEqualTo("default");
+    assertThat(json.at("/memberDetails/0/peerUrls/0").asText()).startsWith("http");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--force, Unknown option: '--force'",
+    "--lost=c, Choose one with --survivor",
+    "--limit=patience=1h, 'expected one of [RESTORE, SYNC'",
+    "--limit=sync=0s, limit must be",
+  })
+  void plan_wrongUseWithJson_printsTheErrorAsJson(String option, String error) throws Exception {
+    assertThat(recover(of(option, "--json"))).isEqualTo(2);
+
+    assertThat(new ObjectMapper().readTree(out.toString()).path("error").asText()).contains(error);
+  }
+
+  @Test
+  @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void main_interruptedWithJson_printsThatAsJson() throws Exception {
+    Path pipe = folder.resolve("pipe.yaml");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Recover.class.getName(),
+                "diagnose",
+                pipe.toString(),
+                "--json")
+            .redirectOutput(folder.resolve("out").toFile())
+            .start();
+
+    // The pipe opens when the command reads it, and keeps the command waiting.
+    try (OutputStream site = Files.newOutputStream(pipe)) {
+      site.write('#');
+      process.destroy();
+      assertThat(process.waitFor()).isEqualTo(143);
+    }
+
+    assertThat(
+            new ObjectMapper()
+                .readTree(folder.resolve("out").toFile())
+                .at("/refusals/0/code")
+                .asText())
+        .isEqualTo("INTERRUPTED");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +99,26 @@ class StoredRunCommandsTest {
 
     assertThat(recover("resume", run.toString())).isEqualTo(5);
     assertThat(screen.toString().strip()).contains("HOST_").endsWith(SECTION + WIPE);
+  }
+
+  @Test
+  void report_runWasKilled_canStillBeBundled() throws Exception {
+    StoredRun run = stored("10.0.0.4");
+    run.keep(Part.RECOVERY, recovery(run, StoredRunCommandsTest::fail).run());
+    assertThat(recover("report", run.toString(), "--json")).isZero();
+    assertThat(new ObjectMapper().readTree(screen.toString()).path("continueWith").asText())
+        .isEqualTo("recover resume " + run.name());
+    assertThatThrownBy(recovery(run, StoredRunCommandsTest::die)::resume).hasMessage("killed");
+
+    assertThat(recover("report", run.toString(), "--bundle=help.zip")).isZero();
+
+    try (ZipFile zip = new ZipFile(folder.resolve("help.zip").toFile())) {
+      assertThat(zip.stream().map(ZipEntry::getName)).contains("report.html", "journal.txt");
+      assertThat(zip.getInputStream(zip.getEntry("journal.txt")))
+          .asString(UTF_8)
+          .contains("RESUMED");
+    }
+    assertThat(recover("report", run.toString(), "--bundle=help.zip")).isEqualTo(2);
   }
 
   @Test

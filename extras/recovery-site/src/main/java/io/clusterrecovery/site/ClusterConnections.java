@@ -3,12 +3,6 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.aws.AwsClients;
-import io.clusterrecovery.aws.DnsUpdater;
-import io.clusterrecovery.aws.Ec2Witness;
-import io.clusterrecovery.aws.LoadBalancerUpdater;
-import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
-import io.clusterrecovery.aws.LoadBalancerWitness;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.k8s.ApiTunnel;
@@ -35,6 +29,7 @@ final class ClusterConnections implements AutoCloseable {
 
   private final SiteDocument site;
   private final HostAccess access;
+  private final CallerSettings caller;
   private final Map<String, RemoteHost> hosts = new ConcurrentHashMap<>();
   private final Map<String, RemoteHost> briefHosts = new ConcurrentHashMap<>();
   private final Map<RemoteHost, EtcdSetup> setups = new ConcurrentHashMap<>();
@@ -45,11 +40,17 @@ final class ClusterConnections implements AutoCloseable {
    *
    * @param open hosts that are connected already, by what SSH calls them
    */
-  ClusterConnections(SiteDocument site, HostAccess access, Map<String, RemoteHost> open) {
+  ClusterConnections(
+      SiteDocument site, HostAccess access, CallerSettings caller, Map<String, RemoteHost> open) {
+    this.caller = caller;
     this.site = site;
     this.access = access.with(site.top().section("ssh"));
     hosts.putAll(open);
     open.forEach(this::closeLater);
+  }
+
+  WaitLimits limits() {
+    return caller.limits();
   }
 
   HostAccess access() {
@@ -139,6 +140,7 @@ final class ClusterConnections implements AutoCloseable {
         EtcdCluster.at(URI.create((files.isPresent() ? "https://" : "http://") + authority))
             .through(host);
     files.ifPresent(tls -> etcd.tlsFrom(host, tls.get(0), tls.get(1), tls.get(2)));
+    files.flatMap(tls -> caller.keyPassword()).ifPresent(etcd::keyPassword);
     return etcd;
   }
 
@@ -201,36 +203,12 @@ final class ClusterConnections implements AutoCloseable {
    * @param balancing whether the masters that change have API servers
    */
   void addCloud(RecoverySiteBuilder recovery, Supplier<String[]> names, boolean balancing) {
-    SiteSection settings = site.top().section("aws");
-    if (settings.keys().isEmpty()) {
+    if (site.top().section("aws").keys().isEmpty()) {
       return;
     }
-    AwsClients.Builder clients = AwsClients.fromEnvironment();
-    settings.optional("profile").ifPresent(clients::profile);
-    settings.optional("region").ifPresent(clients::region);
-    settings.url("endpoint").ifPresent(clients::endpoint);
-    AwsClients aws = clients.build();
-    closing.add(aws::close);
-    settings
-        .optional("zone")
-        .ifPresent(
-            zone -> recovery.dns(DnsUpdater.on(aws.route53()).zone(zone).asPort(), names.get()));
-    List<String> groups = settings.texts("targetGroups");
-    if (balancing && !groups.isEmpty()) {
-      LoadBalancerUpdaterBuilder balancer = LoadBalancerUpdater.on(aws.loadBalancing());
-      LoadBalancerWitness witness = LoadBalancerWitness.of(aws.loadBalancing());
-      // Only groups of instances need EC2's client, which is large and optional.
-      if (getClass().getResource("/software/amazon/awssdk/services/ec2/Ec2Client.class") != null) {
-        Ec2Witness ec2 = Ec2Witness.from(aws);
-        balancer.instancesFrom(ec2);
-        witness = witness.instancesFrom(ec2);
-      }
-      for (String arn : groups) {
-        balancer.targetGroup(arn);
-        witness = witness.targetGroup(arn);
-      }
-      recovery.balancer(balancer.asPort()).witness(witness);
-    }
+    SiteCloud cloud = new SiteCloud(site, caller);
+    closing.add(cloud::close);
+    cloud.addTo(recovery, names, balancing);
   }
 
   /** Tunnels are closed before their hosts. */

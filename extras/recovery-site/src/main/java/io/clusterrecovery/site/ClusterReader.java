@@ -6,14 +6,17 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,10 @@ public final class ClusterReader {
   private @Nullable Secret sudo;
   private @Nullable Path snapshot;
   private Function<String, @Nullable RemoteHost> hosts = target -> null;
+
+  private @Nullable Secret keyPassword;
+  private Consumer<DnsUpdaterBuilder> dns = updater -> {};
+  private WaitLimits limits = WaitLimits.DEFAULTS;
 
   ClusterReader() {}
 
@@ -36,6 +43,24 @@ public final class ClusterReader {
   /** Sets the password that sudo wants on the hosts. */
   public ClusterReader sudoPassword(Secret password) {
     sudo = SetOnce.value("sudoPassword", sudo, password);
+    return this;
+  }
+
+  /** Sets the password of the key with which clients reach etcd, if that key is encrypted. */
+  public ClusterReader etcdKeyPassword(Secret password) {
+    keyPassword = SetOnce.value("etcdKeyPassword", keyPassword, password);
+    return this;
+  }
+
+  /** Adds settings for the site's zone, such as {@link DnsUpdaterBuilder#acceptAlias}. */
+  public ClusterReader dns(Consumer<DnsUpdaterBuilder> settings) {
+    dns = dns.andThen(settings);
+    return this;
+  }
+
+  /** Sets the limit of a wait in this cluster's remedies, more than zero. */
+  public ClusterReader limit(WaitLimit wait, Duration limit) {
+    limits = limits.with(wait, limit);
     return this;
   }
 
@@ -186,9 +211,13 @@ public final class ClusterReader {
         Optional.ofNullable(config), Optional.ofNullable(sudo), Optional.empty(), hosts);
   }
 
-  private static ClusterDescription described(
+  private ClusterDescription described(
       SiteDocument site, String source, HostAccess access, Map<String, RemoteHost> open) {
-    return new ClusterDescription(site, source, new ClusterConnections(site, access, open));
+    return new ClusterDescription(
+        site,
+        source,
+        new ClusterConnections(
+            site, access, new CallerSettings(Optional.ofNullable(keyPassword), dns, limits), open));
   }
 
   @Override

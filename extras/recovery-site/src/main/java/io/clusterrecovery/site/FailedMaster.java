@@ -108,7 +108,8 @@ public final class FailedMaster {
             List.of(failed),
             Map.of(),
             Stream.ofNullable(replacement).toList(),
-            replacement == null)
+            replacement == null,
+            WaitLimits.DEFAULTS)
         .runbook(name, failedAt);
   }
 

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /** New masters from OpenShift's Machine API, in the place of lost ones. */
-record LostMachines(ApiClient client, List<Master> lost, List<Master> survivors) {
+record LostMachines(
+    ApiClient client, List<Master> lost, List<Master> survivors, WaitLimits limits) {
 
   /**
    * {@return a step that replaces them, and gives the new masters} Only its node tells which of a
@@ -24,7 +25,12 @@ record LostMachines(ApiClient client, List<Master> lost, List<Master> survivors)
   RecoveryStep<List<Master>> replaced(
       Instant since, Function<List<Master>, RecoveryStep<?>> approval) {
     MachineReplacer replacer =
-        MachineReplacer.on(client).lost(lost).survivors(survivors).restoredAt(since).build();
+        limits
+            .set(WaitLimit.MACHINES, MachineReplacer.on(client), MachineReplacer.Builder::limit)
+            .lost(lost)
+            .survivors(survivors)
+            .restoredAt(since)
+            .build();
     return new RecoveryStep<>() {
       @Override
       public String operation() {
@@ -47,6 +53,9 @@ record LostMachines(ApiClient client, List<Master> lost, List<Master> survivors)
   }
 
   private Machines.Builder machines(Instant since, int count) {
-    return Machines.on(client).createdAfter(since).count(count);
+    return limits
+        .set(WaitLimit.MACHINES, Machines.on(client), Machines.Builder::limit)
+        .createdAfter(since)
+        .count(count);
   }
 }

@@ -145,7 +145,8 @@ public final class OpenShift4Platform implements SitePlatform {
   }
 
   private static OpenShiftRollouts rollouts(RecoverySite site, Instant restoredAt) {
-    return new OpenShiftRollouts(site.kubernetes(), site.etcd(), "recovery-" + restoredAt);
+    return new OpenShiftRollouts(
+        site.kubernetes(), site.etcd(), "recovery-" + restoredAt, site.limits());
   }
 
   @Override

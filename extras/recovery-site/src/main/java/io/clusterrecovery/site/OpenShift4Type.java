@@ -142,7 +142,8 @@ final class OpenShift4Type implements PlatformType, OperatedPlatform {
             SiteAssembly.masters(request.gone()),
             resets,
             request.fresh(),
-            request.byMachines())
+            request.byMachines(),
+            cluster.connections().limits())
         ::runbook;
   }
 

@@ -23,7 +23,7 @@ import java.util.List;
  *
  * @param reason for forced rollouts; the same again forces nothing
  */
-record OpenShiftRollouts(ApiClient client, EtcdCluster etcd, String reason) {
+record OpenShiftRollouts(ApiClient client, EtcdCluster etcd, String reason, WaitLimits limits) {
   /** Since 4.18, rollouts are forced only if nothing moves. */
   static final int BY_THEMSELVES = 18;
 
@@ -50,11 +50,23 @@ record OpenShiftRollouts(ApiClient client, EtcdCluster etcd, String reason) {
 
   private RecoveryStep<List<MemberList.Entry>> wait(List<Master> masters) {
     return new PatientStep<>(
-        OperatorGrowth.on(client, EtcdStore.of(etcd)).masters(masters).build());
+        limits
+            .set(
+                WaitLimit.OPERATORS,
+                OperatorGrowth.on(client, EtcdStore.of(etcd)),
+                OperatorGrowth.Builder::limit)
+            .masters(masters)
+            .build());
+  }
+
+  private OperatorRedeployer.Builder redeployer() {
+    return limits
+        .set(WaitLimit.OPERATORS, OperatorRedeployer.on(client), OperatorRedeployer.Builder::limit)
+        .reason(reason);
   }
 
   private OperatorRedeployer etcdRedeployer() {
-    return OperatorRedeployer.on(client).reason(reason).only(ETCD).build();
+    return redeployer().only(ETCD).build();
   }
 
   /** {@return a step after which the rest of the control plane knows etcd's members} */
@@ -63,17 +75,19 @@ record OpenShiftRollouts(ApiClient client, EtcdCluster etcd, String reason) {
         ByRelease.on(
             client,
             BY_THEMSELVES,
-            OperatorRedeployer.on(client)
-                .reason(reason)
+            redeployer()
                 .only(API_SERVER, CONTROLLER_MANAGER, SCHEDULER)
                 .build()
                 .map(Object::toString),
-            OperatorRedeployer.on(client)
-                .reason(reason)
+            redeployer()
                 .build()
                 .ifStalled(
                     new PatientStep<>(
-                        StableCluster.on(client)
+                        limits
+                            .set(
+                                WaitLimit.OPERATORS,
+                                StableCluster.on(client),
+                                StableCluster.Builder::limit)
                             .only(ETCD, API_SERVER, CONTROLLER_MANAGER, SCHEDULER)
                             .build()))
                 .map(Object::toString)));

@@ -34,7 +34,8 @@ record OperatorChange(
     List<Master> failed,
     Map<Master, RecoveryStep<?>> resets,
     List<Master> fresh,
-    boolean byMachines) {
+    boolean byMachines,
+    WaitLimits limits) {
   private static final String REMOVE = "remove the failed member";
 
   private static final String AWAIT = "wait for the node";
@@ -148,24 +149,32 @@ record OperatorChange(
   }
 
   private RecoveryStep<List<Master>> machines(Instant at) {
-    return new LostMachines(client, failed, staying()).replaced(at, made -> approver(made, at));
+    return new LostMachines(client, failed, staying(), limits)
+        .replaced(at, made -> approver(made, at));
   }
 
   private CsrApprover approver(List<Master> masters, Instant at) {
-    CsrApprover.Builder approver = CsrApprover.on(client).createdAfter(at);
+    CsrApprover.Builder approver =
+        limits
+            .set(WaitLimit.CERTIFICATES, CsrApprover.on(client), CsrApprover.Builder::clientLimit)
+            .createdAfter(at);
     masters.forEach(
         m -> approver.expectNode(m.name(), m.address(), m.addresses().toArray(String[]::new)));
     return approver.build();
   }
 
   private ControlPlane nodes(List<Master> masters, Instant at) {
-    return ControlPlane.on(client).nodes(names(masters)).heartbeatAfter(at).build();
+    return limits
+        .set(WaitLimit.NODES, ControlPlane.on(client), ControlPlane.Builder::limit)
+        .nodes(names(masters))
+        .heartbeatAfter(at)
+        .build();
   }
 
   private RecoveryStep<Boolean> growth(List<Master> joining, Instant at) {
     String reason =
         "replaced-" + String.join("-", names(failed.isEmpty() ? working : failed)) + "-" + at;
-    return new OpenShiftRollouts(client, etcd, reason)
+    return new OpenShiftRollouts(client, etcd, reason, limits)
         .growthByItself(Stream.concat(staying().stream(), joining.stream()).toList())
         .map(members -> true);
   }

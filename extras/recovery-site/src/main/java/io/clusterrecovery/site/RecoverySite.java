@@ -102,7 +102,12 @@ public final class RecoverySite implements AutoCloseable {
    */
   public MemberExpander.Builder expander(List<Master> masters) {
     MemberExpander.Builder expander =
-        MemberExpander.on(settings.etcd()).probeFrom(host(settings.survivor()));
+        limits()
+            .set(
+                WaitLimit.SYNC,
+                MemberExpander.on(settings.etcd()),
+                MemberExpander.Builder::syncLimit)
+            .probeFrom(host(settings.survivor()));
     for (Master master : masters) {
       String member = settings.memberName(master);
       expander.add(member, settings.peerUrl(master), host(master));
@@ -126,6 +131,10 @@ public final class RecoverySite implements AutoCloseable {
           .debug("there is no host for the lost " + master, e);
       return Optional.empty();
     }
+  }
+
+  WaitLimits limits() {
+    return settings.limits();
   }
 
   SiteRecovery parts() {

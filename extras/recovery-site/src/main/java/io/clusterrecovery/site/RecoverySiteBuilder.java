@@ -18,6 +18,7 @@ import io.clusterrecovery.k8s.Requester;
 import io.kubernetes.client.openapi.ApiClient;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +56,7 @@ public final class RecoverySiteBuilder {
   private boolean keysOnHosts;
   private boolean replacingMachines;
   private SiteLayout layout = SiteLayout.USUAL;
+  private WaitLimits limits = WaitLimits.DEFAULTS;
 
   RecoverySiteBuilder(SitePlatform platform) {
     this.platform = platform;
@@ -226,6 +228,16 @@ public final class RecoverySiteBuilder {
     return this;
   }
 
+  /** Sets the limit of a wait, more than zero. */
+  public RecoverySiteBuilder limit(WaitLimit wait, Duration limit) {
+    return limits(limits.with(wait, limit));
+  }
+
+  RecoverySiteBuilder limits(WaitLimits limits) {
+    this.limits = limits;
+    return this;
+  }
+
   /** Sets in which order new masters take part; by default the platform's. */
   public RecoverySiteBuilder order(RecoveryOrder order) {
     this.order = SetOnce.value("order", this.order, order);
@@ -289,7 +301,8 @@ public final class RecoverySiteBuilder {
             witnesses,
             witnessRequired,
             restore(),
-            layout));
+            layout,
+            limits));
   }
 
   private NewMasters ofMachines() {
@@ -303,7 +316,8 @@ public final class RecoverySiteBuilder {
             Stream.concat(
                     Stream.of(SetOnce.required("survivor", survivor)),
                     Stream.ofNullable(remaining).flatMap(List::stream))
-                .toList()));
+                .toList(),
+            limits));
   }
 
   private Consumer<QuorumRestorerBuilder> restore() {

@@ -51,6 +51,7 @@ record SiteAssembly(
     RecoverySiteBuilder site =
         RecoverySite.on(platform)
             .layout(layout)
+            .limits(connections.limits())
             .survivor(survivor.master())
             .hosts(this::host)
             .etcd(connections.etcd(survivor.master()).build());

@@ -29,12 +29,22 @@ record SiteDocument(
       List.of("platform", "masters", "ssh", "etcd", "kubernetes", "aws", "backups");
 
   static final List<String> MASTER =
-      List.of("address", "alsoAt", "member", "roles", "ssh", "peerUrl", "dns");
+      List.of("address", "alsoAt", "member", "roles", "ssh", "peerUrl", "dns", "instance");
   static final List<String> SSH = List.of("user", "port", "identity", "knownHosts", "config");
   static final List<String> ETCD = List.of("port", "tls", "ca", "certificate", "key");
   static final List<String> KUBERNETES =
       List.of("port", "kubeconfig", "context", "kubeconfigOnMaster");
-  static final List<String> AWS = List.of("profile", "region", "endpoint", "zone", "targetGroups");
+  static final List<String> AWS =
+      List.of(
+          "profile",
+          "region",
+          "endpoint",
+          "zone",
+          "publicZone",
+          "targetGroups",
+          "targetPort",
+          "targetZone",
+          "ec2Witness");
 
   /** What a person has to say anew for each run, with the option that says so. */
   private static final List<String> PER_RUN =
@@ -87,7 +97,10 @@ record SiteDocument(
     top.section("ssh").only(SSH);
     top.section("etcd").only(ETCD);
     top.section("kubernetes").only(KUBERNETES);
-    top.section("aws").only(AWS);
+    SiteSection aws = top.section("aws").only(AWS);
+    aws.flag("publicZone");
+    aws.flag("ec2Witness");
+    aws.port("targetPort", 0);
     top.path("backups");
     SiteDocument document =
         new SiteDocument(
@@ -160,15 +173,7 @@ record SiteDocument(
 
   /** {@return whether etcd uses TLS, if the file says so} */
   Optional<Boolean> tls() {
-    SiteSection etcd = top.section("etcd");
-    return etcd.optional("tls")
-        .map(
-            text -> {
-              if (!text.matches("(?i)true|yes|on|false|no|off")) {
-                throw etcd.wrong("tls", "'%s' is neither true nor false".formatted(text));
-              }
-              return text.matches("(?i)true|yes|on");
-            });
+    return top.section("etcd").flag("tls");
   }
 
   SiteSection platformSettings() {

@@ -187,7 +187,12 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   QuorumRestorer restorer() {
     Master survivor = settings.survivor();
     QuorumRestorerBuilder restorer =
-        QuorumRestorer.on(site.host(survivor))
+        settings
+            .limits()
+            .set(
+                WaitLimit.RESTORE,
+                QuorumRestorer.on(site.host(survivor)),
+                QuorumRestorerBuilder::healthyLimit)
             .etcd(settings.etcd())
             .member(settings.memberName(survivor), settings.peerUrl(survivor))
             .method(settings.platform().restoreMethod(site));
@@ -242,12 +247,23 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   private ControlPlane api(Instant restoredAt) {
-    return ControlPlane.on(settings.kubernetes()).controllersAfter(restoredAt).build();
+    return controlPlane().controllersAfter(restoredAt).build();
+  }
+
+  private ControlPlane.Builder controlPlane() {
+    return settings
+        .limits()
+        .set(WaitLimit.NODES, ControlPlane.on(settings.kubernetes()), ControlPlane.Builder::limit);
   }
 
   private CsrApprover approver(List<Master> masters, Instant restoredAt) {
     CsrApprover.Builder approver =
-        CsrApprover.on(settings.kubernetes())
+        settings
+            .limits()
+            .set(
+                WaitLimit.CERTIFICATES,
+                CsrApprover.on(settings.kubernetes()),
+                CsrApprover.Builder::clientLimit)
             .createdAfter(restoredAt)
             .lost(lostNames().toArray(String[]::new));
     settings.requester().ifPresent(approver::requester);
@@ -295,7 +311,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   private ControlPlane nodes(List<Master> masters, Instant restoredAt) {
-    return ControlPlane.on(settings.kubernetes())
+    return controlPlane()
         .node(settings.survivor().name())
         .nodes(layout().rejoining().stream().map(Master::name).toList())
         .nodes(masters.stream().map(Master::name).toList())

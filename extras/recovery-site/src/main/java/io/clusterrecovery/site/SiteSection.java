@@ -176,6 +176,18 @@ public final class SiteSection {
         .orElse(otherwise);
   }
 
+  /** {@return the yes or no of a key, if it is there} */
+  Optional<Boolean> flag(String key) {
+    return optional(key)
+        .map(
+            text -> {
+              if (!text.matches("(?i)true|yes|on|false|no|off")) {
+                throw wrong(key, "'%s' is neither true nor false".formatted(text));
+              }
+              return text.matches("(?i)true|yes|on");
+            });
+  }
+
   /** {@return the map of a key; an empty one if it is not there} */
   public SiteSection section(String key) {
     NodeTuple entry = entries.get(key);

@@ -52,7 +52,8 @@ record SiteSettings(
     List<Witness> witnesses,
     boolean witnessRequired,
     Consumer<QuorumRestorerBuilder> restoring,
-    SiteLayout layout) {
+    SiteLayout layout,
+    WaitLimits limits) {
 
   SiteSettings {
     witnesses = List.copyOf(witnesses);

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -26,10 +27,17 @@ import java.util.zip.ZipOutputStream;
 public final class ReportBundle {
   private static final String MASKED = "***, %s characters";
 
-  private final Report report;
+  private final Map<String, String> parts;
 
-  public ReportBundle(Report report) {
-    this.report = report;
+  private ReportBundle(Map<String, String> parts) {
+    this.parts = parts;
+  }
+
+  /** {@return the bundle of a journal's lines, and of further texts by their file names} */
+  public static ReportBundle of(List<JournalEntry> journal, Map<String, String> texts) {
+    Map<String, String> parts = new LinkedHashMap<>(texts);
+    parts.put("journal.txt", masked(journal));
+    return new ReportBundle(parts);
   }
 
   public void write(Path file) throws IOException {
@@ -49,7 +57,7 @@ public final class ReportBundle {
 
   private void writeTo(Path file) throws IOException {
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file), UTF_8)) {
-      for (Map.Entry<String, String> part : parts().entrySet()) {
+      for (Map.Entry<String, String> part : parts.entrySet()) {
         zip.putNextEntry(new ZipEntry(part.getKey()));
         zip.write(part.getValue().getBytes(UTF_8));
         zip.closeEntry();
@@ -57,7 +65,7 @@ public final class ReportBundle {
     }
   }
 
-  private Map<String, String> parts() throws IOException {
+  public static ReportBundle of(Report report) throws IOException {
     Map<String, String> parts = new LinkedHashMap<>();
     parts.put("report.txt", report + "\n");
     parts.put("report.html", report.toHtml());
@@ -74,13 +82,14 @@ public final class ReportBundle {
     }
     Path journal = report.journal();
     if (journal != null && Files.exists(journal)) {
-      parts.put("journal.txt", masked(JournalLines.of(InputLimit.RUN_RECORD.read(journal))));
+      parts.put(
+          "journal.txt", masked(JournalLines.of(InputLimit.RUN_RECORD.read(journal)).entries()));
     }
-    return parts;
+    return new ReportBundle(parts);
   }
 
-  private static String masked(JournalLines journal) {
-    return journal.entries().stream()
+  private static String masked(List<JournalEntry> journal) {
+    return journal.stream()
         .map(e -> "%s %-8s %s: %s\n".formatted(e.at(), e.kind(), e.key(), detail(e)))
         .collect(Collectors.joining());
   }

@@ -78,7 +78,7 @@ class SiteFileTest {
         "platform: kubeadm\\nlost: [a] | line 2: 'lost' cannot be in a site file",
         "platform: kubeadm | line 1: 'masters' needs each master with its address.",
         "masters: {a: 10.0.0.1} | line 1: 'platform' is missing at the top level.",
-        "platform: kubeadm\\nmasters:\\n  a:\\n    adress: 10.0.0.1 | line 4: 'adress' is unknown in 'a'. Valid here: address, alsoAt, dns, member, peerUrl, roles, ssh.",
+        "platform: kubeadm\\nmasters:\\n  a:\\n    adress: 10.0.0.1 | line 4: 'adress' is unknown in 'a'. Valid here: address, alsoAt, dns, instance, member, peerUrl, roles, ssh.",
         "platform: kubeadm\\nmasters: {a: 1.1.1.1}\\nssh:\\n  port: ssh | line 4: 'ssh' is not a port, 1 to 65535.",
         "platform: kubeadm\\nmasters: {a: hello} | line 2: 'hello' is not an IP address.",
         "platform: kubeadm\\nmasters: [a, b] | line 2: 'masters' needs keys with values, such as 'key: value'.",

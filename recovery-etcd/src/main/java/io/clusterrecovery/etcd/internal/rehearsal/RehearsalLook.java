@@ -41,6 +41,9 @@ public record RehearsalLook(
     long freeBytes,
     Optional<DatabaseQuota> quota) {
   /** For etcd's logs of 64 MiB, of which it keeps one ahead, and copies of the programs. */
+  private static final String OR_ELSEWHERE =
+      ", and the SDK uploads it. Or rehearse on another host.";
+
   private static final long MARGIN = 320L << 20;
 
   /** What is there where the scratch directory goes. */
@@ -126,14 +129,14 @@ public record RehearsalLook(
               "Find out who uses it, and move it away."));
     }
     if (tool.path().isEmpty() && brought.etcdutl().isEmpty()) {
-      refusals.add(obstacles.withoutTool(host, bring("tools")));
+      refusals.add(obstacles.withoutTool(host, "Give one with tools(…)" + OR_ELSEWHERE));
     }
     if (etcd.isEmpty() && brought.etcd().isEmpty()) {
       refusals.add(
           new Refusal(
               Code.TOOL_MISSING,
               "%s has no etcd program, neither in the PATH nor running.".formatted(host),
-              bring("server")));
+              "Give one with server(…)" + OR_ELSEWHERE));
     }
     obstacles
         .againstCopy(host, "The rehearsal's etcd", "Or rehearse on another host.")
@@ -148,10 +151,5 @@ public record RehearsalLook(
               "Free some space there, or rehearse on another host."));
     }
     return refusals;
-  }
-
-  private static String bring(String setter) {
-    return "Give one with %s(…), and the SDK uploads it. Or rehearse on another host."
-        .formatted(setter);
   }
 }

@@ -1,0 +1,15 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Secret;
+import io.clusterrecovery.aws.DnsUpdaterBuilder;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * What the caller says for one use of a description, besides the way to its hosts.
+ *
+ * @param keyPassword of the key with which clients reach etcd
+ * @param dns more settings for Route 53
+ */
+record CallerSettings(
+    Optional<Secret> keyPassword, Consumer<DnsUpdaterBuilder> dns, WaitLimits limits) {}

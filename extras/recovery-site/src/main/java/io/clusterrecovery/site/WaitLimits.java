@@ -1,0 +1,30 @@
+package io.clusterrecovery.site;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.internal.shared.Limits;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/** The limits that the caller has set; the other waits keep their defaults. */
+record WaitLimits(Map<WaitLimit, Duration> given) {
+  static final WaitLimits DEFAULTS = new WaitLimits(Map.of());
+
+  WaitLimits {
+    given = Map.copyOf(given);
+  }
+
+  WaitLimits with(WaitLimit wait, Duration limit) {
+    Map<WaitLimit, Duration> more = new HashMap<>(given);
+    more.put(requireNonNull(wait, "wait"), Limits.positive("limit", limit));
+    return new WaitLimits(more);
+  }
+
+  /** {@return the builder, with the limit of this wait if there is one} */
+  <B> B set(WaitLimit wait, B builder, BiFunction<B, Duration, B> setter) {
+    Duration limit = given.get(wait);
+    return limit == null ? builder : setter.apply(builder, limit);
+  }
+}
