@@ -15,18 +15,25 @@ recover_processes() {
 
 # Takes the linters from the PATH, else from conda-forge.
 lint() {
-  local tools=${XDG_CACHE_HOME:-$HOME/.cache}/cluster-recovery/linters-1 conda
+  local tools=${XDG_CACHE_HOME:-$HOME/.cache}/cluster-recovery/linters-2 conda
   local PATH=$PATH:$tools/bin
-  if ! type shellcheck actionlint > /dev/null 2>&1; then
+  if ! type shellcheck actionlint ruff mypy > /dev/null 2>&1; then
     conda=$(command -v micromamba mamba conda | head -n 1)
     [ -z "$conda" ] || "$conda" create -q -y -p "$tools" --override-channels -c conda-forge \
-      shellcheck=0.11.0 actionlint=1.7.12 > /dev/null
+      shellcheck=0.11.0 actionlint=1.7.12 ruff=0.16.9 mypy=2.3.0 > /dev/null
   fi
-  if type shellcheck actionlint > /dev/null 2>&1; then
-    dev/shellcheck && actionlint .github/workflows/*.yml
+  if type shellcheck actionlint ruff mypy > /dev/null 2>&1; then
+    dev/shellcheck && actionlint .github/workflows/*.yml && lint_python
   else
-    not_run+=("shellcheck and actionlint. Put both, or micromamba, on the PATH.")
+    not_run+=("shellcheck, actionlint, ruff and mypy. Put them, or micromamba, on the PATH.")
   fi
+}
+
+lint_python() {
+  local files
+  mapfile -t files < <(git ls-files '*.py' | grep -vxFf dev/python-exempt.txt)
+  ruff check --no-cache "${files[@]}" &&
+    mypy --cache-dir=/dev/null --disallow-untyped-defs --follow-imports=silent "${files[@]}"
 }
 
 # A plain project that has only what was deployed. It runs on the class path and the module path.
