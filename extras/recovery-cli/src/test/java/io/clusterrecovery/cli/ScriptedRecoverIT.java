@@ -51,7 +51,7 @@ class ScriptedRecoverIT {
       String[] options = {
         "site.yaml",
         "--lost=master-1",
-        "--snapshot=s.db",
+        "--snapshot=" + folder.resolve("s.db"),
         "--hold-controllers",
         "--accept-dns-alias=etcd-1",
         "--deadline=20m"
