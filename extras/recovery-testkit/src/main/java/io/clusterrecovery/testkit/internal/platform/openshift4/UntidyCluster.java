@@ -42,7 +42,7 @@ final class UntidyCluster {
       """;
 
   /**
-   * As the sample in docs/insights-archive-sample/config/clusteroperator of
+   * As the operator in the sample archive (insights-archive-sample) of
    * github.com/openshift/insights-operator at 8494b69b8: a router pod cannot be scheduled.
    */
   private static final String INGRESS =
