@@ -4,16 +4,19 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.ServerTime;
 import io.clusterrecovery.k8s.internal.cleaning.NodeRemoval;
+import io.clusterrecovery.k8s.internal.nodes.LostNode;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Deletes the nodes of lost masters, and their pods in {@code kube-system}.
@@ -48,6 +51,17 @@ public final class NodeRemover implements RecoveryStep<List<String>> {
         KubeApi.of(requireNonNull(client, "client")),
         List.copyOf(names),
         requireNonNull(restoredAt, "restoredAt"));
+  }
+
+  /**
+   * {@return when the kubelet of a node has renewed its lease last} Changes nothing.
+   *
+   * @throws RecoveryException if the API cannot be used
+   */
+  public static Optional<Instant> lastReport(ApiClient client, String node) {
+    KubeApi api = KubeApi.of(requireNonNull(client, "client"));
+    return new ApiCalls(api, RunContext.standalone())
+        .read("read the lease of " + node, () -> LostNode.readAsAllowed(api, node).renewed());
   }
 
   @Override

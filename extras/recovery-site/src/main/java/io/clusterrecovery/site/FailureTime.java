@@ -2,18 +2,13 @@ package io.clusterrecovery.site;
 
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
-import io.clusterrecovery.Code;
-import io.clusterrecovery.FailureText;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.k8s.NodeRemover;
 import io.kubernetes.client.openapi.ApiClient;
-import io.kubernetes.client.openapi.ApiException;
-import io.kubernetes.client.openapi.apis.CoordinationV1Api;
-import io.kubernetes.client.openapi.models.V1LeaseSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -36,8 +31,6 @@ record FailureTime(ApiClient client, List<String> failed, boolean hostsExist) {
    */
   private static final Duration REQUEST_AGE = Duration.ofMinutes(20);
 
-  private static final int NOT_FOUND = 404;
-
   /**
    * {@return the time just after the kubelets' last report; without a report, one that is early
    * enough}
@@ -54,25 +47,11 @@ record FailureTime(ApiClient client, List<String> failed, boolean hostsExist) {
 
   private Optional<Instant> lastReport(String node) {
     try {
-      return Optional.ofNullable(
-              new CoordinationV1Api(client)
-                  .readNamespacedLease(node, "kube-node-lease")
-                  .execute()
-                  .getSpec())
-          .map(V1LeaseSpec::getRenewTime)
-          .map(OffsetDateTime::toInstant);
-    } catch (ApiException e) {
-      if (e.getCode() == NOT_FOUND) {
-        return Optional.empty();
-      }
+      return NodeRemover.lastReport(client, node);
+    } catch (RefusedException e) {
       throw refused(
-          Code.API_UNREACHABLE,
-          "The API does not tell when the node %s has last reported: %s."
-              .formatted(
-                  node,
-                  e.getCode() == 0
-                      ? FailureText.of(Objects.requireNonNullElse(e.getCause(), e))
-                      : "status " + e.getCode()),
+          e.code(),
+          "The API does not tell when the node %s has last reported. %s".formatted(node, e.found()),
           "A change of masters on OpenShift needs the API, as an administrator. 'recover diagnose' shows what is wrong.",
           e);
     }
