@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -166,27 +167,35 @@ public final class OutageDrill {
     for (String host : lab.members()) {
       Tool etcdctl = lab.etcdctl(host);
       List<String> voters =
-          etcdctl
-              .run("member", "list")
+          ask(lab, etcdctl, "member", "list")
               .lines()
               .map(line -> line.split(", ", -1))
               .map(row -> row[1].equals("started") && row[5].equals("false") ? row[2] : "no voter")
               .sorted()
               .toList();
-      String late = etcdctl.run("get", "/outage/late", "--print-value-only").strip();
+      String late = ask(lab, etcdctl, "get", "/outage/late", "--print-value-only").strip();
       require(voters.equals(lab.members()), host + " lists " + voters);
       require(
-          etcdctl.run("get", "/outage/early", "--print-value-only").strip().equals(outage.name()),
+          ask(lab, etcdctl, "get", "/outage/early", "--print-value-only")
+              .strip()
+              .equals(outage.name()),
           host + " lacks a write from before the snapshot");
       require(
           late.equals("late-value of " + outage.name()) != outage.fromSnapshot(),
           host + " has '" + late + "' as its last write");
-      etcdctl.run("put", "/outage/after", host);
+      ask(lab, etcdctl, "put", "/outage/after", host);
       if (outage.kind().hasKubernetes()) {
         lab.kubectl(host, "create", "configmap", outage.name() + "-" + host);
         lab.kubectl(host, "wait", "--for=condition=Ready", "--timeout=2m", "node/" + host);
       }
     }
+  }
+
+  /** Asks until the member answers: OpenShift's operator restarts each member after a change. */
+  private static String ask(OutageLab lab, Tool etcdctl, String... arguments) {
+    List<String> answers = new ArrayList<>();
+    lab.await("an answer of etcd", () -> answers.add(etcdctl.run(arguments)));
+    return answers.get(0);
   }
 
   private static void require(boolean holds, String otherwise) {
