@@ -191,7 +191,9 @@ public final class OutageDrill {
     }
   }
 
-  /** Asks until the member answers: OpenShift's operator restarts each member after a change. */
+  /**
+   * Asks until the member answers: a platform's operator may restart each member after a change.
+   */
   private static String ask(OutageLab lab, Tool etcdctl, String... arguments) {
     List<String> answers = new ArrayList<>();
     lab.await("an answer of etcd", () -> answers.add(etcdctl.run(arguments)));
