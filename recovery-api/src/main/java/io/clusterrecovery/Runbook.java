@@ -153,6 +153,11 @@ public final class Runbook {
     return starting(settings).isBegun();
   }
 
+  /** {@return whether the journal is in a {@link JournalStore}, and not in a file or nowhere} */
+  public boolean hasJournalStore() {
+    return settings.journalStore != null;
+  }
+
   /** {@return this run in a thread of its own, started as by {@link #run()}} */
   public Running<Report> start() {
     return started(start -> start.run(null));

@@ -1,6 +1,7 @@
 package io.clusterrecovery.temporal;
 
 import io.clusterrecovery.Runbook;
+import java.util.List;
 
 /** One cluster as a worker reaches it. Closing it closes its connections. */
 public interface ClusterSite extends AutoCloseable {
@@ -13,10 +14,9 @@ public interface ClusterSite extends AutoCloseable {
   String identity();
 
   /**
-   * {@return the cluster's recovery} It must have a journal that every worker reaches, see {@link
-   * Runbook.Builder#journal(io.clusterrecovery.JournalStore)}, and no {@link
-   * Runbook.Builder#decidedBy}: that is who approves the plan. The journal can stay: the next
-   * outage gets a new run in it, and a new approval.
+   * {@return the cluster's recovery} It must have a journal that every worker reaches, such as a
+   * {@link JdbcJournal}, and no {@link Runbook.Builder#decidedBy}: that is who approves the plan.
+   * The journal can stay: the next outage gets a new run in it, and a new approval.
    */
   Runbook.Builder runbook();
 
@@ -31,5 +31,26 @@ public interface ClusterSite extends AutoCloseable {
   interface Directory {
     /** {@return the cluster of that name} */
     ClusterSite open(String name);
+
+    /**
+     * {@return the cluster of that name, with its {@linkplain RecoveryRequest#options() options}}
+     *
+     * @throws IllegalArgumentException by default, if there are any options
+     */
+    default ClusterSite open(String name, List<String> options) {
+      if (!options.isEmpty()) {
+        throw new IllegalArgumentException(
+            "this worker takes no options: start the cluster " + name + " by its name alone");
+      }
+      return open(name);
+    }
+
+    /**
+     * {@return a plan, report or failure for the people who read it} The SDK's advice names Java
+     * calls. A directory that takes options names these here in their place.
+     */
+    default String reword(String text) {
+      return text;
+    }
   }
 }

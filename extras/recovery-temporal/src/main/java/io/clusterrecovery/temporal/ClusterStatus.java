@@ -46,7 +46,9 @@ public record ClusterStatus(
     ELSEWHERE,
     /** A state that only a later release knows. */
     @JsonEnumDefaultValue
-    UNKNOWN
+    UNKNOWN,
+    /** A person has declined its plan. That counts as no failure. */
+    DECLINED
   }
 
   /** Copies the list. */
@@ -56,7 +58,10 @@ public record ClusterStatus(
 
   /** {@return whether nothing more happens to it} */
   public boolean ended() {
-    return state == State.DONE || state == State.STOPPED || state == State.ELSEWHERE;
+    return state == State.DONE
+        || state == State.STOPPED
+        || state == State.ELSEWHERE
+        || state == State.DECLINED;
   }
 
   /**

@@ -1,92 +1,159 @@
 package io.clusterrecovery.temporal;
 
+import io.clusterrecovery.temporal.internal.command.Arguments;
+import io.clusterrecovery.temporal.internal.command.OutageFile;
+import io.clusterrecovery.temporal.internal.command.Screen;
+import io.clusterrecovery.temporal.internal.command.Screen.Failure;
+import io.clusterrecovery.temporal.internal.command.ServerOptions;
+import io.clusterrecovery.temporal.internal.command.UsageException;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.temporal.api.enums.v1.TaskQueueType;
+import io.temporal.api.taskqueue.v1.TaskQueue;
+import io.temporal.api.workflowservice.v1.DescribeTaskQueueRequest;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
+import io.temporal.client.WorkflowException;
+import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowNotFoundException;
-import io.temporal.client.WorkflowServiceException;
 import io.temporal.client.WorkflowUpdateException;
 import io.temporal.failure.ApplicationFailure;
-import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.PrintStream;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 
-/** Shows and steers the recoveries of many clusters from a terminal; see {@link #USAGE}. */
+/** Starts, shows and steers the recoveries of many clusters from a terminal; see {@link #USAGE}. */
 public final class ManyCommand {
   private static final String USAGE =
       """
-      usage: bin/many [--server HOST:PORT] [--namespace NAME] ID ACTION
+      usage: bin/many [OPTIONS] ID ACTION [--json]
+             bin/many worker --sites DIR [OPTIONS]     see 'bin/many worker --help'
 
-      ID is the name that the recoveries were started with. ACTION is one of these:
-
-        status             how far each cluster is, and what waits for an approval
+      ID names a set of recoveries. ACTION is one of these:
+        start FILE [--at-once N] [--failures-allowed N] [--queue NAME]
+                      start a set. Each line of FILE has a cluster's name and its
+                      options of 'recover run'. By default, 5 clusters are under way
+                      at once, and none begins after a failure
+        status        show how far each cluster is, and which plans wait
+        plan CLUSTER  show everything that a waiting plan has found
         approve CLUSTER FINGERPRINT --as NAME [--confirm TEXT]...
-                           approve the plan that you have read; --confirm repeats, word for
-                           word, what 'status' lists as "confirm"
-        pause | go         let no further cluster begin, or let them begin again
-        stop               let no further cluster begin, and end when those under way have ended
+                      approve the plan that you have read. --confirm repeats, word
+                      for word, each line that 'status' lists as "confirm"
+        decline CLUSTER --as NAME [--reason TEXT]
+                      end that recovery, and give its place to the next cluster
+        pause | go    let no further cluster begin, or let them begin again
+        stop          let no further cluster begin; the set ends with its last one
 
-      exit status: 0 done, 2 wrong usage, 4 refused, 5 Temporal does not answer
-      """;
+      """
+          + ServerOptions.USAGE
+          + """
 
-  private final BiFunction<String, String, WorkflowClient> connect;
-  private final PrintStream out;
-  private String server = "127.0.0.1:7233";
-  private String namespace = "default";
-  private String person = "";
-  private final List<String> confirmed = new ArrayList<>();
-  private final List<String> words = new ArrayList<>();
+          exit status: 0 done, 2 wrong usage, 4 refused, 5 Temporal does not answer
+          """;
 
-  private ManyCommand(BiFunction<String, String, WorkflowClient> connect, PrintStream out) {
-    this.connect = connect;
-    this.out = out;
+  private static final Set<String> OPTIONS =
+      Set.of(
+          "--json", "--as", "--confirm", "--reason", "--at-once", "--failures-allowed", "--queue");
+
+  /** The words that follow each action. */
+  private static final Map<String, List<String>> ACTIONS =
+      Map.of(
+          "start", List.of("FILE"),
+          "status", List.of(),
+          "plan", List.of("CLUSTER"),
+          "approve", List.of("CLUSTER", "FINGERPRINT"),
+          "decline", List.of("CLUSTER"),
+          "pause", List.of(),
+          "go", List.of(),
+          "stop", List.of());
+
+  private static final int AT_ONCE = 5;
+
+  private final Arguments arguments;
+  private final Screen screen;
+  private final String id;
+  private final String action;
+  private final List<String> words;
+
+  private ManyCommand(Arguments arguments, Screen screen) {
+    List<String> all = arguments.words();
+    if (all.size() < 2) {
+      throw new UsageException("give the name of a set, and an action");
+    }
+    this.arguments = arguments;
+    this.screen = screen;
+    this.id = all.get(0);
+    this.action = all.get(1);
+    this.words = all.subList(2, all.size());
+    List<String> expected = ACTIONS.get(action);
+    if (expected == null) {
+      throw new UsageException("the word after the set's name is no action");
+    }
+    if (expected.size() != words.size()) {
+      throw new UsageException(
+          action
+              + " takes "
+              + (expected.isEmpty() ? "no further word" : String.join(" ", expected)));
+    }
+    if (Set.of("approve", "decline").contains(action) && person().isBlank()) {
+      throw new UsageException(action + " needs --as NAME");
+    }
   }
 
   /** Runs the command, and ends the process with its exit status. */
   public static void main(String[] arguments) {
-    System.exit(run(List.of(arguments), ManyCommand::connected, System.out));
+    System.exit(run(List.of(arguments), System.getenv(), ServerOptions::connect, System.out));
   }
 
   static int run(
-      List<String> arguments, BiFunction<String, String, WorkflowClient> connect, PrintStream out) {
-    return new ManyCommand(connect, out).run(arguments);
-  }
-
-  private static WorkflowClient connected(String server, String namespace) {
-    WorkflowServiceStubs stubs =
-        WorkflowServiceStubs.newServiceStubs(
-            WorkflowServiceStubsOptions.newBuilder().setTarget(server).build());
-    return WorkflowClient.newInstance(
-        stubs, WorkflowClientOptions.newBuilder().setNamespace(namespace).build());
-  }
-
-  private int run(List<String> arguments) {
-    if (arguments.equals(List.of("--help"))) {
+      List<String> typed,
+      Map<String, String> environment,
+      Function<ServerOptions, WorkflowClient> connect,
+      PrintStream out) {
+    if (typed.equals(List.of("--help"))) {
       out.print(USAGE);
       return 0;
     }
-    if (!parsed(arguments) || !complete()) {
-      out.print(USAGE);
-      return 2;
-    }
+    Screen screen = new Screen(out, typed.contains("--json"));
+    ManyCommand command;
     try {
-      act(ManyRecoveries.of(connect.apply(server, namespace), words.get(0)));
+      command = new ManyCommand(Arguments.parse(typed, OPTIONS), screen);
+    } catch (UsageException e) {
+      return screen.printUsage(USAGE, String.valueOf(e.getMessage()));
+    }
+    return command.run(new ServerOptions(command.arguments, environment), connect);
+  }
+
+  private int run(ServerOptions server, Function<ServerOptions, WorkflowClient> connect) {
+    try {
+      if (action.equals("start")) {
+        RecoveryRequest request =
+            OutageFile.read(
+                Path.of(words.get(0)),
+                arguments.number("--at-once", 1, AT_ONCE),
+                arguments.number("--failures-allowed", 0, 0));
+        start(connect.apply(server), request);
+      } else {
+        act(ManyRecoveries.of(connect.apply(server), id));
+      }
       return 0;
-    } catch (WorkflowUpdateException e) {
-      out.println("many: refused: " + cause(e));
-      return 4;
-    } catch (IllegalArgumentException e) {
-      out.println("many: refused: " + e.getMessage());
-      return 4;
+    } catch (UsageException e) {
+      return screen.printFailure(Failure.USAGE, String.valueOf(e.getMessage()));
+    } catch (WorkflowUpdateException | IllegalArgumentException e) {
+      return screen.printFailure(Failure.REFUSED, cause(e));
+    } catch (WorkflowExecutionAlreadyStarted e) {
+      return screen.printFailure(
+          Failure.REFUSED, "the set " + id + " is under way: choose another name");
     } catch (WorkflowNotFoundException e) {
-      out.println("many: refused: no recoveries under way are named " + words.get(0));
-      return 4;
-    } catch (WorkflowServiceException | StatusRuntimeException e) {
-      out.println("many: Temporal at " + server + ": " + cause(e));
-      return 5;
+      return screen.printFailure(
+          Failure.REFUSED,
+          e.getExecution().getWorkflowId().equals(id) || words.isEmpty()
+              ? "no recoveries under way are named " + id
+              : "the recovery of cluster " + words.get(0) + " has ended");
+    } catch (WorkflowException | StatusRuntimeException e) {
+      return screen.printFailure(Failure.FAILED, server.explain(e));
     }
   }
 
@@ -100,49 +167,68 @@ public final class ManyCommand {
         : String.valueOf(cause.getMessage());
   }
 
-  private boolean parsed(List<String> arguments) {
-    for (int i = 0; i < arguments.size(); i++) {
-      String word = arguments.get(i);
-      if (!word.startsWith("--")) {
-        words.add(word);
-      } else if (i + 1 == arguments.size() || !take(word, arguments.get(++i))) {
-        return false;
-      }
-    }
-    return true;
+  private void start(WorkflowClient client, RecoveryRequest request) {
+    String queue = arguments.queue();
+    List<String> warnings =
+        mayHaveWorker(client, queue)
+            ? List.of()
+            : List.of(
+                "No worker serves the queue '%s' now. The set waits for one: see 'bin/many worker --help'."
+                    .formatted(queue));
+    ManyRecoveries.start(client, queue, id, request);
+    screen.printDone(id, action, warnings);
   }
 
-  private boolean take(String option, String value) {
-    switch (option) {
-      case "--server" -> server = value;
-      case "--namespace" -> namespace = value;
-      case "--as" -> person = value;
-      case "--confirm" -> confirmed.add(value);
-      default -> {
-        return false;
+  /** A login may start workflows without the right to look at queues. */
+  private static boolean mayHaveWorker(WorkflowClient client, String queue) {
+    DescribeTaskQueueRequest request =
+        DescribeTaskQueueRequest.newBuilder()
+            .setNamespace(client.getOptions().getNamespace())
+            .setTaskQueue(TaskQueue.newBuilder().setName(queue))
+            .setTaskQueueType(TaskQueueType.TASK_QUEUE_TYPE_WORKFLOW)
+            .build();
+    try {
+      return client
+              .getWorkflowServiceStubs()
+              .blockingStub()
+              .describeTaskQueue(request)
+              .getPollersCount()
+          > 0;
+    } catch (StatusRuntimeException e) {
+      if (Set.of(Status.Code.PERMISSION_DENIED, Status.Code.UNIMPLEMENTED)
+          .contains(e.getStatus().getCode())) {
+        return true;
       }
+      throw e;
     }
-    return true;
-  }
-
-  private boolean complete() {
-    if (words.size() < 2) {
-      return false;
-    }
-    return switch (words.get(1)) {
-      case "status", "pause", "go", "stop" -> words.size() == 2;
-      case "approve" -> words.size() == 4 && !person.isBlank();
-      default -> false;
-    };
   }
 
   private void act(ManyRecoveries many) {
-    switch (words.get(1)) {
+    switch (action) {
+      case "status" -> screen.printStatus(id, many.status());
+      case "plan" -> screen.printPlan(id, words.get(0), many.plan(words.get(0)));
+      default -> {
+        steer(many);
+        screen.printDone(id, action, List.of());
+      }
+    }
+  }
+
+  private void steer(ManyRecoveries many) {
+    switch (action) {
       case "pause" -> many.pause();
       case "go" -> many.go();
       case "stop" -> many.stop();
-      case "approve" -> many.approve(words.get(2), new Approval(words.get(3), person, confirmed));
-      default -> many.status().forEach(out::println);
+      case "decline" ->
+          many.decline(words.get(0), person(), arguments.value("--reason").orElse(""));
+      case "approve" ->
+          many.approve(
+              words.get(0), new Approval(words.get(1), person(), arguments.values("--confirm")));
+      default -> throw new IllegalStateException(action);
     }
+  }
+
+  private String person() {
+    return arguments.value("--as").orElse("");
   }
 }

@@ -2,18 +2,15 @@ package io.clusterrecovery.temporal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.temporal.internal.AbandonedSet;
 import io.clusterrecovery.temporal.internal.ClusterWorkflow;
 import io.clusterrecovery.temporal.internal.ManyWorkflow;
-import io.temporal.api.common.v1.Payloads;
-import io.temporal.api.common.v1.WorkflowExecution;
-import io.temporal.api.workflow.v1.PendingActivityInfo;
-import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
+import io.clusterrecovery.temporal.internal.WorkInProgress;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** Starts, watches and approves the recoveries of many clusters. Thread-safe. */
 public final class ManyRecoveries {
@@ -55,16 +52,21 @@ public final class ManyRecoveries {
 
   /**
    * {@return how far each cluster is, with the plans that wait for approval, and the step and the
-   * wait of those that are recovered}
+   * wait of those that are recovered} If the set was terminated, its clusters answer for
+   * themselves.
    */
   public List<ClusterStatus> status() {
-    return many().status().stream().map(this::withText).toList();
+    return states().stream().map(this::withText).toList();
+  }
+
+  private List<ClusterStatus> states() {
+    return AbandonedSet.of(client, id).orElseGet(() -> many().status());
   }
 
   private ClusterStatus withText(ClusterStatus cluster) {
     return switch (cluster.state()) {
       case NEEDS_APPROVAL -> cluster.saying(one(cluster).plan());
-      case RECOVERING -> cluster.saying(progress(cluster));
+      case PLANNING, RECOVERING -> cluster.saying(WorkInProgress.of(client, cluster));
       default -> cluster;
     };
   }
@@ -73,32 +75,34 @@ public final class ManyRecoveries {
     return client.newWorkflowStub(ClusterWorkflow.class, ClusterWorkflow.ID + cluster.identity());
   }
 
-  /** What the worker last told. */
-  private String progress(ClusterStatus cluster) {
-    DescribeWorkflowExecutionRequest request =
-        DescribeWorkflowExecutionRequest.newBuilder()
-            .setNamespace(client.getOptions().getNamespace())
-            .setExecution(
-                WorkflowExecution.newBuilder()
-                    .setWorkflowId(ClusterWorkflow.ID + cluster.identity()))
-            .build();
-    return client
-        .getWorkflowServiceStubs()
-        .blockingStub()
-        .describeWorkflowExecution(request)
-        .getPendingActivitiesList()
-        .stream()
-        .filter(PendingActivityInfo::hasHeartbeatDetails)
-        .map(activity -> text(activity.getHeartbeatDetails()))
+  private ClusterStatus begun(String cluster) {
+    return states().stream()
+        .filter(each -> each.cluster().equals(cluster) && !each.identity().isEmpty())
         .findFirst()
-        .orElse("");
+        .orElseThrow(() -> new IllegalArgumentException("cluster " + cluster + " has not begun"));
   }
 
-  private String text(Payloads told) {
-    return client
-        .getOptions()
-        .getDataConverter()
-        .fromPayloads(0, Optional.of(told), String.class, String.class);
+  /** {@return the workflow of a cluster, also if another set has begun it} */
+  private ClusterWorkflow underWay(String cluster) {
+    ClusterStatus status = begun(cluster);
+    if (status.ended() && status.state() != ClusterStatus.State.ELSEWHERE) {
+      throw new IllegalArgumentException("the recovery of cluster " + cluster + " has ended");
+    }
+    return one(status);
+  }
+
+  /**
+   * {@return the plan that waits for approval, with everything that it has found}
+   *
+   * @param cluster its name
+   * @throws IllegalArgumentException if no plan of that cluster waits
+   */
+  public WaitingPlan plan(String cluster) {
+    WaitingPlan plan = underWay(cluster).waitingPlan();
+    if (plan == null) {
+      throw new IllegalArgumentException("no plan of cluster " + cluster + " waits for approval");
+    }
+    return plan;
   }
 
   /**
@@ -109,13 +113,20 @@ public final class ManyRecoveries {
    * @throws io.temporal.client.WorkflowUpdateException if the approval does not fit the plan
    */
   public void approve(String cluster, Approval approval) {
-    ClusterStatus begun =
-        many().status().stream()
-            .filter(each -> each.cluster().equals(cluster) && !each.identity().isEmpty())
-            .findFirst()
-            .orElseThrow(
-                () -> new IllegalArgumentException("cluster " + cluster + " has not begun"));
-    one(begun).approve(approval);
+    one(begun(cluster)).approve(approval);
+  }
+
+  /**
+   * Declines the plan of one cluster. Its recovery ends, and the next cluster gets its place.
+   *
+   * @param cluster its name
+   * @param by who declines it
+   * @param reason why, or empty
+   * @throws IllegalArgumentException if that cluster has not begun, or has ended
+   * @throws io.temporal.client.WorkflowUpdateException if no plan waits for approval
+   */
+  public void decline(String cluster, String by, String reason) {
+    underWay(cluster).decline(requireNonNull(by, "by"), requireNonNull(reason, "reason"));
   }
 
   /** Lets no further cluster begin until {@link #go()}. */
@@ -128,7 +139,10 @@ public final class ManyRecoveries {
     many().go();
   }
 
-  /** Lets no further cluster begin. Those that are under way end by themselves. */
+  /**
+   * Lets no further cluster begin. Those that are under way go on, and each plan that waits must
+   * still be approved or declined.
+   */
   public void stop() {
     many().stop();
   }

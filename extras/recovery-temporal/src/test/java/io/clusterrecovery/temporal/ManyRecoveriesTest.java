@@ -3,11 +3,15 @@ package io.clusterrecovery.temporal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.temporal.ClusterStatus.State;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateException;
 import io.temporal.testing.TestWorkflowEnvironment;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -199,6 +203,125 @@ class ManyRecoveriesTest {
     assertThat(ended.state()).isEqualTo(State.DONE);
     assertThat(ended.remaining()).containsExactly(MemorySites.TASK);
     assertThat(sites.changes).hasSize(2);
+  }
+
+  @Test
+  void decline_waitingPlan_givesItsPlaceToTheNextClusterAndIsNoFailure() {
+    ManyRecoveries many = start(1, 0, "a", "b");
+    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+
+    many.decline("a", "alice", "it has healed");
+
+    await(() -> state(many, "b") == State.NEEDS_APPROVAL);
+    assertThatThrownBy(() -> many.plan("a")).hasMessageContaining("has ended");
+    approve(many, "b");
+    List<ClusterStatus> ended = many.await();
+    assertThat(ended).extracting(ClusterStatus::state).containsExactly(State.DECLINED, State.DONE);
+    assertThat(ended.get(0).said()).isEqualTo("alice has declined the plan: it has healed");
+    assertThat(sites.changes).containsExactly("b: first", "b: second");
+  }
+
+  @Test
+  void decline_afterTheApproval_isRefused() {
+    sites.slow.add("a");
+    ManyRecoveries many = start(1, 0, "a");
+    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    approve(many, "a");
+
+    try {
+      assertThatThrownBy(() -> many.decline("a", "bob", ""))
+          .rootCause()
+          .hasMessageContaining("no plan that waits");
+      assertThatThrownBy(() -> many.plan("a")).hasMessageContaining("no plan of cluster a");
+    } finally {
+      sites.slow.clear();
+    }
+    assertThat(many.await().get(0).state()).isEqualTo(State.DONE);
+  }
+
+  @Test
+  void plan_thatWaits_isWhole() {
+    ManyRecoveries many = start(1, 0, "a");
+    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+
+    WaitingPlan plan = many.plan("a");
+
+    assertThat(plan.details()).isEqualTo(sites.open("a").runbook().build().plan().details());
+    assertThat(RunbookPlan.fromJson(plan.json()).fingerprint())
+        .isEqualTo(plan.fingerprint())
+        .isEqualTo(status(many, "a").fingerprint());
+  }
+
+  @Test
+  void plan_journalThatOtherWorkersCannotReach_warns() {
+    sites.withoutJournal.add("a");
+    ManyRecoveries many = start(2, 0, "a", "b");
+    await(() -> many.status().stream().allMatch(each -> each.state() == State.NEEDS_APPROVAL));
+
+    String warning = "WARNING: Other workers cannot reach the journal";
+    assertThat(status(many, "a").said()).startsWith(warning);
+    assertThat(many.plan("a").details()).startsWith(warning);
+    assertThat(status(many, "b").said()).doesNotContain(warning);
+  }
+
+  @Test
+  void recover_siteFailsAgainAndAgain_showsTheFailureAndGivesUp() {
+    ManyRecoveries many = start(1, 0, "a");
+    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    sites.closed.add("a");
+    approve(many, "a");
+
+    await(
+        () -> status(many, "a").said().contains("The one before has failed: the vault is sealed"));
+    ClusterStatus ended = many.await().get(0);
+
+    assertThat(ended.state()).isEqualTo(State.STOPPED);
+    assertThat(ended.said()).contains("Gave up after 10 attempts", "the vault is sealed");
+    assertThat(sites.failedOpenings).hasValue(10);
+  }
+
+  /** This server never answers a signal to a terminated set, so WorkerIT has the rest. */
+  @Test
+  void status_setIsTerminated_asksItsClusters() {
+    ManyRecoveries many = start(1, 0, "a", "b");
+    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+
+    temporal.getWorkflowClient().newUntypedWorkflowStub("region").terminate("by force");
+
+    assertThat(status(many, "a").said()).contains(MemorySites.WARNING);
+    assertThat(status(many, "b").said()).contains("Start this cluster in another set");
+    many.decline("a", "alice", "");
+    await(() -> state(many, "a") == State.DECLINED);
+  }
+
+  @Test
+  void recover_terminatedSetIsStartedAgain_isNotMisledByTheOldClusters() {
+    ManyRecoveries many = start(1, 0, "a");
+    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+    WorkflowClient client = temporal.getWorkflowClient();
+    client.newUntypedWorkflowStub("region").terminate("by force");
+    start(1, 0, "b", "a");
+    await(() -> state(many, "b") == State.NEEDS_APPROVAL);
+
+    WorkflowStub old = client.newUntypedWorkflowStub("cluster-recovery/uid-of-a");
+    old.update("decline", Void.class, "alice", "");
+    old.getResult(ClusterStatus.class);
+
+    assertThat(state(many, "a")).isEqualTo(State.WAITING);
+    approve(many, "b");
+    await(() -> state(many, "a") == State.NEEDS_APPROVAL);
+  }
+
+  @Test
+  void recover_optionsForAWorkerThatTakesNone_stops() {
+    RecoveryRequest request =
+        new RecoveryRequest(List.of("a"), 1, 0, Map.of("a", List.of("--own-data")));
+
+    ClusterStatus ended =
+        ManyRecoveries.start(temporal.getWorkflowClient(), QUEUE, "region", request).await().get(0);
+
+    assertThat(ended.state()).isEqualTo(State.STOPPED);
+    assertThat(ended.said()).contains("takes no options");
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Clusters in memory. Their recovery has two steps, and a journal that every worker reaches. */
 final class MemorySites implements ClusterSite.Directory {
@@ -40,6 +41,15 @@ final class MemorySites implements ClusterSite.Directory {
   /** Clusters whose worker dies once after the run's end. */
   final Set<String> dyingAtTheEnd = ConcurrentHashMap.newKeySet();
 
+  /** Clusters that cannot be opened. */
+  final Set<String> closed = ConcurrentHashMap.newKeySet();
+
+  /** Clusters without a journal. */
+  final Set<String> withoutJournal = ConcurrentHashMap.newKeySet();
+
+  /** How often a cluster could not be opened. */
+  final AtomicInteger failedOpenings = new AtomicInteger();
+
   static final class Lines implements JournalStore {
     final List<String> lines = new ArrayList<>();
 
@@ -60,6 +70,10 @@ final class MemorySites implements ClusterSite.Directory {
 
   @Override
   public ClusterSite open(String name) {
+    if (closed.contains(name)) {
+      failedOpenings.incrementAndGet();
+      throw new IllegalStateException("the vault is sealed");
+    }
     return new ClusterSite() {
       @Override
       public String identity() {
@@ -68,7 +82,10 @@ final class MemorySites implements ClusterSite.Directory {
 
       @Override
       public Runbook.Builder runbook() {
-        Runbook.Builder book = Runbook.named("recover " + name).journal(journal(name));
+        Runbook.Builder book = Runbook.named("recover " + name);
+        if (!withoutJournal.contains(name)) {
+          book.journal(journal(name));
+        }
         book.step("first", new Step(name, "first"));
         book.step("second", new Step(name, "second"));
         return book;

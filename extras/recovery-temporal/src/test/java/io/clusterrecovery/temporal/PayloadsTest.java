@@ -9,6 +9,7 @@ import io.temporal.api.common.v1.Payload;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DefaultDataConverter;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,9 @@ class PayloadsTest {
         new RecoveryRequest(List.of("shop", "bank"), 2, 1),
         new Approval("f00", "alice", List.of("master-1 is off")),
         new ClusterStatus("shop", "uid", State.NEEDS_APPROVAL, "plan", "f00", List.of("off")),
-        new Planned(false, "plan", "f00", List.of("off")));
+        new RecoveryRequest(List.of("shop"), 2, 1, Map.of("shop", List.of("--own-data"))),
+        new WaitingPlan("f00", List.of("off"), "details", "{}"),
+        new Planned(false, "plan", "f00", List.of("off"), "details", "{}"));
   }
 
   @ParameterizedTest

@@ -14,9 +14,11 @@ import io.temporal.workflow.Promise;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,7 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
               .build());
 
   private final Map<String, ClusterStatus> clusters = new LinkedHashMap<>();
+  private final Set<String> children = new HashSet<>();
   private boolean paused;
   private boolean stopped;
   private int underWay;
@@ -56,7 +59,8 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
         break;
       }
       underWay++;
-      begun.add(recovered(name).thenApply(this::ended));
+      begun.add(
+          recovered(name, request.options().getOrDefault(name, List.of())).thenApply(this::ended));
     }
     Promise.allOf(begun).get();
     return status();
@@ -71,12 +75,14 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
    * Promises, and no thread for each cluster: at each event of the history every thread takes its
    * turn, so that whoever replays a large set would take longer than Temporal waits.
    */
-  private Promise<ClusterStatus> recovered(String name) {
-    return Async.function(activities::identify, name)
+  private Promise<ClusterStatus> recovered(String name, List<String> options) {
+    return Async.function(activities::identify, name, options)
         .thenCompose(
-            identity ->
-                Async.function(child(identity)::recover, name)
-                    .exceptionally(failure -> failed(name, identity, failure)))
+            identity -> {
+              children.add(name);
+              return Async.function(child(identity)::recover, name, options)
+                  .exceptionally(failure -> failed(name, identity, failure));
+            })
         .exceptionally(failure -> failed(name, "", failure));
   }
 
@@ -86,10 +92,14 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
     return null;
   }
 
+  static ClusterStatus elsewhere(String name, String identity) {
+    return ClusterStatus.of(
+        name, identity, State.ELSEWHERE, "another recovery of this cluster is under way");
+  }
+
   private static ClusterStatus failed(String name, String identity, Throwable failure) {
     return failure.getCause() instanceof WorkflowExecutionAlreadyStarted
-        ? ClusterStatus.of(
-            name, identity, State.ELSEWHERE, "another recovery of this cluster is under way")
+        ? elsewhere(name, identity)
         : ClusterStatus.of(name, identity, State.STOPPED, ClusterWorkflowImpl.why(failure));
   }
 
@@ -143,9 +153,12 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
     stopped = true;
   }
 
+  /** The clusters of a terminated set also tell a later set of the same name. */
   @Override
   public void tell(ClusterStatus status) {
-    clusters.computeIfPresent(status.cluster(), (name, known) -> known.ended() ? known : status);
+    if (children.contains(status.cluster())) {
+      clusters.computeIfPresent(status.cluster(), (name, known) -> known.ended() ? known : status);
+    }
   }
 
   @Override

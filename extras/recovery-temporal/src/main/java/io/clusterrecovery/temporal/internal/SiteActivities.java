@@ -1,6 +1,7 @@
 package io.clusterrecovery.temporal.internal;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemainingTasks;
@@ -17,12 +18,31 @@ import io.temporal.activity.ActivityExecutionContext;
 import io.temporal.client.ActivityCompletionException;
 import io.temporal.failure.ApplicationFailure;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Recovers clusters from the machine on which this worker runs. */
 public final class SiteActivities implements RecoveryActivities {
+  private static final Logger LOG = LoggerFactory.getLogger(SiteActivities.class);
+
+  /** An unexpected failure in this attempt, or a later one, ends the recovery. */
+  private static final int LAST_ATTEMPT = 10;
+
+  /** Letters of each long form of a plan. Temporal takes no result above 2 MB. */
+  private static final int ROOM = 500_000;
+
+  private static final String UNSHARED =
+      """
+      WARNING: Other workers cannot reach the journal of this cluster: it is a file of
+               one worker, or there is none. If that worker fails, no other one can
+               continue the recovery. Keep the journal in a database.
+      """;
+
   private final ClusterSite.Directory sites;
 
   public SiteActivities(ClusterSite.Directory sites) {
@@ -30,34 +50,86 @@ public final class SiteActivities implements RecoveryActivities {
   }
 
   @Override
-  public String identify(String cluster) {
-    return Pulse.during(
-        "looking who it is",
-        () -> {
-          try (ClusterSite site = sites.open(cluster)) {
-            return site.identity();
-          }
-        });
+  public String identify(String cluster, @Nullable List<String> options) {
+    return attempt(
+        cluster,
+        () ->
+            Pulse.during(
+                "looking who it is",
+                () -> {
+                  try (ClusterSite site = open(cluster, options)) {
+                    return site.identity();
+                  }
+                }));
+  }
+
+  private ClusterSite open(String cluster, @Nullable List<String> options) {
+    return sites.open(cluster, Objects.requireNonNullElse(options, List.of()));
+  }
+
+  /** {@return what the work gives} A failure goes to Temporal in the directory's words. */
+  private <T> T attempt(String cluster, Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (ActivityCompletionException e) {
+      throw e;
+    } catch (ApplicationFailure e) {
+      throw ApplicationFailure.newBuilder()
+          .setMessage(sites.reword(e.getOriginalMessage()))
+          .setType(e.getType())
+          .setNonRetryable(e.isNonRetryable())
+          .build();
+    } catch (RuntimeException e) {
+      int attempt = Activity.getExecutionContext().getInfo().getAttempt();
+      String why =
+          sites.reword(
+              e instanceof RecoveryException
+                  ? String.valueOf(e.getMessage())
+                  : FailureText.of(e) + ".");
+      LOG.warn("{}: attempt {} has failed: {}", cluster, attempt, why);
+      LOG.debug("The failure of {} in full", cluster, e);
+      throw attempt < LAST_ATTEMPT
+          ? ApplicationFailure.newFailure(why, Code.UNEXPECTED.name())
+          : stopped(
+              Code.UNEXPECTED,
+              "%s: Gave up after %s attempts. The last one has failed: %s\nCorrect that, then start the cluster again."
+                  .formatted(Code.UNEXPECTED, attempt, why));
+    }
   }
 
   @Override
-  public Planned plan(String cluster) {
-    return Pulse.during("making the plan", () -> planned(cluster));
+  public Planned plan(String cluster, @Nullable List<String> options) {
+    return attempt(cluster, () -> Pulse.during("making the plan", () -> planned(cluster, options)));
   }
 
-  private Planned planned(String cluster) {
-    try (ClusterSite site = sites.open(cluster)) {
+  private Planned planned(String cluster, @Nullable List<String> options) {
+    try (ClusterSite site = open(cluster, options)) {
       Runbook book = site.runbook().build();
       RunHistory history = book.history();
       RunbookPlan plan = plan(book, history);
       if (history.state() != State.NOT_BEGUN && !book.needsAcceptance(plan)) {
-        return new Planned(true, "", "", List.of());
+        return new Planned(true, "", "", List.of(), null, null);
       }
       requireNoRefusal(plan, history);
-      return new Planned(false, plan.toString(), plan.fingerprint(), plan.vouched());
+      return shown(plan, book.hasJournalStore() ? "" : UNSHARED);
     } catch (RecoveryException e) {
       throw stopped(e.code(), e.getMessage());
     }
+  }
+
+  private Planned shown(RunbookPlan plan, String warning) {
+    String text = warning + sites.reword(plan.toString());
+    String details = warning + sites.reword(plan.details());
+    String json = plan.toJson();
+    return new Planned(
+        false,
+        text,
+        plan.fingerprint(),
+        plan.vouched(),
+        details.length() <= ROOM
+            ? details
+            : "The details are too long for Temporal. This is the summary:\n" + text,
+        json.length() <= ROOM ? json : null);
   }
 
   private static RunbookPlan plan(Runbook book, RunHistory history) {
@@ -75,8 +147,14 @@ public final class SiteActivities implements RecoveryActivities {
   }
 
   @Override
-  public String recover(String cluster, @Nullable Approval approval) {
-    try (ClusterSite site = Pulse.during("connecting", () -> sites.open(cluster))) {
+  public String recover(
+      String cluster, @Nullable Approval approval, @Nullable List<String> options) {
+    return attempt(cluster, () -> sites.reword(reported(cluster, approval, options)));
+  }
+
+  private String reported(
+      String cluster, @Nullable Approval approval, @Nullable List<String> options) {
+    try (ClusterSite site = Pulse.during("connecting", () -> open(cluster, options))) {
       Report report = recovered(site, approval);
       RecoveryException failure = report.failure();
       if (failure != null) {

@@ -19,7 +19,7 @@ class SiteActivitiesTest {
     temporal.setActivityHeartbeatListener(String.class, what -> told.countDown());
     temporal.registerActivitiesImplementations(new SiteActivities(name -> new Site(told)));
     try {
-      assertThat(temporal.newActivityStub(RecoveryActivities.class).identify("shop"))
+      assertThat(temporal.newActivityStub(RecoveryActivities.class).identify("shop", null))
           .isEqualTo("told");
     } finally {
       temporal.close();

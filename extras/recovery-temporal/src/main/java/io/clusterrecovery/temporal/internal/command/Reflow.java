@@ -1,0 +1,62 @@
+package io.clusterrecovery.temporal.internal.command;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Breaks the lines of a text anew, for less room than the 80 columns that it was broken for. */
+public final class Reflow {
+  /** The columns of a screen. */
+  public static final int SCREEN = 80;
+
+  private Reflow() {}
+
+  /** {@return the text within that width} Paragraphs that fit stay as they are. */
+  public static String to(int width, String text) {
+    List<String> lines = text.lines().toList();
+    List<String> fitted = new ArrayList<>();
+    int first = 0;
+    while (first < lines.size()) {
+      int end = first + 1;
+      while (end < lines.size() && continues(lines.subList(first, end), lines.get(end))) {
+        end++;
+      }
+      List<String> paragraph = lines.subList(first, end);
+      boolean fits = paragraph.stream().allMatch(line -> line.length() <= width);
+      fitted.addAll(fits ? paragraph : broken(paragraph, width));
+      first = end;
+    }
+    return String.join("\n", fitted);
+  }
+
+  /** A line continues a paragraph if it hangs below it, and its first word had no room above. */
+  private static boolean continues(List<String> paragraph, String line) {
+    String last = paragraph.get(paragraph.size() - 1);
+    String word = line.strip().split(" ", 2)[0];
+    boolean hangs =
+        paragraph.size() == 1 ? indent(line) > indent(last) : indent(line) == indent(last);
+    return hangs && !word.isEmpty() && !word.equals("-") && last.length() + word.length() >= SCREEN;
+  }
+
+  private static List<String> broken(List<String> paragraph, int width) {
+    StringBuilder joined = new StringBuilder(paragraph.get(0));
+    paragraph.stream().skip(1).forEach(line -> joined.append(' ').append(line.strip()));
+    int hang = paragraph.size() > 1 ? indent(paragraph.get(1)) : indent(paragraph.get(0)) + 2;
+    List<String> lines = new ArrayList<>();
+    String rest = joined.toString();
+    while (rest.length() > width) {
+      int at = rest.lastIndexOf(' ', width);
+      at = at > Math.max(hang, indent(rest)) ? at : rest.indexOf(' ', Math.max(width, hang + 1));
+      if (at < 0) {
+        break;
+      }
+      lines.add(rest.substring(0, at).stripTrailing());
+      rest = " ".repeat(hang) + rest.substring(at).stripLeading();
+    }
+    lines.add(rest);
+    return lines;
+  }
+
+  private static int indent(String line) {
+    return line.length() - line.stripLeading().length();
+  }
+}

@@ -1,0 +1,133 @@
+package io.clusterrecovery.temporal.internal.command;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.RemainingTasks;
+import io.clusterrecovery.temporal.ClusterStatus;
+import io.clusterrecovery.temporal.WaitingPlan;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Prints the results of {@code bin/many}: text for people, or one document of JSON. */
+public final class Screen {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** How a command has ended without its result. */
+  public enum Failure {
+    USAGE(2, "many: "),
+    REFUSED(4, "many: refused: "),
+    FAILED(5, "many: ");
+
+    private final int exitStatus;
+    private final String label;
+
+    Failure(int exitStatus, String label) {
+      this.exitStatus = exitStatus;
+      this.label = label;
+    }
+  }
+
+  private final PrintStream out;
+  private final boolean json;
+
+  public Screen(PrintStream out, boolean json) {
+    this.out = out;
+    this.json = json;
+  }
+
+  /** Prints how far each cluster is. */
+  public void printStatus(String set, List<ClusterStatus> clusters) {
+    ObjectNode document = done(set);
+    ArrayNode all = document.putArray("clusters");
+    for (ClusterStatus each : clusters) {
+      all.add(
+          JSON.<ObjectNode>valueToTree(each)
+              .put("ended", each.ended())
+              .set("remaining", JSON.valueToTree(each.remaining())));
+    }
+    print(document, clusters.stream().map(Screen::text).collect(Collectors.joining("\n")));
+  }
+
+  private static String text(ClusterStatus of) {
+    String said = Reflow.to(Reflow.SCREEN - 2, of.said());
+    return new ClusterStatus(
+            of.cluster(), of.identity(), of.state(), said, of.fingerprint(), of.vouched())
+        .toString();
+  }
+
+  /** Prints a plan, and the arguments that approve it. */
+  public void printPlan(String set, String cluster, WaitingPlan plan) {
+    ObjectNode document = done(set).put("cluster", cluster).put("fingerprint", plan.fingerprint());
+    document.set("vouched", JSON.valueToTree(plan.vouched()));
+    document.set("remaining", JSON.valueToTree(RemainingTasks.in(plan.details())));
+    document.put("details", plan.details());
+    try {
+      document.set("plan", JSON.readTree(plan.json().isEmpty() ? "null" : plan.json()));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+    String named =
+        "  bin/many %s %%s %s"
+            .formatted(quoted(set).replace("%", "%%"), quoted(cluster).replace("%", "%%"));
+    print(
+        document,
+        Reflow.to(Reflow.SCREEN, plan.details())
+            + "\n\nTo approve it, with your name and your options for Temporal:\n"
+            + named.formatted("approve")
+            + " --as NAME \\\n    "
+            + plan.fingerprint()
+            + plan.vouched().stream()
+                .map(claim -> " \\\n    --confirm " + quoted(claim))
+                .collect(Collectors.joining())
+            + "\nTo decline it:\n"
+            + named.formatted("decline")
+            + " --as NAME");
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  /** Prints that an action is done. People get only the warnings. */
+  public void printDone(String set, String action, List<String> warnings) {
+    ObjectNode document = done(set).put("action", action);
+    document.set("warnings", JSON.valueToTree(warnings));
+    print(document, warnings.stream().map(Screen::warning).collect(Collectors.joining("\n")));
+  }
+
+  /** {@return a warning for people} */
+  public static String warning(String text) {
+    return Reflow.to(Reflow.SCREEN, "WARNING: " + text);
+  }
+
+  /** Prints the usage and what is wrong, and returns the exit status. */
+  public int printUsage(String usage, String problem) {
+    if (!json) {
+      out.println(usage);
+    }
+    return printFailure(Failure.USAGE, problem);
+  }
+
+  /** Prints why the command has no result, and returns the exit status. */
+  public int printFailure(Failure failure, String why) {
+    print(
+        JSON.createObjectNode().put("outcome", failure.name()).put("error", why),
+        Reflow.to(Reflow.SCREEN, failure.label + why));
+    return failure.exitStatus;
+  }
+
+  private static ObjectNode done(String set) {
+    return JSON.createObjectNode().put("outcome", "DONE").put("set", set);
+  }
+
+  private void print(ObjectNode document, String text) {
+    if (json || !text.isEmpty()) {
+      out.println(Printable.lines(json ? document.toPrettyString() : text));
+    }
+  }
+}

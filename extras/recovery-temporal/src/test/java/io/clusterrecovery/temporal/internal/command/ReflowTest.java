@@ -1,0 +1,28 @@
+package io.clusterrecovery.temporal.internal.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.RemainingTasks;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReflowTest {
+  @Test
+  void to_tasksBrokenForTheScreen_fitAndStayTheSameTasks() {
+    List<String> tasks = List.of("Do " + "it ".repeat(70) + "now.", "Rest.");
+    String text = RemainingTasks.after("Done.", tasks);
+
+    String narrow = Reflow.to(70, text);
+
+    assertThat(narrow.lines()).hasSize(7).allMatch(line -> line.length() <= 70);
+    assertThat(RemainingTasks.in(narrow)).isEqualTo(tasks);
+  }
+
+  @Test
+  void to_wordLongerThanALine_keepsItWhole() {
+    String word = "x".repeat(90);
+
+    assertThat(Reflow.to(80, "see " + word + " now").lines())
+        .containsExactly("see", "  " + word, "  now");
+  }
+}
