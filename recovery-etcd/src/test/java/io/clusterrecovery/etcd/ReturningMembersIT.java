@@ -9,6 +9,7 @@ import static org.mockito.Mockito.mock;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Report;
@@ -134,6 +135,8 @@ class ReturningMembersIT {
   @Test
   @Order(3)
   void plan_lostHostThatIsEmptyOrDeniesTheLogin_leavesTheFirstAloneAndRefusesTheSecond() {
+    // OpenSSH 9.8 locks this machine out after the failed logins. An open connection stays.
+    c.run(Command.of("true"));
     host("b").script("mv /var/lib/etcd/member /root/member").orThrow();
     try (SshHost denied =
         SshHost.at(host("c").address())
@@ -148,6 +151,9 @@ class ReturningMembersIT {
           .asString()
           .contains("acceptUncheckedHost(\"c\")");
 
+      assertThat(restorer.build().plan().refusals())
+          .as("the refusals, also if the host locks this machine out")
+          .hasSize(1);
       Plan plan = restorer.acceptUncheckedHost("c").build().plan();
 
       assertThat(plan.changes()).extracting(Change::on).containsOnly(a.name());

@@ -9,7 +9,14 @@ public final class ConnectionFailures {
 
   /** {@return whether there was no way to the host} */
   static boolean unreached(RecoveryException e) {
-    return e.code() == Code.HOST_UNREACHABLE || e.code() == Code.JUMP_HOST_UNREACHABLE;
+    return e.code() == Code.HOST_UNREACHABLE
+        || e.code() == Code.JUMP_HOST_UNREACHABLE
+        || isTurnedAway(e);
+  }
+
+  /** {@return whether the host's SSH server has answered that it lets nobody in now} */
+  public static boolean isTurnedAway(RecoveryException e) {
+    return e.getCause() instanceof TurnedAway;
   }
 
   /** {@return whether there was no way to the host, or it was lost on the way} */

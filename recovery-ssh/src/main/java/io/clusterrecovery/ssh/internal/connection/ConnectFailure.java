@@ -7,6 +7,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.ssh.internal.TurnedAway;
 import java.io.EOFException;
 import java.util.List;
 import java.util.Locale;
@@ -90,16 +91,19 @@ final class ConnectFailure {
         cause);
   }
 
-  /** For a server that closes the connection before it says who it is. */
+  /**
+   * For a server that closes the connection before it says who it is. A server that gives a reason
+   * is alive, and must not count as a host that is off. A silent close can come from a proxy.
+   */
   static RefusedException turnedAway(String said, Failures failures, @Nullable Throwable cause) {
     return failures.refused(
-        Code.HOST_UNREACHABLE,
+        said.isEmpty() ? Code.HOST_UNREACHABLE : Code.HOST_ACCESS_DENIED,
         "its SSH server closes the connection at once%s."
             .formatted(said.isEmpty() ? "" : " (" + said + ")"),
         "Wait a minute, then try again. The server may have locked this machine out for a while"
             + " (PerSourcePenalties), or may have too many logins at a time (MaxStartups). If that"
             + " does not help, check the log of the SSH server.",
-        cause);
+        said.isEmpty() ? cause : new TurnedAway(said, cause));
   }
 
   static RefusedException noAnswer(SshSettings settings, Failures failures, Throwable cause) {

@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Quietly;
 import java.io.IOException;
@@ -42,7 +43,8 @@ final class Jump implements AutoCloseable {
       connection.connect();
       return new Jump(connection, failures);
     } catch (RefusedException e) {
-      Code code = e.code() == Code.HOST_UNREACHABLE ? Code.JUMP_HOST_UNREACHABLE : e.code();
+      boolean away = e.code() == Code.HOST_UNREACHABLE || ConnectionFailures.isTurnedAway(e);
+      Code code = away ? Code.JUMP_HOST_UNREACHABLE : e.code();
       throw behind.refused(
           code, "its jump host cannot be used: " + e.found(), "For the jump host: " + e.next(), e);
     }

@@ -9,6 +9,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.SshHost;
+import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -42,11 +43,12 @@ class GreetingTest {
   /** What sshd says to a client that it penalises, or while too many others log in. */
   @ParameterizedTest
   @CsvSource({
-    "Not allowed at this time, (Not allowed at this time)",
-    "Exceeded MaxStartups, (Exceeded MaxStartups)",
-    "'', closes the connection at once.",
+    "Not allowed at this time, (Not allowed at this time), HOST_ACCESS_DENIED",
+    "Exceeded MaxStartups, (Exceeded MaxStartups), HOST_ACCESS_DENIED",
+    "'', closes the connection at once., HOST_UNREACHABLE",
   })
-  void run_serverTurnsTheClientAway_saysWhyAndToWait(String said, String found) throws Exception {
+  void run_serverTurnsTheClientAway_saysWhyAndToWait(String said, String found, Code code)
+      throws Exception {
     Path key = dir.resolve("key");
     KeyPair.genKeyPair(new JSch(), KeyPair.ECDSA, 256).writePrivateKey(key.toString());
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -62,7 +64,8 @@ class GreetingTest {
       RefusedException refused =
           Assertions.catchThrowableOfType(
               RefusedException.class, () -> host.run(Command.of("true")));
-      assertThat(refused.code()).isEqualTo(Code.HOST_UNREACHABLE);
+      assertThat(refused.code()).isEqualTo(code);
+      assertThat(ConnectionFailures.is(refused)).as("worth another try").isTrue();
       assertThat(refused.found()).contains("its SSH server closes the connection").contains(found);
       assertThat(refused.next()).startsWith("Wait a minute").contains("PerSourcePenalties");
     }
