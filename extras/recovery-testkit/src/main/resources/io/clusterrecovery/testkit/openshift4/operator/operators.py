@@ -78,6 +78,12 @@ def issue_missing(cluster, known, guarded):
     return conditions.condition("EtcdCertSignerControllerDegraded", False)
 
 
+def listed_in(etcd: Rollout, names: list[str]) -> list[str]:
+    """Gives the masters that the latest revision knows. On any other, its pod cannot start."""
+    last = etcd.last()["pod.yaml"]
+    return [name for name in names if f"NODE_{assets.variable(name)}_IP" in last]
+
+
 def revise_etcd(cluster, known, etcd, able):
     """Makes a revision for the members and masters there are now, with all that goes with it.
 
@@ -86,7 +92,7 @@ def revise_etcd(cluster, known, etcd, able):
     """
     last = etcd.last()["pod.yaml"]
     environment = operands.environment({name: cluster.nodes[name] for name in able}, known.endpoints())
-    listed = [name for name in able if f"NODE_{assets.variable(name)}_IP" in last]
+    listed = listed_in(etcd, able)
     joining = [name for name in listed if name in cluster.ready and etcd.is_new(name)]
     same = listed == able and f'"{environment["ALL_ETCD_ENDPOINTS"]}"' in last
     if (joining or same) and not etcd.is_redeployment_asked():
@@ -142,7 +148,7 @@ def look_after_etcd(cluster):
             able = certificates.certified(cluster.api, cluster.nodes)
             if not guarded:
                 revise_etcd(cluster, known, etcd, able)
-            etcd.advance(cluster.nodes, [name for name in able if name in cluster.ready], cluster.pods)
+            etcd.advance(cluster.nodes, [name for name in listed_in(etcd, able) if name in cluster.ready], cluster.pods)
             etcd.report(cluster.absent, [signing, *of_members(known)])
             waiting = [cluster.nodes[name] for name in cluster.ready if waits(cluster.pods.get("etcd-" + name))]
             known.take_in(admitted(cluster.api, known, waiting))
