@@ -107,14 +107,17 @@ public final class DnsUpdater implements RecoveryStep<DnsResult> {
    * values are not changed, so you can run it again.
    */
   public RecoveryStep<DnsResult> undoing(DnsResult result) {
-    List<DnsEdit> done = result.edits();
+    return undoing(result.zoneId(), result.edits());
+  }
+
+  RecoveryStep<DnsResult> undoing(String zoneId, List<DnsEdit> done) {
     List<String> names = done.stream().map(edit -> edit.id().name()).toList();
     return new DnsStep<>(
         "put DNS back",
         route53,
         settings,
         rateLimiter,
-        zone -> zone.look(result.zoneId(), names),
+        zone -> zone.look(zoneId, names),
         zone -> DnsRollback.decide(done, zone),
         false,
         DnsResult::new);

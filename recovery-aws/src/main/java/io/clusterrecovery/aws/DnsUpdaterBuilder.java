@@ -5,15 +5,19 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.clusterrecovery.AddressRecord;
 import io.clusterrecovery.DnsRecords;
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.aws.internal.calls.Ip;
 import io.clusterrecovery.aws.internal.calls.Require;
 import io.clusterrecovery.aws.internal.dns.DnsAccepted;
+import io.clusterrecovery.aws.internal.dns.DnsBatches;
 import io.clusterrecovery.aws.internal.dns.DnsNames;
 import io.clusterrecovery.aws.internal.dns.DnsSettings;
 import io.clusterrecovery.aws.internal.dns.LostAddresses;
 import io.clusterrecovery.aws.internal.dns.ZoneChoice;
 import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.RunRecord;
 import io.clusterrecovery.internal.shared.SetOnce;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -319,6 +323,25 @@ public final class DnsUpdaterBuilder {
       pairs.forEach(checked::replace);
       return new DnsUpdater(route53, settings(List.of(), checked.replacements, gone));
     }
+  }
+
+  /**
+   * {@return a step that undoes what a run has changed in this zone; empty if it has changed
+   * nothing} The step works as {@link DnsUpdater#undoing} does, but needs no result, so another
+   * process can make it. Reads the journal.
+   *
+   * @param journal the journal of that run
+   * @throws IllegalStateException if the zone was not given by {@link #zone(String)}
+   * @throws RefusedException if the journal cannot be read
+   */
+  public Optional<RecoveryStep<DnsResult>> undoingRun(Path journal) {
+    if (!(zone instanceof ZoneChoice.ById byId)) {
+      throw new IllegalStateException("a journal names zones by their ids: give one with zone(…)");
+    }
+    DnsUpdater updater = new DnsUpdater(route53, settings(List.of(), Map.of(), List.of()));
+    return Optional.of(DnsBatches.editsOf(RunRecord.read(journal), byId.id()))
+        .filter(edits -> !edits.isEmpty())
+        .map(edits -> updater.undoing(byId.id(), edits));
   }
 
   private DnsSettings settings(

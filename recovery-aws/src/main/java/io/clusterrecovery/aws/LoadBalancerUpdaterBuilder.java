@@ -3,14 +3,19 @@ package io.clusterrecovery.aws;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.aws.internal.balancer.BalancerLimits;
 import io.clusterrecovery.aws.internal.balancer.BalancerSettings;
 import io.clusterrecovery.aws.internal.balancer.GroupRef;
 import io.clusterrecovery.aws.internal.balancer.InstanceFinder;
+import io.clusterrecovery.aws.internal.balancer.LoadBalancerRollback;
 import io.clusterrecovery.aws.internal.balancer.RequireTarget;
+import io.clusterrecovery.aws.internal.balancer.TargetsBefore;
 import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.RunRecord;
 import io.clusterrecovery.internal.shared.SetOnce;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -223,6 +228,23 @@ public final class LoadBalancerUpdaterBuilder {
     }
     RequireTarget.groups(settings);
     return (targets, leaving) -> updater(settings.serving(targets, leaving));
+  }
+
+  /**
+   * {@return a step that undoes what a run has changed in target groups; empty if it has changed
+   * nothing} The step works as {@link LoadBalancerUpdater#undoing} does, but needs no result, so
+   * another process can make it. Reads the journal, which names the groups.
+   *
+   * @param journal the journal of that run
+   * @throws RefusedException if the journal cannot be read
+   */
+  public Optional<RecoveryStep<LoadBalancerResult>> undoingRun(Path journal) {
+    return Optional.of(TargetsBefore.changedBy(RunRecord.read(journal)))
+        .filter(groups -> !groups.isEmpty())
+        .map(
+            groups ->
+                new LoadBalancerRollback(
+                    elb, settings(), new LoadBalancerResult(groups, List.of())));
   }
 
   private LoadBalancerUpdater updater(BalancerSettings settings) {

@@ -63,8 +63,12 @@ record GroupActions(
     return of.stream().map(t -> change("deregister", t.target(), "registered", "absent")).toList();
   }
 
+  static String idPrefix(String arn, String verb) {
+    return "targets/" + arn + "/" + verb + "/";
+  }
+
   private Change change(String verb, Target target, String from, String to) {
-    String id = "targets/" + arn() + "/" + verb + "/" + target;
+    String id = idPrefix(arn(), verb) + target;
     return Change.of(id, verb + " target", target + " in target group " + name(), from, to);
   }
 }

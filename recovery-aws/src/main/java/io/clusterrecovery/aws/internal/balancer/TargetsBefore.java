@@ -4,8 +4,13 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.LoadBalancerResult;
 import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
+import io.clusterrecovery.internal.shared.RunRecord;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -14,12 +19,55 @@ import java.util.stream.Collectors;
  */
 public record TargetsBefore(List<Registration> registered) {
 
+  private static final Pattern KEY = Pattern.compile(".*/targets of (arn:\\S+) before");
+
   public static TargetsBefore of(RunContext run, GroupSeen group) {
     String kept =
         run.once(
             "targets of " + group.arn() + " before",
             () -> new TargetsBefore(registrations(group.targets())).text());
     return parse(kept);
+  }
+
+  /** {@return what another run has begun to change in each group} Health is not known. */
+  public static List<LoadBalancerResult.Group> changedBy(RunRecord other) {
+    Map<String, TargetsBefore> first = new LinkedHashMap<>();
+    other
+        .values()
+        .forEach(
+            (key, text) -> {
+              Matcher group = KEY.matcher(key);
+              if (group.matches()) {
+                first.putIfAbsent(group.group(1), parse(text));
+              }
+            });
+    return first.entrySet().stream()
+        .map(group -> group.getValue().changedBy(other, group.getKey()))
+        .filter(group -> !group.registered().isEmpty() || !group.deregistered().isEmpty())
+        .<LoadBalancerResult.Group>map(group -> group)
+        .toList();
+  }
+
+  private LoadBalancerResult.Updated changedBy(RunRecord other, String arn) {
+    List<Target> before = registered.stream().map(Registration::target).toList();
+    List<Target> out = begun(other, arn, "deregister");
+    return new LoadBalancerResult.Updated(
+        arn,
+        arn,
+        List.of(),
+        begun(other, arn, "register").stream().filter(target -> !before.contains(target)).toList(),
+        registered.stream().filter(one -> out.contains(one.target())).toList());
+  }
+
+  private static List<Target> begun(RunRecord other, String arn, String verb) {
+    Pattern id =
+        Pattern.compile(".*/" + Pattern.quote(GroupActions.idPrefix(arn, verb)) + "(.+):(\\d+)");
+    return other.changes().stream()
+        .distinct()
+        .map(id::matcher)
+        .filter(Matcher::matches)
+        .map(found -> new Target(found.group(1), Integer.parseInt(found.group(2))))
+        .toList();
   }
 
   private static List<Registration> registrations(TargetList list) {

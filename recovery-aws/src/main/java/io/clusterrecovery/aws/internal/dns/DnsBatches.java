@@ -1,6 +1,7 @@
 package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.RunRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -8,13 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * The batches that this run handed in for these records, kept in its journal: after a crash the
  * zone holds what is wanted, but the name servers may not, nor may resolvers have forgotten.
  */
-final class DnsBatches {
+public final class DnsBatches {
   private final RunContext run;
   private final String records;
 
@@ -68,6 +70,22 @@ final class DnsBatches {
     Map<RecordId, DnsEdit> last = new LinkedHashMap<>();
     intents().forEach(text -> RecordText.parse(text).forEach(edit -> last.put(edit.id(), edit)));
     return List.copyOf(last.values());
+  }
+
+  /** {@return the edits of another run in a zone, each from its first value to its last} */
+  public static List<DnsEdit> editsOf(RunRecord other, String zoneId) {
+    Pattern intent = Pattern.compile(".*/edits \\d+ of " + Pattern.quote(zoneId) + " for .*");
+    Map<RecordId, DnsEdit> whole = new LinkedHashMap<>();
+    other.values().entrySet().stream()
+        .filter(value -> intent.matcher(value.getKey()).matches())
+        .flatMap(value -> RecordText.parse(value.getValue()).stream())
+        .forEach(
+            edit ->
+                whole.merge(
+                    edit.id(),
+                    edit,
+                    (first, last) -> new DnsEdit(first.id(), first.before(), last.after())));
+    return List.copyOf(whole.values());
   }
 
   private List<String> intents() {
