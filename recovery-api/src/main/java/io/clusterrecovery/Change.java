@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.text.ChangeSentence;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -49,7 +50,7 @@ public record Change(String id, String what, String on, String from, String to, 
 
   /** {@return what is done and where, as people say it: "stop etcd on master-0"} */
   public String phrase() {
-    return (" " + what + " ").contains(" " + on + " ") ? what : what + " on " + on;
+    return ChangeSentence.phrase(this);
   }
 
   /** {@return one line for each change, for the text of a result} */

@@ -113,8 +113,11 @@ final class Execution {
       tasks.add("Check whether etcd has quorum. If so, roll this run back.");
     } else if (failure != null && !left.isEmpty() && collector.hasChanges()) {
       tasks.add(
-          "Correct the cause, then %s. These steps are not done: %s."
+          "%s, then %s. These steps are not done: %s."
               .formatted(
+                  failure.code() == Code.NOT_CONFIRMED
+                      ? "Decide on the change that waits"
+                      : "Correct the cause",
                   journal == null ? "run the steps again" : "resume the run",
                   String.join("; ", left)));
     }

@@ -10,6 +10,7 @@ import io.clusterrecovery.RecoverySettings.Told;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ public final class LostMastersRecoveryBuilder<R> {
   private final Map<RecoveryPart, Function<Recovered<R>, RecoveryStep<?>>> parts =
       new EnumMap<>(RecoveryPart.class);
   private final Map<RecoveryPart, List<Extra<R>>> extras = new EnumMap<>(RecoveryPart.class);
+  private final Map<String, String> intents = new HashMap<>();
   private @Nullable List<Master> survivors;
   private @Nullable List<Master> lost;
   private @Nullable NewMasters<R> masters;
@@ -195,6 +197,17 @@ public final class LostMastersRecoveryBuilder<R> {
     return extra(part, new Extra<>(name, requireNonNull(step, "step"), OnFailure.LEAVE_TASK));
   }
 
+  /**
+   * Says what a step will do, as {@link Runbook.Builder#describe} does. Has no effect if the step
+   * is left out.
+   *
+   * @param step the name of your own step, or the title of a part
+   */
+  public LostMastersRecoveryBuilder<R> describe(String step, String intent) {
+    intents.put(requireNonNull(step, "step"), requireNonNull(intent, "intent"));
+    return this;
+  }
+
   private LostMastersRecoveryBuilder<R> extra(RecoveryPart part, Extra<R> extra) {
     extras.computeIfAbsent(part, p -> new ArrayList<>()).add(extra);
     return this;
@@ -223,7 +236,8 @@ public final class LostMastersRecoveryBuilder<R> {
             copyOfExtras(),
             Optional.ofNullable(dns),
             names == null ? List.of() : names,
-            Optional.ofNullable(balancer));
+            Optional.ofNullable(balancer),
+            Map.copyOf(intents));
     RecoveryRules.require(settings);
     return new LostMastersRecovery<>(settings);
   }

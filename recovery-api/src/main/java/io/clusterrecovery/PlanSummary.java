@@ -1,12 +1,10 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.text.ChangeSentence;
 import io.clusterrecovery.internal.text.Wrapped;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,9 +20,6 @@ final class PlanSummary {
 
   private static final String LOSS = "would be lost";
   private static final String TESTIMONY = "testimony";
-  private static final Pattern NAMED = Pattern.compile("(?:created|changed|deleted) (.+)");
-  private static final int MOST_COUNTS = 8;
-  private static final int MOST_NAMES = 3;
 
   private PlanSummary() {}
 
@@ -50,20 +45,28 @@ final class PlanSummary {
       Plan own = ahead.plan();
       String number = "%s. ".formatted(i + 1);
       if (own == null) {
-        lines.add(Wrapped.of(number, ahead.step() + later(ahead.scope())));
+        lines.add(
+            Wrapped.of(
+                number,
+                ahead.step()
+                    + ": will "
+                    + StepIntents.of(plan, ahead.step())
+                        .orElseGet(() -> undescribed(ahead.scope()))));
       } else {
         lines.add(number + Printable.line(ahead.step()));
         lines.addAll(changes(own, "   "));
       }
     }
+    if (plans.size() < plan.steps().size()) {
+      lines.add("A step with \"will\" chooses its exact changes when its turn comes.");
+    }
     return RemainingTasks.after(String.join("\n", lines), plan.remaining());
   }
 
-  /** What a step may change at all is in {@link RunbookPlan#details()} if it is not limited. */
-  private static String later(List<String> scope) {
+  private static String undescribed(List<String> scope) {
     return scope.isEmpty()
-        ? ": planned later"
-        : ": planned later, changes only " + String.join(", ", scope);
+        ? "be planned from the results of earlier steps"
+        : "change only " + String.join(", ", scope);
   }
 
   /** {@return what a person must not miss: refusals and warnings} */
@@ -80,9 +83,10 @@ final class PlanSummary {
     add("  journal  ", all(plans, plan -> plan.values(Resumption.FACT)), lines);
     all(plans, plan -> plan.values(PROBLEM))
         .forEach(problem -> lines.add(Wrapped.of("  problem  ", problem)));
-    List<String> losses = all(plans, plan -> plan.values(LOSS));
-    if (!losses.isEmpty()) {
-      lines.add(Wrapped.of("  lost     ", shortened(losses)));
+    String label = "  lost     ";
+    for (String loss : LossText.lines(all(plans, plan -> plan.values(LOSS)))) {
+      lines.add(Wrapped.of(label, loss));
+      label = " ".repeat(label.length());
     }
     all(plans, plan -> plan.values(Participants.NEW))
         .forEach(master -> lines.add(Wrapped.of("  joins    ", master)));
@@ -106,14 +110,16 @@ final class PlanSummary {
       if (plan == null) {
         later++;
       } else {
-        plan.time().ifPresent(time -> known.add(ahead.step() + " " + time));
+        plan.time().ifPresent(time -> known.add(ahead.step() + ": " + time));
       }
     }
     if (known.isEmpty()) {
       return List.of();
     }
     if (later > 0) {
-      known.add(later == 1 ? "1 later step unknown" : later + " later steps unknown");
+      known.add(
+          "the time of %s is not known yet"
+              .formatted(later == 1 ? "1 later step" : later + " later steps"));
     }
     return List.of(Wrapped.of("  takes    ", String.join("; ", known)));
   }
@@ -136,30 +142,6 @@ final class PlanSummary {
     }
   }
 
-  /** First how much, then a few names. */
-  private static String shortened(List<String> losses) {
-    List<String> counts = losses.stream().filter(loss -> !NAMED.matcher(loss).matches()).toList();
-    List<String> names = losses.stream().flatMap(loss -> named(loss).stream()).toList();
-    List<String> shown = new ArrayList<>(counts.subList(0, Math.min(counts.size(), MOST_COUNTS)));
-    if (counts.size() > MOST_COUNTS) {
-      shown.add("%s more kinds".formatted(counts.size() - MOST_COUNTS));
-    }
-    if (!names.isEmpty()) {
-      String few = names.stream().limit(MOST_NAMES).collect(Collectors.joining(", "));
-      shown.add(counts.isEmpty() ? few : "such as " + few);
-    }
-    int more = names.size() - MOST_NAMES;
-    if (more > 0 && counts.isEmpty()) {
-      shown.add("%s more, see details()".formatted(more));
-    }
-    return String.join("; ", shown);
-  }
-
-  private static Optional<String> named(String loss) {
-    Matcher object = NAMED.matcher(loss);
-    return object.matches() ? Optional.of(object.group(1)) : Optional.empty();
-  }
-
   private static List<String> all(List<Plan> plans, Function<Plan, List<?>> part) {
     return plans.stream()
         .flatMap(plan -> part.apply(plan).stream())
@@ -176,7 +158,6 @@ final class PlanSummary {
   }
 
   private static String line(Change change, String indent) {
-    return Wrapped.of(
-        indent + "- ", "%s: %s -> %s".formatted(change.phrase(), change.from(), change.to()));
+    return Wrapped.of(indent + "- ", ChangeSentence.of(change));
   }
 }

@@ -20,7 +20,9 @@ final class PlanTable {
 
   /** {@return the plan without what the plan of the runbook says once for all steps} */
   static String inRunbook(Plan plan) {
-    return table(plan, plan.notes().stream().filter(n -> !PlanMaker.names(n)).toList());
+    return table(
+        plan,
+        plan.notes().stream().filter(n -> !PlanMaker.names(n) && !StepIntents.isOne(n)).toList());
   }
 
   private static String table(Plan plan, List<String> notes) {

@@ -7,6 +7,7 @@ import io.clusterrecovery.RecoverySettings.Told;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +22,13 @@ final class RecipeWriter<R> {
   private final RecoverySettings<R> recovery;
   private final Runbook.Builder book;
   private final StepRef<R> restored;
+  private final PartIntents intents;
   private @Nullable StepRef<List<Master>> masters;
 
   RecipeWriter(RecoverySettings<R> recovery, Runbook.Builder book) {
     this.recovery = recovery;
     this.book = book;
+    this.intents = new PartIntents(recovery);
     this.restored = new StepRef<>(recovery.firstStep());
   }
 
@@ -48,6 +51,20 @@ final class RecipeWriter<R> {
     part(RecoveryPart.OPERATORS);
     part(RecoveryPart.CLEANING);
     part(RecoveryPart.BACKUP);
+    describeSteps();
+  }
+
+  private void describeSteps() {
+    for (RecoveryPart part : RecoveryPart.values()) {
+      intents.of(part).ifPresent(intent -> describe(part.title(), intent));
+    }
+    recovery.intents().forEach(this::describe);
+  }
+
+  private void describe(String step, String intent) {
+    if (book.has(step)) {
+      book.describe(step, intent);
+    }
   }
 
   private RecoveryStep<R> restore() {
@@ -62,6 +79,10 @@ final class RecipeWriter<R> {
       Set<String> hosts =
           restore.hosts().stream().map(RemoteHost::name).collect(Collectors.toSet());
       book.step(RELEASE, hosts, results -> release(restore));
+      book.describe(
+          RELEASE,
+          "start the controllers on %s, if they are held"
+              .formatted(String.join(", ", new TreeSet<>(hosts))));
     }
   }
 
@@ -77,6 +98,7 @@ final class RecipeWriter<R> {
     RecoveryChains<R> chains = new RecoveryChains<>(recovery, withApi);
     if (chains.any()) {
       book.step(RecoveryChains.TITLE, results -> chains.step(recovered(results)));
+      book.describe(RecoveryChains.TITLE, chains.intent());
     }
     chains.optional().forEach(this::add);
   }
@@ -123,6 +145,7 @@ final class RecipeWriter<R> {
     Function<Recovered<R>, RecoveryStep<?>> step = recovery.parts().get(part);
     if (step != null) {
       add(new Extra<>(part.title(), step, part.onFailure()), name);
+      intents.of(part, name).ifPresent(intent -> book.describe(part.title() + ": " + name, intent));
     }
     extrasOf(part).forEach(extra -> add(extra, name));
   }
@@ -133,6 +156,8 @@ final class RecipeWriter<R> {
         Set.of(name),
         step.onFailure(),
         results -> done(step.step().apply(only(name, recovered(results)))));
+    Optional.ofNullable(recovery.intents().get(step.name()))
+        .ifPresent(intent -> book.describe(step.name() + ": " + name, intent));
   }
 
   /**

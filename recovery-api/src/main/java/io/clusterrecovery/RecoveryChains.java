@@ -17,9 +17,7 @@ record RecoveryChains<R>(RecoverySettings<R> recovery, boolean withApi) {
 
   /** Whether there is anything to do. */
   boolean any() {
-    return recovery.dns().isPresent()
-        || recovery.balancer().isPresent()
-        || chains().stream().flatMap(List::stream).anyMatch(this::isSet);
+    return chains().stream().flatMap(List::stream).anyMatch(this::isSet);
   }
 
   RecoveryStep<Boolean> step(Recovered<R> found) {
@@ -29,6 +27,31 @@ record RecoveryChains<R>(RecoverySettings<R> recovery, boolean withApi) {
             .map(chain -> links(chain, found))
             .filter(links -> !links.isEmpty())
             .toList());
+  }
+
+  /** {@return what all chains will do} */
+  String intent() {
+    List<String> intents = new ArrayList<>();
+    for (RecoveryPart part : chains().stream().flatMap(List::stream).toList()) {
+      if (hasStep(part)) {
+        intents.add(intent(part.title(), new PartIntents(recovery).of(part)));
+      }
+      extras(part, OnFailure.STOP)
+          .forEach(extra -> intents.add(intent(extra.name(), Optional.empty())));
+    }
+    return String.join("; ", intents);
+  }
+
+  private String intent(String step, Optional<String> usual) {
+    return recovery.intents().getOrDefault(step, usual.orElse(step));
+  }
+
+  private boolean hasStep(RecoveryPart part) {
+    return switch (part) {
+      case DNS -> recovery.dns().isPresent();
+      case BALANCER -> recovery.balancer().isPresent();
+      default -> recovery.parts().containsKey(part);
+    };
   }
 
   /** {@return the optional steps, which run after the chains, so that they stop none of them} */
@@ -55,7 +78,7 @@ record RecoveryChains<R>(RecoverySettings<R> recovery, boolean withApi) {
   }
 
   private boolean isSet(RecoveryPart part) {
-    return recovery.parts().containsKey(part) || extras(part, OnFailure.STOP).findAny().isPresent();
+    return hasStep(part) || extras(part, OnFailure.STOP).findAny().isPresent();
   }
 
   private List<RunbookStep<Boolean>> links(List<RecoveryPart> parts, Recovered<R> found) {

@@ -16,6 +16,7 @@ import java.util.function.Function;
  * @param extras further steps, by the part they come after
  * @param names the names of DNS, survivors' first, then new masters'; empty if records are found by
  *     their addresses
+ * @param intents the caller's words for what a step will do, by its name
  */
 record RecoverySettings<R>(
     String firstStep,
@@ -30,7 +31,8 @@ record RecoverySettings<R>(
     Map<RecoveryPart, List<Extra<R>>> extras,
     Optional<DnsRecords> dns,
     List<String> names,
-    Optional<TargetPool> balancer) {
+    Optional<TargetPool> balancer,
+    Map<String, String> intents) {
 
   /** A step of the caller's own. */
   record Extra<R>(String name, Function<Recovered<R>, RecoveryStep<?>> step, OnFailure onFailure) {}

@@ -353,6 +353,26 @@ public final class Runbook {
       return add(new RunbookStep<>(new StepRef<>(name), Set.copyOf(scope), step));
     }
 
+    /**
+     * Says what a step that depends on earlier results will do. The plan shows these words in place
+     * of the step's changes. They are no part of the fingerprint, and do not limit the step.
+     *
+     * @param step the name of a step that was added
+     * @param intent the words after "will", such as {@code delete the node master-1}
+     * @throws IllegalArgumentException if there is no such step
+     */
+    public Builder describe(String step, String intent) {
+      if (!has(step)) {
+        throw new IllegalArgumentException("the runbook has no step '" + step + "'");
+      }
+      settings.intents.put(step, requireNonNull(intent, "intent"));
+      return this;
+    }
+
+    boolean has(String step) {
+      return steps.stream().anyMatch(each -> each.ref().name().equals(step));
+    }
+
     /** Adds a step whose result no other step needs. */
     <R> void step(
         String name,
@@ -379,7 +399,7 @@ public final class Runbook {
     }
 
     private <R> StepRef<R> add(RunbookStep<R> step) {
-      if (steps.stream().anyMatch(s -> s.ref().equals(step.ref()))) {
+      if (has(step.ref().name())) {
         throw new IllegalStateException(
             "the runbook already has a step '" + step.ref().name() + "'");
       }

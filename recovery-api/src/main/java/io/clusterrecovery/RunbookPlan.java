@@ -215,7 +215,10 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return RemainingTasks.after(Printable.lines(text), remaining());
   }
 
-  private static String numbered(int number, Ahead ahead) {
-    return "%s. %s\n%s".formatted(number, ahead.step(), ahead.text().indent(3).stripTrailing());
+  private String numbered(int number, Ahead ahead) {
+    String intent =
+        StepIntents.of(this, ahead.step()).map(words -> "Will " + words + ".\n").orElse("");
+    return "%s. %s\n%s"
+        .formatted(number, ahead.step(), (intent + ahead.text()).indent(3).stripTrailing());
   }
 }

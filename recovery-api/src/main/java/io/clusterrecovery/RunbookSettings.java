@@ -11,7 +11,9 @@ import io.clusterrecovery.internal.report.TimeLedger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What a runbook was told besides its steps. */
@@ -19,6 +21,7 @@ final class RunbookSettings {
   private static final Duration DEFAULT_DEADLINE = Duration.ofHours(2);
 
   final List<RemoteHost> lockOn = new ArrayList<>();
+  final Map<String, String> intents = new HashMap<>();
   Clock clock = Clock.system();
   EventListener listener = DefaultListener.next();
   Confirmation confirmation = Confirmation.ALL;
@@ -34,6 +37,7 @@ final class RunbookSettings {
   RunbookSettings copy() {
     RunbookSettings copy = new RunbookSettings();
     copy.lockOn.addAll(lockOn);
+    copy.intents.putAll(intents);
     copy.clock = clock;
     copy.listener = listener;
     copy.confirmation = confirmation;
@@ -74,7 +78,9 @@ final class RunbookSettings {
                 new TaskLog(inMemory),
                 new TimeLedger()));
     String person = person();
-    return new RunbookPlan(name, steps.stream().map(step -> step.planAhead(run, person)).toList());
+    List<RunbookPlan.Ahead> ahead =
+        steps.stream().map(step -> step.planAhead(run, person)).toList();
+    return new RunbookPlan(name, StepIntents.noted(ahead, intents));
   }
 
   /** The person who decides, and from where. */

@@ -116,8 +116,9 @@ class PlanTest {
             """
             Plan: restore quorum, master-0
               problem  2 of 3 voters lost, quorum is 2
-              lost     deployments: 12 created; such as deployments default/shop-0,
-                       deployments default/shop-1, deployments default/shop-2
+              lost     deployments: 12 will disappear
+                       such as deployments default/shop-0, deployments default/shop-1,
+                       deployments default/shop-2
             """)
         .endsWith(
             String.join(
@@ -125,8 +126,8 @@ class PlanTest {
                 "  no undo  stop etcd on host-1",
                 "  forced   acceptSnapshotWithoutChecksum",
                 "  takes    about 30 s",
-                "  - point the record on api.é: a -> b",
-                "  - stop etcd on host-1: running -> stopped"));
+                "  - point the record api.é to b",
+                "  - stop etcd on host-1"));
   }
 
   @Test

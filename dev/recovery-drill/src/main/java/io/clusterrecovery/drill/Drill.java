@@ -148,7 +148,7 @@ public final class Drill {
     writeEnv(drill, objects);
     DrillReport drillReport =
         new DrillReport(
-            lab.id(), versions(lab), report, checks(drill, writer, traces, planned, report));
+            lab.id(), versions(lab), report, checks(drill, site, writer, traces, planned, report));
     drillReport.write(folder.resolve("report.json"));
     drillReport.writePage(folder.resolve("report.html"));
     out.println();
@@ -183,6 +183,7 @@ public final class Drill {
 
   private List<Check> checks(
       DrillLab drill,
+      LabSite site,
       SteadyWriter writer,
       HostTraces traces,
       PlannedRestore planned,
@@ -191,7 +192,10 @@ public final class Drill {
       return List.of();
     }
     tell("checking by other means");
-    return new DrillChecks(drill, options, planned).all(traces, writer);
+    try (DrillRecovery again =
+        new DrillRecovery(site, options.platform().parts(), options.source())) {
+      return new DrillChecks(drill, options, planned).all(traces, writer, again::planRestore);
+    }
   }
 
   private static Exit exit(DrillReport report) {

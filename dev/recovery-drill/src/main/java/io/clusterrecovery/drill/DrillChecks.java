@@ -1,9 +1,11 @@
 package io.clusterrecovery.drill;
 
+import io.clusterrecovery.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** All checks after a drill: what was recovered, and whether the plan had told it. */
 final class DrillChecks {
@@ -19,7 +21,7 @@ final class DrillChecks {
     this.tools = new LabTools(drill.lab());
   }
 
-  List<Check> all(HostTraces traces, SteadyWriter writer) {
+  List<Check> all(HostTraces traces, SteadyWriter writer, Supplier<Plan> restoreAgain) {
     RecoveredChecks recovered = new RecoveredChecks(drill, options.platform().parts(), tools);
     List<Check> checks = new ArrayList<>(recovered.etcd());
     checks.add(
@@ -31,7 +33,7 @@ final class DrillChecks {
         Check.of(
             SteadyWriter.CHECK,
             () -> writer.check(options.source(), tools.etcdctl(List.of(drill.survivor())))));
-    checks.add(planned.restoredOnce());
+    checks.add(Check.of("restored-once", () -> PlannedRestore.restoredOnce(restoreAgain.get())));
     checks.addAll(recovered.cluster());
     checks.add(Check.of("hosts-clean", traces::check));
     checks.add(recovered.unlocked());

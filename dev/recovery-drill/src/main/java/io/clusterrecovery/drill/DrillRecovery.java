@@ -3,8 +3,8 @@ package io.clusterrecovery.drill;
 import io.clusterrecovery.Confirmation;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Provisioner;
-import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.aws.LoadBalancerUpdater;
@@ -86,10 +86,13 @@ final class DrillRecovery implements AutoCloseable {
     return builder().journal(journal).listener(listener).confirming(confirmation).build();
   }
 
-  /** {@return the runbook} The restore is asked for once more, to see that it has nothing to do. */
+  /** {@return the plan of the restore alone} After the recovery, it must have nothing to do. */
+  Plan planRestore() {
+    return site.restorer().plan();
+  }
+
   Runbook.Builder builder() {
     return site.recovery()
-        .after(RecoveryPart.RESTORE, PlannedRestore.AGAIN, found -> site.restorer())
         .build()
         .runbook("drill: two of three masters lost")
         .journalCopyOn(site.host(site.survivor()))

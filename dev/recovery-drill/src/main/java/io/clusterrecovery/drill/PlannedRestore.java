@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 /** What the plans of a recovery said of the restore, to be held against what was found. */
 final class PlannedRestore implements EventListener {
   static final String STEP = RecoveryPart.RESTORE.title();
-  static final String AGAIN = "restore quorum once more";
 
   private final Map<String, Plan> plans = new ConcurrentHashMap<>();
 
@@ -48,20 +47,16 @@ final class PlannedRestore implements EventListener {
   }
 
   /** Whether the restore that was asked for once more had nothing to do, and said so. */
-  Check restoredOnce() {
-    Plan again = plans.get(AGAIN);
-    boolean ok =
-        again != null
-            && again.satisfied()
-            && facts(AGAIN).anyMatch(fact -> fact.name().equals("already restored"));
+  static Check restoredOnce(Plan again) {
+    boolean told = again.facts().stream().anyMatch(fact -> fact.name().equals("already restored"));
     return new Check(
-        "restored-once", ok, again == null ? "it was not asked for again" : shown(again));
-  }
-
-  private static String shown(Plan plan) {
-    boolean told = plan.facts().stream().anyMatch(fact -> fact.name().equals("already restored"));
-    return "asked for again: %d changes, %s"
-        .formatted(plan.changes().size(), told ? "already restored" : "without a word why");
+        "restored-once",
+        again.satisfied() && told,
+        "planned again: %d changes, %d refusals, %s"
+            .formatted(
+                again.changes().size(),
+                again.refusals().size(),
+                told ? "already restored" : "without a word why"));
   }
 
   private Stream<Fact> facts(String step) {

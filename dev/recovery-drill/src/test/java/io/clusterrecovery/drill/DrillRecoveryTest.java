@@ -36,17 +36,17 @@ class DrillRecoveryTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "systemd | restore quorum, release the controllers, free locks of dead leaders, restore quorum once more, wait for the API, get new masters,"
+        "systemd | restore quorum, release the controllers, free locks of dead leaders, wait for the API, get new masters,"
             + " approve certificate requests, wait for the nodes, correct DNS,"
             + " correct the load balancer, grow etcd, clean the cluster, take a fresh backup",
-        "kubeadm | restore quorum, release the controllers, free locks of dead leaders, restore quorum once more, wait for the API,"
+        "kubeadm | restore quorum, release the controllers, free locks of dead leaders, wait for the API,"
             + " forget lost masters, get new masters,"
             + " grow etcd: master-3, approve certificate requests: master-3,"
             + " wait for kubeadm join: master-3,"
             + " grow etcd: master-4, approve certificate requests: master-4,"
             + " wait for kubeadm join: master-4, wait for the nodes, correct the load balancer,"
             + " clean the cluster, take a fresh backup",
-        "openshift41 | restore quorum, release the controllers, free locks of dead leaders, restore quorum once more, wait for the API, get new masters,"
+        "openshift41 | restore quorum, release the controllers, free locks of dead leaders, wait for the API, get new masters,"
             + " approve certificate requests, wait for the nodes, correct DNS,"
             + " correct the load balancer, grow etcd with a signer, clean the cluster,"
             + " take a fresh backup"

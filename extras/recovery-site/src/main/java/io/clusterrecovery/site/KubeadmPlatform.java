@@ -30,6 +30,8 @@ import java.util.function.Function;
  * </ol>
  */
 public final class KubeadmPlatform implements SitePlatform {
+  private static final String JOINED = "wait for kubeadm join";
+
   private final KubeadmStaticPods restore;
   private final Function<RecoverySite, KubeadmJoin> join;
 
@@ -97,10 +99,8 @@ public final class KubeadmPlatform implements SitePlatform {
     recovery
         .forgetting(found -> new LostNodes(site.kubernetes(), lost, found.restored().verifiedAt()))
         .growth(found -> site.expander(found.masters()).starter(join.apply(site)).build())
-        .after(
-            RecoveryPart.APPROVAL,
-            "wait for kubeadm join",
-            found -> joined(found.masters().get(0), site));
+        .after(RecoveryPart.APPROVAL, JOINED, found -> joined(found.masters().get(0), site))
+        .describe(JOINED, "change nothing");
   }
 
   private static RecoveryStep<?> joined(Master master, RecoverySite site) {

@@ -3,6 +3,7 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Provisioner;
+import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.etcd.RestoreResult;
 import java.time.Instant;
@@ -88,11 +89,15 @@ sealed interface NewMasters {
     @Override
     public void addTo(
         LostMastersRecoveryBuilder<RestoreResult> recovery, Optional<Approval> approval) {
-      recovery.masters(
-          restored ->
-              machines.replaced(
-                  restored.verifiedAt(),
-                  masters -> approval.orElseThrow().of(masters, restored.verifiedAt())));
+      recovery
+          .masters(
+              restored ->
+                  machines.replaced(
+                      restored.verifiedAt(),
+                      masters -> approval.orElseThrow().of(masters, restored.verifiedAt())))
+          .describe(
+              RecoveryPart.MASTERS.title(),
+              "delete the Machines of the lost masters, get new ones, and approve their certificate requests");
     }
   }
 }

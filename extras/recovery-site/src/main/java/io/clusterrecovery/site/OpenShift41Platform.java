@@ -52,7 +52,12 @@ public final class OpenShift41Platform implements SitePlatform {
     EtcdSigner.Builder builder = EtcdSigner.on(survivor, KubeSignerPods.on(site.kubernetes()));
     signer.accept(builder);
     EtcdSigner built = builder.build();
-    recovery.after(RecoveryPart.GROWTH, GROWTH, found -> growth(found.masters(), site, built));
+    recovery
+        .after(RecoveryPart.GROWTH, GROWTH, found -> growth(found.masters(), site, built))
+        .describe(
+            GROWTH,
+            "run the signer of etcd's certificates on %s, and etcd-member-recover.sh on each new master"
+                .formatted(survivor.name()));
   }
 
   private RecoveryStep<?> growth(List<Master> masters, RecoverySite site, EtcdSigner built) {

@@ -103,11 +103,15 @@ public final class OpenShift4Platform implements SitePlatform {
     OvnRenewal renewal = builder.build();
     recovery
         .forgetting(found -> new LostNodes(site.kubernetes(), lost, found.restored().verifiedAt()))
-        .optionallyAfter(
-            RecoveryPart.FORGETTING, OVN, found -> ifNeeded(renewal.onMasters(), site));
+        .optionallyAfter(RecoveryPart.FORGETTING, OVN, found -> ifNeeded(renewal.onMasters(), site))
+        .describe(
+            OVN,
+            "delete OVN's databases on the masters and restart its pods, if the release needs that");
     if (workers) {
-      recovery.optionallyAfter(
-          RecoveryPart.BACKUP, OVN_ON_WORKERS, found -> ifNeeded(renewal.onWorkers(), site));
+      recovery
+          .optionallyAfter(
+              RecoveryPart.BACKUP, OVN_ON_WORKERS, found -> ifNeeded(renewal.onWorkers(), site))
+          .describe(OVN_ON_WORKERS, "do the same on each worker that is Ready");
     }
   }
 
@@ -135,7 +139,12 @@ public final class OpenShift4Platform implements SitePlatform {
             RecoveryPart.GROWTH,
             GROWTH,
             found -> growth(site, found.masters(), found.restored().verifiedAt()))
-        .operators(found -> rollouts(site, found.restored().verifiedAt()).ofAllOthers());
+        .operators(found -> rollouts(site, found.restored().verifiedAt()).ofAllOthers())
+        .describe(
+            GROWTH, "disable the quorum guard until the operator has added the new masters to etcd")
+        .describe(
+            RecoveryPart.OPERATORS.title(),
+            "let the API server, controller manager and scheduler roll out on each master");
   }
 
   private static RecoveryStep<?> growth(RecoverySite site, List<Master> masters, Instant at) {

@@ -38,6 +38,11 @@ record OperatorChange(
     WaitLimits limits) {
   private static final String REMOVE = "remove the failed member";
 
+  private static final String FORGET = "forget the failed node";
+  private static final String REPLACE = "replace its Machine";
+  private static final String APPROVE = "approve certificate requests";
+  private static final String GROWTH_INTENT =
+      "disable the quorum guard until the operator has added %s to etcd";
   private static final String AWAIT = "wait for the node";
   private static final String GROW = "grow etcd by its operator";
 
@@ -94,28 +99,39 @@ record OperatorChange(
 
   private void addRest(Runbook.Builder book, Steps steps) {
     if (!failed.isEmpty()) {
-      steps.add("forget the failed node", this::nodeRemoval);
+      steps.add(FORGET, this::nodeRemoval);
+      book.describe(FORGET, "delete the node " + joined(failed));
     }
-    failed.forEach(
-        master ->
-            steps.add(
-                failed.size() == 1
-                    ? "delete its etcd certificates"
-                    : "delete the etcd certificates of " + master.name(),
-                at -> EtcdSecrets.of(client, master.name(), at)));
+    for (Master master : failed) {
+      String title =
+          failed.size() == 1
+              ? "delete its etcd certificates"
+              : "delete the etcd certificates of " + master.name();
+      steps.add(title, at -> EtcdSecrets.of(client, master.name(), at));
+      book.describe(title, "delete the secrets of %s in openshift-etcd".formatted(master.name()));
+    }
     resets.forEach((master, reset) -> book.step("empty the member of " + master.name(), reset));
     if (byMachines) {
-      StepRef<List<Master>> made = steps.add("replace its Machine", this::machines);
+      StepRef<List<Master>> made = steps.add(REPLACE, this::machines);
 
       book.step(AWAIT, results -> nodes(results.get(made), steps.failedAt(results)));
       book.step(GROW, results -> growth(results.get(made), steps.failedAt(results)));
+      book.describe(
+              REPLACE,
+              "delete the Machine of %s, get a new one, and approve its certificate requests"
+                  .formatted(joined(failed)))
+          .describe(AWAIT, "wait until the new node is Ready")
+          .describe(GROW, GROWTH_INTENT.formatted("the new master"));
       return;
     }
     if (!fresh.isEmpty()) {
-      steps.add("approve certificate requests", at -> approver(fresh, at));
+      steps.add(APPROVE, at -> approver(fresh, at));
       steps.add(AWAIT, at -> nodes(fresh, at));
+      book.describe(APPROVE, "approve the requests of %s, and no others".formatted(joined(fresh)))
+          .describe(AWAIT, "wait until %s is Ready".formatted(joined(fresh)));
     }
     steps.add(GROW, at -> growth(fresh, at));
+    book.describe(GROW, GROWTH_INTENT.formatted(fresh.isEmpty() ? "each master" : joined(fresh)));
   }
 
   /** {@return the later steps whose refusals can be known before the first change} */
@@ -181,6 +197,10 @@ record OperatorChange(
 
   private List<Master> staying() {
     return Stream.concat(working.stream(), resets.keySet().stream()).toList();
+  }
+
+  private static String joined(List<Master> masters) {
+    return String.join(", ", names(masters));
   }
 
   private static List<String> names(List<Master> masters) {

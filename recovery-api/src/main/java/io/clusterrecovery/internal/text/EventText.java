@@ -1,6 +1,5 @@
 package io.clusterrecovery.internal.text;
 
-import io.clusterrecovery.Change;
 import io.clusterrecovery.Decision;
 import io.clusterrecovery.Event;
 import io.clusterrecovery.Outcome;
@@ -21,8 +20,7 @@ public final class EventText {
     } else if (event instanceof Event.StepFinished e) {
       return "== %s: %s after %s".formatted(e.step(), e.outcome(), Durations.words(e.took()));
     } else if (event instanceof Event.ChangeStarted e) {
-      Change c = e.change();
-      return "   %s: %s -> %s".formatted(c.phrase(), c.from(), c.to());
+      return "   " + ChangeSentence.of(e.change());
     } else if (event instanceof Event.ChangeFinished e && e.outcome() != Outcome.DONE) {
       return "   %s: %s".formatted(e.change().phrase(), e.outcome());
     } else if (event instanceof Event.Retried e) {

@@ -57,6 +57,7 @@ final class ProcessRecovery {
         "take a fresh backup",
         Set.of(backups.toString()),
         grown -> EtcdBackup.of(masters.cluster(0), backups));
-    return book;
+    return book.describe("grow etcd", "add master-3, master-4 to etcd")
+        .describe("take a fresh backup", "save a snapshot in " + backups);
   }
 }

@@ -1,0 +1,59 @@
+package io.clusterrecovery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** What a restore would lose, by its effect: an object that was created since will disappear. */
+final class LossText {
+  private static final Pattern NAMED = Pattern.compile("(?:created|changed|deleted) (.+)");
+  private static final Pattern COUNT = Pattern.compile("(\\d+) (created|changed|deleted)");
+  private static final int MOST_COUNTS = 8;
+  private static final int MOST_NAMES = 3;
+
+  private LossText() {}
+
+  /**
+   * {@return first how much, a line for each kind, then a few names}
+   *
+   * @param losses facts such as "pods: 2 created, 1 deleted" and "created pods shop/web-1"
+   */
+  static List<String> lines(List<String> losses) {
+    List<String> counts = losses.stream().filter(loss -> !NAMED.matcher(loss).matches()).toList();
+    List<String> names = losses.stream().flatMap(loss -> named(loss).stream()).toList();
+    List<String> shown = new ArrayList<>();
+    counts.stream()
+        .limit(MOST_COUNTS)
+        .forEach(count -> shown.add(COUNT.matcher(count).replaceAll(LossText::effect)));
+    if (counts.size() > MOST_COUNTS) {
+      shown.add("%s more kinds".formatted(counts.size() - MOST_COUNTS));
+    }
+    if (!names.isEmpty()) {
+      String few = names.stream().limit(MOST_NAMES).collect(Collectors.joining(", "));
+      shown.add(counts.isEmpty() ? few : "such as " + few);
+    }
+    int more = names.size() - MOST_NAMES;
+    if (more > 0 && counts.isEmpty()) {
+      shown.add("%s more, see details()".formatted(more));
+    }
+    return shown;
+  }
+
+  private static String effect(MatchResult count) {
+    return count.group(1)
+        + switch (count.group(2)) {
+          case "created" -> " will disappear";
+          case "changed" -> " will get older content";
+          default -> " will come back";
+        };
+  }
+
+  private static Optional<String> named(String loss) {
+    Matcher object = NAMED.matcher(loss);
+    return object.matches() ? Optional.of(object.group(1)) : Optional.empty();
+  }
+}

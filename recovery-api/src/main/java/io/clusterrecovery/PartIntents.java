@@ -1,0 +1,62 @@
+package io.clusterrecovery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What the parts of a recovery will do, as far as its settings tell before the restore. */
+record PartIntents(RecoverySettings<?> recovery) {
+
+  /** {@return what the part will do for all new masters; empty if it only repeats the title} */
+  Optional<String> of(RecoveryPart part) {
+    List<String> names = recovery.masters().names();
+    return of(part, names.isEmpty() ? "the new masters" : String.join(", ", names));
+  }
+
+  /** {@return what the part will do for these new masters} */
+  Optional<String> of(RecoveryPart part, String fresh) {
+    return Optional.ofNullable(
+        switch (part) {
+          case RESTORE, MASTERS, API, OPERATORS, CLEANING, BACKUP -> null;
+          case FORGETTING ->
+              recovery.lost().isEmpty() ? null : "delete the nodes " + lost(Master::name);
+          case APPROVAL -> "approve the requests of %s, and no others".formatted(fresh);
+          case NODES ->
+              hasNew()
+                  ? "wait until the nodes of the survivors and of %s are Ready".formatted(fresh)
+                  : "wait until the survivors' nodes are Ready";
+          case DNS -> dns(fresh);
+          case BALANCER ->
+              "register the addresses of "
+                  + fresh
+                  + (recovery.lost().isEmpty() ? "" : ", and deregister " + lost(Master::address));
+          case GROWTH -> "add %s to etcd".formatted(fresh);
+        });
+  }
+
+  private boolean hasNew() {
+    return !(recovery.masters() instanceof RecoverySettings.Given<?> given
+        && given.masters().isEmpty());
+  }
+
+  private String dns(String fresh) {
+    List<String> names = recovery.names();
+    if (names.isEmpty()) {
+      return "replace %s by the addresses of %s in all records"
+          .formatted(lost(Master::address), fresh);
+    }
+    List<String> hosts = new ArrayList<>();
+    recovery.survivors().forEach(master -> hosts.add(master.address()));
+    hosts.addAll(recovery.masters().names());
+    return IntStream.range(0, names.size())
+        .mapToObj(i -> names.get(i) + " to " + (i < hosts.size() ? hosts.get(i) : "a new master"))
+        .collect(Collectors.joining(", ", "point ", ""));
+  }
+
+  private String lost(Function<Master, String> by) {
+    return recovery.lost().stream().map(by).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,54 @@
+package io.clusterrecovery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What the steps without a plan will do, in words. Notes of the first plan hold them, so that they
+ * are stored with it and are no part of its fingerprint.
+ */
+final class StepIntents {
+  private static final Pattern NOTE = Pattern.compile("the step '(.+?)' will (.+)", Pattern.DOTALL);
+
+  private StepIntents() {}
+
+  /** {@return the steps, with the intents of those that have no plan} */
+  static List<RunbookPlan.Ahead> noted(List<RunbookPlan.Ahead> steps, Map<String, String> intents) {
+    List<RunbookPlan.Ahead> noted = new ArrayList<>(steps);
+    for (int i = 0; i < steps.size(); i++) {
+      RunbookPlan.Ahead first = steps.get(i);
+      Plan plan = first.plan();
+      if (plan != null) {
+        Plan.Builder told = Plan.of(plan.operation(), plan.target()).addAll(plan);
+        steps.stream()
+            .filter(ahead -> ahead.plan() == null && intents.containsKey(ahead.step()))
+            .forEach(ahead -> told.note(prefix(ahead.step()) + intents.get(ahead.step())));
+        noted.set(i, new RunbookPlan.Ahead(first.step(), told.build(), first.scope()));
+        break;
+      }
+    }
+    return noted;
+  }
+
+  /** {@return what that step will do, such as "delete the node master-1"} */
+  static Optional<String> of(RunbookPlan plan, String step) {
+    return plan.steps().stream()
+        .flatMap(ahead -> Stream.ofNullable(ahead.plan()))
+        .flatMap(own -> own.notes().stream())
+        .filter(note -> note.startsWith(prefix(step)))
+        .map(note -> note.substring(prefix(step).length()))
+        .findFirst();
+  }
+
+  static boolean isOne(String note) {
+    return NOTE.matcher(note).matches();
+  }
+
+  private static String prefix(String step) {
+    return "the step '%s' will ".formatted(step);
+  }
+}

@@ -1,0 +1,78 @@
+package io.clusterrecovery.internal.text;
+
+import io.clusterrecovery.Change;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A change in words, with its new value. The fields of the change stay as they are stored. */
+public final class ChangeSentence {
+  /** A phrase that ends with the kind of its target takes the target's name without "on". */
+  private static final Pattern KIND =
+      Pattern.compile("(.+?)(?: the)? (record|target|secret|(?:failed|new) member)");
+
+  private static final Set<String> WITH_DESTINATION = Set.of("copy", "move", "restore", "save");
+
+  /** The states that a verb implies, besides its own participle. */
+  private static final Map<String, Set<String>> IMPLIED =
+      Map.of(
+          "start", Set.of("running"),
+          "create", Set.of("running"),
+          "stop", Set.of("ended"),
+          "add", Set.of("target"),
+          "delete", Set.of("gone", "absent", "free"),
+          "remove", Set.of("absent", "free", "no member"),
+          "deregister", Set.of("absent"),
+          "enable", Set.of("on"),
+          "disable", Set.of("off"),
+          "move", Set.of("none"));
+
+  /** An address, a path, a count or an id; "as it is" and "not there" tell nothing. */
+  private static final Pattern VALUE = Pattern.compile("[0-9/]");
+
+  private ChangeSentence() {}
+
+  /** {@return what is done and where: "stop etcd on master-0", "point the record a to 10.0.0.5"} */
+  public static String phrase(Change change) {
+    String what = change.what();
+    if ((" " + what + " ").contains(" " + change.on() + " ")) {
+      return what;
+    }
+    Matcher kind = KIND.matcher(what);
+    if (!kind.matches()) {
+      return what + (change.on().startsWith("/") ? " in " : " on ") + change.on();
+    }
+    String named = "%s the %s %s".formatted(kind.group(1), kind.group(2), change.on());
+    return switch (kind.group(1)) {
+      case "point" -> named + " to " + change.to();
+      case "create" -> named + " with " + change.to();
+      default -> named;
+    };
+  }
+
+  /** {@return the phrase, with the new and the old value where the phrase does not imply them} */
+  public static String of(Change change) {
+    String phrase = phrase(change);
+    String from = change.from();
+    String to = change.to();
+    String verb = change.what().split(" ", 2)[0];
+    if (WITH_DESTINATION.contains(verb) && to.startsWith("/")) {
+      return phrase + (from.startsWith("/") ? " from " + from : "") + " to " + to;
+    }
+    boolean told = to.isEmpty() || phrase.endsWith(" " + to) || isImplied(change.what(), to);
+    boolean newsOfBefore = VALUE.matcher(from).find() && !phrase.contains(from);
+    return phrase
+        + (told ? "" : "; afterwards: " + to)
+        + (newsOfBefore ? " (before: " + from + ")" : "");
+  }
+
+  private static boolean isImplied(String what, String state) {
+    return Stream.of(what.split("[ ,]+"))
+        .anyMatch(
+            word ->
+                IMPLIED.getOrDefault(word, Set.of()).contains(state)
+                    || state.matches(Pattern.quote(word) + "(?:d|.?ed)"));
+  }
+}
