@@ -40,7 +40,7 @@ final class Acceptance {
    * @throws IllegalArgumentException if nobody can be asked
    * @throws RefusedException if another plan was accepted
    */
-  boolean of(RunbookPlan plan) {
+  boolean of(RunbookPlan plan, PrintWriter screen) {
     if (fingerprint != null) {
       if (!fingerprint.equals(plan.fingerprint())) {
         throw refused(
@@ -56,6 +56,6 @@ final class Acceptance {
           "there is no terminal to ask at. Read the plan, then add: --accept "
               + plan.fingerprint());
     }
-    return Terminal.agrees("Type yes to carry out this plan: ");
+    return Terminal.agrees("Type yes to carry out this plan: ", screen);
   }
 }

@@ -88,7 +88,7 @@ final class Recording {
       Acceptance.tell(plan, screen());
       return Outcome.REFUSED.exitStatus();
     }
-    if (!acceptance.of(plan)) {
+    if (!acceptance.of(plan, screen())) {
       screen().println("The plan was not accepted, so this command has changed nothing.");
       output.printFailure(
           new Failure(
@@ -203,7 +203,8 @@ final class Recording {
         interactive
             && Terminal.agrees(
                 "The controllers wait. Create again what the restored state lacks.\n"
-                    + "Type yes to let the controllers act on the restored state: ");
+                    + "Type yes to let the controllers act on the restored state: ",
+                screen());
     return released;
   }
 

@@ -24,6 +24,14 @@ final class ReportCommand implements Callable<Integer> {
           "Write the run's reports and journal to a new zip archive, for people who help. Stored values are masked.")
   @Nullable Path bundle;
 
+  @Option(
+      names = "--details",
+      description = "With --json and without a run: give each run's facts as fields.")
+  boolean details;
+
+  /** A run in the list of {@code --details}. */
+  record Listed(String name, String folder, String state, @Nullable String continueWith) {}
+
   @Override
   public Integer call() throws Exception {
     if (name == null && bundle != null) {
@@ -61,10 +69,23 @@ final class ReportCommand implements Callable<Integer> {
       output.out().println("There are no runs in " + StoredRun.home());
       return;
     }
+    if (details && output.json) {
+      output.print(new Facts().field("runs", runs.stream().map(ReportCommand::listed).toList()));
+      return;
+    }
     Facts facts = new Facts();
     for (StoredRun run : runs) {
       facts.add(run.name(), run.name(), new StoredRunReport(run).headline());
     }
     output.print(facts);
+  }
+
+  private static Listed listed(StoredRun run) {
+    StoredRunReport report = new StoredRunReport(run);
+    return new Listed(
+        run.name(),
+        run.folder().toString(),
+        report.state(),
+        report.next().isEmpty() ? null : report.next());
   }
 }

@@ -4,6 +4,8 @@ import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.site.ClusterDescription;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,10 +16,12 @@ import picocli.CommandLine.Option;
     name = "rollback",
     description = {
       "Put back what the restore of a run has replaced: etcd's old data. After a rewind, all members start again.",
+      "With --dns or --targets, put back what the run has changed in AWS instead.",
       "Shows the plan and asks before it changes anything."
     })
 final class RollbackCommand implements Callable<Integer> {
   @Mixin StoredRunOptions stored = new StoredRunOptions();
+  @Mixin CloudRollback cloud = new CloudRollback();
   @Mixin SshOptions ssh = new SshOptions();
   @Mixin Acceptance acceptance = new Acceptance();
   @Mixin PlanDetail detail = new PlanDetail();
@@ -33,7 +37,29 @@ final class RollbackCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     StoredRun run = stored.run();
     Recording recording = new Recording(output, false, false);
+    if (cloud.isWanted()) {
+      return rollBackCloud(run, recording);
+    }
     return recording.continuing(run.undoing(), () -> rollBack(run, recording));
+  }
+
+  private int rollBackCloud(StoredRun run, Recording recording) throws Exception {
+    requireBegun(run);
+    try (ClusterDescription cluster = StoredRemedy.describe(run, ssh)) {
+      Runbook book = cloud.runbook(run, cluster).listener(output.progress()).build();
+      RunbookPlan plan = book.plan();
+      return recording.decide(
+          plan, detail, acceptance, () -> recording.show(run, book.run(plan), ""));
+    }
+  }
+
+  private static RunId requireBegun(StoredRun run) {
+    return RunHistory.read(run.journal())
+        .run()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "the run %s has not begun, so it has changed nothing".formatted(run.name())));
   }
 
   private int rollBack(StoredRun run, Recording recording) throws Exception {
@@ -43,28 +69,31 @@ final class RollbackCommand implements Callable<Integer> {
       if (takeOver != null) {
         book.takeOver(takeOver);
       }
-      RunId undone =
-          RunHistory.read(run.journal())
-              .run()
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "the run %s has not begun, so it has changed nothing"
-                              .formatted(run.name())));
+      RunId undone = requireBegun(run);
+      Optional<String> rest = CloudRollback.command(run, recovery.cluster());
       book.step("roll back", recovery.restorer().undoingRun(undone));
       // A rollback can be interrupted too.
       boolean begun = book.build().isBegun();
       RunbookPlan plan = begun ? book.build().planResume() : book.build().plan();
-      return recording.decide(
-          plan,
-          detail,
-          acceptance,
-          () ->
-              recording.of(
-                  run,
-                  Recording.Part.ROLLBACK,
-                  book,
-                  undoing -> begun ? undoing.resume(plan) : undoing.run(plan)));
+      int status =
+          recording.decide(
+              plan,
+              detail,
+              acceptance,
+              () ->
+                  recording.of(
+                      run,
+                      Recording.Part.ROLLBACK,
+                      book,
+                      undoing -> begun ? undoing.resume(plan) : undoing.run(plan)));
+      if (status == 0) {
+        rest.ifPresent(
+            command ->
+                recording
+                    .screen()
+                    .println("The run has also changed AWS. To undo that:\n  " + command));
+      }
+      return status;
     }
   }
 }

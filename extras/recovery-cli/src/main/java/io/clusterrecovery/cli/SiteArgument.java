@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.cli.platform.CliPlatforms;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Files;
@@ -11,9 +12,17 @@ import java.util.Optional;
  *
  * @param path where the file is, if the argument is one
  */
-record SiteArgument(String typed, Path path) {
+public record SiteArgument(String typed, Path path) {
   static final String LABEL = "HOST|SITE.yaml";
   static final String DESCRIPTION = "A master, as ssh calls it, or a site file.";
+
+  /**
+   * {@return the cluster of a site file or a master, reached as the user's SSH configuration says}
+   */
+  public static ClusterDescription open(String typed) {
+    return new SiteArgument(typed, OptionValues.path(typed))
+        .open(CliPlatforms.reader(), Optional.empty());
+  }
 
   /** A file that does not exist is still a file if its name says so. */
   boolean isFile() {

@@ -68,14 +68,23 @@ final class StoredRemedy implements AutoCloseable {
 
   private static StoredRemedy open(StoredRun run, RemedyCommand command, SshOptions ssh)
       throws IOException {
-    ClusterDescription cluster =
-        command.run.applyTo(ssh.reader()).readCopy(run.site(), run.asked().site());
+    ClusterDescription cluster = describe(run, command, ssh);
     try {
       return new StoredRemedy(run, command, cluster, command.remedy(cluster));
     } catch (RuntimeException e) {
       cluster.close();
       throw e;
     }
+  }
+
+  /** {@return the cluster of a run} Connects to nothing. */
+  static ClusterDescription describe(StoredRun run, SshOptions ssh) throws IOException {
+    return describe(run, asked(run, ssh), ssh);
+  }
+
+  private static ClusterDescription describe(StoredRun run, RemedyCommand command, SshOptions ssh)
+      throws IOException {
+    return command.run.applyTo(ssh.reader()).readCopy(run.site(), run.asked().site());
   }
 
   /** {@return the command that began a run} */
@@ -102,6 +111,10 @@ final class StoredRemedy implements AutoCloseable {
   /** {@return a new builder of the runbook, with the run's journal} */
   Runbook.Builder runbook() {
     return command.run.applyTo(remedy.runbook(run.journal()));
+  }
+
+  ClusterDescription cluster() {
+    return cluster;
   }
 
   QuorumRestorer restorer() {

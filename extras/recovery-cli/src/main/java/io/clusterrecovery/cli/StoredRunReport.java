@@ -31,6 +31,13 @@ record StoredRunReport(StoredRun run) {
         .orElse(is(Part.RECOVERY, State.NOT_BEGUN) ? "not begun" : "not ended");
   }
 
+  /** {@return the name of the run's {@link State}, or UNREADABLE if its journal is damaged} */
+  String state() {
+    return isRolledBack()
+        ? State.ROLLED_BACK.name()
+        : history(Part.RECOVERY).map(history -> history.state().name()).orElse("UNREADABLE");
+  }
+
   /** {@return the open tasks} After a rollback, those of the recovery would do harm. */
   List<String> remaining() {
     return history(last()).map(RunHistory::remaining).orElse(List.of());

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Printable;
 import java.io.IOException;
+import java.io.PrintWriter;
 
 /** The terminal at which a person reads and answers. */
 final class Terminal {
@@ -17,10 +18,9 @@ final class Terminal {
   }
 
   /** {@return whether a person answers with "yes"} */
-  @SuppressWarnings("SystemOut") // a question belongs where the person reads
-  static boolean agrees(String question) {
-    System.out.print(Printable.lines(question));
-    System.out.flush();
+  static boolean agrees(String question, PrintWriter screen) {
+    screen.print(question);
+    screen.flush();
     StringBuilder answer = new StringBuilder();
     try {
       for (int c = System.in.read(); c >= 0 && c != '\n'; c = System.in.read()) {

@@ -122,6 +122,15 @@ class RecoverIT {
 
     assertThat(typed.status("rollback", run)).isEqualTo(4);
     assertThat(typed.out()).contains("ROLLBACK_WOULD_LOSE");
+
+    answering("yes\n", () -> typed.recover("rollback", run, "--dns", "--targets"));
+    assertThat(typed.out()).contains("deregister the target " + fresh.address());
+    assertThat(survivor.run("getent", "hosts", "etcd-1." + lab.zone()).out())
+        .startsWith(lab.host("master-1").address() + " ");
+    answering("yes\n", () -> typed.recover("rollback", run, "--dns", "--targets"));
+    assertThat(typed.out())
+        .containsPattern("records back +UNCHANGED")
+        .containsPattern("targets back +UNCHANGED");
   }
 
   private void save(Lab lab, LabHost survivor) {

@@ -65,6 +65,9 @@ class ScriptedRecoverIT {
       assertThat(controllers(lab)).isNotEqualTo("active");
       String run = held.path("name").asText();
       json(typed, 6, "resume", run);
+      JsonNode listed = json(typed, 0, "report", "--details").at("/runs/0");
+      assertThat(listed.path("name").asText()).isEqualTo(run);
+      assertThat(listed.path("state").asText()).isEqualTo("STOPPED");
       assertThat(held.path("continueWith").asText())
           .isEqualTo("recover resume " + run + " --release-controllers");
 

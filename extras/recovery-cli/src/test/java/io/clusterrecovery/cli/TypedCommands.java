@@ -43,7 +43,7 @@ final class TypedCommands implements AutoCloseable {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);
     List<String> all = new ArrayList<>(List.of(arguments));
-    if (!arguments[0].equals("report")) {
+    if (!all.contains("report")) {
       all.add("--ssh-config=" + lab.sshConfig());
     }
     return Recover.commandLine(folder)

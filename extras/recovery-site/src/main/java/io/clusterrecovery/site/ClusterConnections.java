@@ -203,12 +203,20 @@ final class ClusterConnections implements AutoCloseable {
    * @param balancing whether the masters that change have API servers
    */
   void addCloud(RecoverySiteBuilder recovery, Supplier<String[]> names, boolean balancing) {
+    cloud().ifPresent(cloud -> cloud.addTo(recovery, names, balancing));
+  }
+
+  /**
+   * {@return the site's section for AWS, if it has one} Without it, AWS's libraries need not be
+   * there.
+   */
+  Optional<SiteCloud> cloud() {
     if (site.top().section("aws").keys().isEmpty()) {
-      return;
+      return Optional.empty();
     }
     SiteCloud cloud = new SiteCloud(site, caller);
     closing.add(cloud::close);
-    cloud.addTo(recovery, names, balancing);
+    return Optional.of(cloud);
   }
 
   /** Tunnels are closed before their hosts. */

@@ -113,6 +113,16 @@ public final class ClusterRestore {
    * @throws IllegalArgumentException if the settings do not fit the cluster
    */
   public Remedy build() {
+    RecoverySite site = site();
+    String survivorName = site.survivor().name();
+    return new Remedy(
+        "recover " + survivorName,
+        site::runbook,
+        cluster.connect(survivorName),
+        Optional.of(site::restorer));
+  }
+
+  RecoverySite site() {
     ClusterHost on = chosen();
     List<ClusterHost> remaining =
         cluster.etcdHosts().stream()
@@ -158,12 +168,7 @@ public final class ClusterRestore {
     if (witnessRequired) {
       site.requireWitness();
     }
-    RecoverySite built = site.build();
-    return new Remedy(
-        "recover " + on.name(),
-        built::runbook,
-        cluster.connect(on.name()),
-        Optional.of(built::restorer));
+    return site.build();
   }
 
   private ClusterHost chosen() {

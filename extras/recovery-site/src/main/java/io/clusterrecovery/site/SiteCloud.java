@@ -1,6 +1,5 @@
 package io.clusterrecovery.site;
 
-import io.clusterrecovery.DnsRecords;
 import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
@@ -31,9 +30,10 @@ final class SiteCloud implements AutoCloseable {
 
   /** See {@link ClusterConnections#addCloud}. */
   void addTo(RecoverySiteBuilder recovery, Supplier<String[]> names, boolean balancing) {
-    settings.optional("zone").ifPresent(zone -> recovery.dns(dns(zone), names.get()));
-    if (balancing && !settings.texts("targetGroups").isEmpty()) {
-      addBalancer(recovery);
+    dns().ifPresent(dns -> recovery.dns(dns.asPort(), names.get()));
+    if (balancing) {
+      balancer()
+          .ifPresent(balancer -> recovery.balancer(balancer.asPort()).witness(balancerWitness()));
     }
     if (settings.flag("ec2Witness").orElse(false)) {
       if (!hasEc2()) {
@@ -43,16 +43,25 @@ final class SiteCloud implements AutoCloseable {
     }
   }
 
-  private DnsRecords dns(String zone) {
+  /** {@return a builder for the site's zone, if it has one} */
+  Optional<DnsUpdaterBuilder> dns() {
+    return settings.optional("zone").map(this::dns);
+  }
+
+  private DnsUpdaterBuilder dns(String zone) {
     DnsUpdaterBuilder dns = DnsUpdater.on(aws.route53()).zone(zone);
     if (settings.flag("publicZone").orElse(false)) {
       dns.acceptPublicZone();
     }
     caller.dns().accept(dns);
-    return caller.limits().set(WaitLimit.DNS, dns, DnsUpdaterBuilder::syncLimit).asPort();
+    return caller.limits().set(WaitLimit.DNS, dns, DnsUpdaterBuilder::syncLimit);
   }
 
-  private void addBalancer(RecoverySiteBuilder recovery) {
+  /** {@return a builder for the site's target groups, if it has any} */
+  Optional<LoadBalancerUpdaterBuilder> balancer() {
+    if (settings.texts("targetGroups").isEmpty()) {
+      return Optional.empty();
+    }
     LoadBalancerUpdaterBuilder balancer =
         caller
             .limits()
@@ -60,20 +69,26 @@ final class SiteCloud implements AutoCloseable {
                 WaitLimit.TARGETS,
                 LoadBalancerUpdater.on(aws.loadBalancing()),
                 LoadBalancerUpdaterBuilder::healthyLimit);
-    LoadBalancerWitness witness = LoadBalancerWitness.of(aws.loadBalancing());
     if (hasEc2()) {
       balancer.instancesFrom(ec2());
-      witness = witness.instancesFrom(ec2());
     }
-    for (String arn : settings.texts("targetGroups")) {
-      balancer.targetGroup(arn);
-      witness = witness.targetGroup(arn);
-    }
+    settings.texts("targetGroups").forEach(balancer::targetGroup);
     settings.optional("targetZone").ifPresent(balancer::availabilityZone);
     settings
         .optional("targetPort")
         .ifPresent(given -> balancer.port(settings.port("targetPort", 0)));
-    recovery.balancer(balancer.asPort()).witness(witness);
+    return Optional.of(balancer);
+  }
+
+  private LoadBalancerWitness balancerWitness() {
+    LoadBalancerWitness witness = LoadBalancerWitness.of(aws.loadBalancing());
+    if (hasEc2()) {
+      witness = witness.instancesFrom(ec2());
+    }
+    for (String arn : settings.texts("targetGroups")) {
+      witness = witness.targetGroup(arn);
+    }
+    return witness;
   }
 
   /** EC2's client is large and optional. */

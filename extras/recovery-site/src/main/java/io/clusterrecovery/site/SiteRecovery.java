@@ -26,6 +26,7 @@ import io.clusterrecovery.k8s.ReleaseCheck;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Puts the recovery of a site together from the operations of the SDK. */
@@ -33,6 +34,9 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
 
   private static final String ETCD_ALONE =
       "The SDK knows of no API server for this etcd, and recovers etcd alone. If Kubernetes uses it, give each host of an API server the role 'api' in a site file.";
+  private static final String LOCKS = "free locks of dead leaders";
+  private static final String WEBHOOKS = "suspend webhooks that block";
+  private static final String ENDPOINT = "try the cluster's endpoint";
   private static final String GROWTH = "grow etcd by the new hosts";
 
   /** {@return the recovery that begins with a restore} */
@@ -42,10 +46,17 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (layout().hasKubernetes()) {
       recovery
           .beforeRelease(ReleaseCheck.on(settings.kubernetes(), lostNames().toArray(String[]::new)))
-          .optionallyAfter(
-              RecoveryPart.RESTORE, "free locks of dead leaders", found -> locks(at(found)))
+          .optionallyAfter(RecoveryPart.RESTORE, LOCKS, found -> locks(at(found)))
+          .describe(
+              LOCKS,
+              "delete the leases of controllers that have ended, and suspend webhooks whose service is down")
+          .describe(
+              RecoveryPart.API.title(),
+              "wait until the API server on %s and its controllers work"
+                  .formatted(apiHosts().get(0).name()))
           .api(found -> api(at(found)))
-          .cleaning(found -> cleaner(afterRestore(at(found))));
+          .cleaning(found -> cleaner(afterRestore(at(found))))
+          .describe(RecoveryPart.CLEANING.title(), cleaningIntent());
     } else {
       recovery.check(new PlanCheck("look for Kubernetes", "", plan -> plan.warn(ETCD_ALONE)));
     }
@@ -60,9 +71,11 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
       recovery
           .optionallyAfter(
               RecoveryPart.RESTORE,
-              "suspend webhooks that block",
+              WEBHOOKS,
               found -> leftovers(at(found)).only("blocking-webhooks").build())
-          .cleaning(found -> cleaner(leftovers(at(found))));
+          .describe(WEBHOOKS, "suspend admission webhooks whose service is down")
+          .cleaning(found -> cleaner(leftovers(at(found))))
+          .describe(RecoveryPart.CLEANING.title(), cleaningIntent());
     }
     return withNewMasters(recovery, false);
   }
@@ -82,7 +95,12 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .check(Preflight.of(hostsThere()).build())
         .check(new PlanCheck("check the hosts that join", "", this::checkJoining));
     if (!layout().rejoining().isEmpty()) {
-      recovery.after(RecoveryPart.RESTORE, Rejoin.TITLE, found -> rejoin());
+      recovery
+          .after(RecoveryPart.RESTORE, Rejoin.TITLE, found -> rejoin())
+          .describe(
+              Rejoin.TITLE,
+              "move the old data on %s aside, and add each to etcd"
+                  .formatted(names(layout().rejoining())));
     }
     boolean nodes = layout().stacked() && settings.masters().any();
     settings.masters().addTo(recovery, nodes ? Optional.of(this::approver) : Optional.empty());
@@ -90,7 +108,11 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     settings.balancer().ifPresent(recovery::balancer);
     settings
         .backups()
-        .ifPresent(folder -> recovery.backup(found -> EtcdBackup.of(settings.etcd(), folder)));
+        .ifPresent(
+            folder ->
+                recovery
+                    .backup(found -> EtcdBackup.of(settings.etcd(), folder))
+                    .describe(RecoveryPart.BACKUP.title(), "save a snapshot in " + folder));
     return recovery;
   }
 
@@ -111,9 +133,9 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         : recovery
             .check(endpoint(settings.masters().there(), List.of()))
             .after(
-                RecoveryPart.BACKUP,
-                "try the cluster's endpoint",
-                found -> endpoint(found.masters(), found.masters()));
+                RecoveryPart.BACKUP, ENDPOINT, found -> endpoint(found.masters(), found.masters()))
+            .describe(
+                ENDPOINT, "check that the masters reach the API at the address that kubelets use");
   }
 
   /** The platform's growth may change only what has the name of a new master. */
@@ -125,15 +147,18 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (layout().stacked() && !renamed) {
       settings.platform().addGrowth(recovery, site);
     } else {
-      recovery.after(
-          RecoveryPart.GROWTH,
-          GROWTH,
-          found -> site.expander(found.masters()).starter(newStarter().orElseThrow()).build());
+      recovery
+          .after(
+              RecoveryPart.GROWTH,
+              GROWTH,
+              found -> site.expander(found.masters()).starter(newStarter().orElseThrow()).build())
+          .describe(
+              GROWTH, "add %s to etcd".formatted(String.join(", ", settings.masters().names())));
     }
   }
 
   /** A host without an API server cannot join by kubeadm; its etcd has to be set up already. */
-  private Optional<MemberStarter> newStarter() {
+  Optional<MemberStarter> newStarter() {
     return layout().stacked() ? settings.platform().joining(site) : settings.platform().rejoining();
   }
 
@@ -185,6 +210,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   QuorumRestorer restorer() {
+    return restorerBuilder().build();
+  }
+
+  QuorumRestorerBuilder restorerBuilder() {
     Master survivor = settings.survivor();
     QuorumRestorerBuilder restorer =
         settings
@@ -220,7 +249,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     }
     settings.backups().ifPresent(restorer::safetySnapshotsIn);
     settings.restoring().accept(restorer);
-    return restorer.build();
+    return restorer;
   }
 
   private SiteLayout layout() {
@@ -257,6 +286,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   private CsrApprover approver(List<Master> masters, Instant restoredAt) {
+    return approverBuilder(masters).createdAfter(restoredAt).build();
+  }
+
+  CsrApprover.Builder approverBuilder(List<Master> masters) {
     CsrApprover.Builder approver =
         settings
             .limits()
@@ -264,7 +297,6 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                 WaitLimit.CERTIFICATES,
                 CsrApprover.on(settings.kubernetes()),
                 CsrApprover.Builder::clientLimit)
-            .createdAfter(restoredAt)
             .lost(lostNames().toArray(String[]::new));
     settings.requester().ifPresent(approver::requester);
     boolean keysOnHosts = settings.keysOnHosts() || settings.platform().keysOnHosts();
@@ -276,7 +308,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
             master.name(), master.address(), master.addresses().toArray(String[]::new));
       }
     }
-    return approver.build();
+    return approver;
   }
 
   /**
@@ -341,6 +373,17 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         ClusterCleaner.on(settings.kubernetes()).restoredAt(restoredAt);
     settings.lost().forEach(master -> cleaner.lost(master.name(), master.address()));
     return cleaner;
+  }
+
+  private String cleaningIntent() {
+    return (settings.lost().isEmpty()
+            ? ""
+            : "delete the nodes, pods and leases of %s, ".formatted(names(settings.lost())))
+        + "check the cluster, and restore suspended webhooks";
+  }
+
+  private static String names(List<Master> masters) {
+    return masters.stream().map(Master::name).collect(Collectors.joining(", "));
   }
 
   private List<String> lostNames() {

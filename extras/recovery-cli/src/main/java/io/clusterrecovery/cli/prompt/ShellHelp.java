@@ -2,8 +2,10 @@ package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.cli.OptionValues;
+import io.clusterrecovery.cli.SiteArgument;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.k8s.KubeAccess;
+import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.ssh.SshHost;
 import io.kubernetes.client.openapi.ApiClient;
 
@@ -11,25 +13,22 @@ import io.kubernetes.client.openapi.ApiClient;
 public final class ShellHelp {
   private static final String HELP =
       """
+      var cluster = open("site.yaml")   a site file, or a master as ssh calls it
       Look first. None of these changes anything:
-        inspect("snapshot.db")       says whether a snapshot is whole, and whose it is
-        host("10.0.1.5")             a host, as ~/.ssh/config and known_hosts know it
-        kube(), kube("context")      the Kubernetes API, as the kubeconfig says
-        Preflight.of(host("a"), host("b")).build().check()
-                                     clocks, room, tools and certificates of hosts
-      Then plan, read the plan, and act on it:
-        QuorumRestorer.on(host)...   etcd's quorum, on a host that survived
-        ControlPlane.on(kube())...   waits until API, controllers and nodes are there
-        CsrApprover.on(kube())...    certificates of new masters
-        DnsUpdater.on(aws().route53())...
-        LoadBalancerUpdater.on(aws().loadBalancing())...
-        MemberExpander.on(EtcdCluster.at("https://10.0.1.5:2379")...)...
-                                     etcd back to full membership
-        ClusterCleaner.on(kube())... what the restore left behind
-        RecoverySite.on(platform)... the whole recovery, from a description
-      Each has build(), then plan(), which changes nothing, then its verb.
-      plan().details() shows all that was found. Runbook.named("...") runs several of
-      them, with one deadline, a journal and resume().
+        cluster.diagnose()              says what is wrong, and the ways out
+        inspect("snapshot.db")          says whether it is whole, and whose it is
+      Then say what has happened:
+        cluster = cluster.lost("m1", "m2").masters(new Master("m3", "10.0.0.13"))
+      These give builders, with their connections made:
+        cluster.restorer()              etcd's quorum, on the master that is left
+        cluster.approver()              certificates of new masters
+        cluster.dns()                   records of Route 53
+        cluster.balancer()              targets of the load balancer
+        cluster.expander()              etcd back to full membership
+        cluster.recovery()              all of these in one runbook, with a journal
+      Each of the five has build(), then plan(), which changes nothing, then its
+      verb, such as restore(plan). docs/jshell.md walks through a recovery.
+      host("10.0.1.5"), kube() and aws() give connections without a site.
       Ctrl-C ends a run after its current change. Tab completes, and twice Tab shows
       documentation. /exit ends. help() shows this again.
       """;
@@ -40,6 +39,16 @@ public final class ShellHelp {
   @SuppressWarnings("SystemOut") // a prompt is read where it is printed
   public static void help() {
     System.out.print(HELP);
+  }
+
+  /**
+   * {@return the diagnosis and the operations of a cluster} Its connections stay open until the
+   * prompt ends.
+   *
+   * @param site a site file, or a master as {@code ssh} calls it
+   */
+  public static ClusterOperations open(String site) {
+    return ClusterOperations.of(SiteArgument.open(site));
   }
 
   /** {@return clients of AWS, with the same settings as the AWS command line} */

@@ -1,0 +1,64 @@
+package io.clusterrecovery.cli.prompt;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/** A program on a terminal of 80 columns, at which a test types one line after the other. */
+final class TypedTerminal implements AutoCloseable {
+  private static final Pattern CONTROL = Pattern.compile("\u001b\\[[0-9;?]*[A-Za-z]|\u001b[=>]|\r");
+
+  /** JShell asks for the next line. */
+  private static final Pattern PROMPT = Pattern.compile("\n(?:jshell>|   \\.\\.\\.>) \\z");
+
+  private final Process process;
+
+  /** Starts the program. It is ended after the limit, whatever it does then. */
+  TypedTerminal(Path program, Path folder, Map<String, String> environment, Duration limit)
+      throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder("script", "-qec", "stty cols 80 rows 40; exec \"$PROGRAM\"", "/dev/null")
+            .directory(folder.toFile())
+            .redirectErrorStream(true);
+    builder.environment().putAll(environment);
+    builder.environment().putAll(Map.of("TERM", "xterm", "PROGRAM", program.toString()));
+    process = builder.start();
+    CompletableFuture.delayedExecutor(limit.toSeconds(), TimeUnit.SECONDS).execute(this::close);
+  }
+
+  /** {@return what the screen shows up to the next prompt} */
+  String awaitPrompt() throws IOException {
+    ByteArrayOutputStream shown = new ByteArrayOutputStream();
+    byte[] buffer = new byte[8192];
+    String text = "";
+    while (!PROMPT.matcher(text).find()) {
+      int count = process.getInputStream().read(buffer);
+      if (count < 0) {
+        throw new IllegalStateException("the program has ended without a prompt:\n" + text);
+      }
+      shown.write(buffer, 0, count);
+      text = CONTROL.matcher(shown.toString(UTF_8)).replaceAll("");
+    }
+    return text;
+  }
+
+  /** {@return what the screen shows after this line, up to the next prompt} */
+  String type(String line) throws IOException {
+    process.getOutputStream().write((line + "\r").getBytes(UTF_8));
+    process.getOutputStream().flush();
+    return awaitPrompt();
+  }
+
+  @Override
+  public void close() {
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    process.destroyForcibly();
+  }
+}

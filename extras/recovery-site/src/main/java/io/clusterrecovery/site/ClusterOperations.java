@@ -1,0 +1,175 @@
+package io.clusterrecovery.site;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.aws.DnsUpdaterBuilder;
+import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
+import io.clusterrecovery.etcd.MemberExpander;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.k8s.CsrApprover;
+import io.kubernetes.client.openapi.ApiClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The diagnosis and the five operations of a described cluster, each with its connections made. Use
+ * it to run the operations one by one, such as at a prompt; {@link #recovery()} runs them all.
+ *
+ * <pre>{@code
+ * ClusterOperations cluster = ClusterOperations.of(description).lost("master-1", "master-2");
+ * cluster.diagnose();
+ * cluster.restorer().fromOwnData().build().restore();
+ * }</pre>
+ *
+ * <p>Immutable and thread-safe. Each call gives a new builder, which takes further settings.
+ */
+public final class ClusterOperations {
+  private final ClusterDescription cluster;
+  private final Optional<String> survivor;
+  private final List<String> lost;
+  private final List<Master> fresh;
+
+  private ClusterOperations(
+      ClusterDescription cluster,
+      Optional<String> survivor,
+      List<String> lost,
+      List<Master> fresh) {
+    this.cluster = cluster;
+    this.survivor = survivor;
+    this.lost = lost;
+    this.fresh = fresh;
+  }
+
+  /** {@return the operations of that cluster} The description stays the caller's to close. */
+  public static ClusterOperations of(ClusterDescription cluster) {
+    return new ClusterOperations(
+        requireNonNull(cluster, "cluster"), Optional.empty(), List.of(), List.of());
+  }
+
+  /**
+   * {@return these operations, with the masters that are gone for good} You vouch that they are
+   * off.
+   *
+   * @throws IllegalArgumentException if the cluster has no such host
+   */
+  public ClusterOperations lost(String... names) {
+    List<String> known = Stream.of(names).map(cluster::host).map(ClusterHost::name).toList();
+    return new ClusterOperations(cluster, survivor, known, fresh);
+  }
+
+  /**
+   * {@return these operations, with the master to restore on} etcd and the API are reached through
+   * that master. Needed if several masters are left.
+   *
+   * @throws IllegalArgumentException if the cluster has no such host
+   */
+  public ClusterOperations survivor(String name) {
+    return new ClusterOperations(cluster, Optional.of(cluster.host(name).name()), lost, fresh);
+  }
+
+  /**
+   * {@return these operations, with the new masters} They take the places of the lost ones, in
+   * order.
+   */
+  public ClusterOperations masters(Master... masters) {
+    return new ClusterOperations(cluster, survivor, lost, List.of(masters));
+  }
+
+  /** {@return the description} */
+  public ClusterDescription description() {
+    return cluster;
+  }
+
+  /** {@return what is wrong, as {@link ClusterDiagnoser} finds it} Changes nothing. */
+  public Diagnosis diagnose() {
+    return ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new)).build().diagnose();
+  }
+
+  /**
+   * {@return a builder of the restore on the survivor} Add its source, such as {@code
+   * fromOwnData()}.
+   */
+  public QuorumRestorerBuilder restorer() {
+    return recovery().site().parts().restorerBuilder();
+  }
+
+  /**
+   * {@return a builder that approves the requests of the new masters} Add {@code createdAfter(…)}.
+   *
+   * @throws IllegalStateException if the cluster has no Kubernetes
+   */
+  public CsrApprover.Builder approver() {
+    return recovery().site().parts().approverBuilder(described());
+  }
+
+  /**
+   * {@return a builder for the site's zone} Add the records, such as by {@code replace(…)}.
+   *
+   * @throws IllegalStateException if the site has no zone
+   */
+  public DnsUpdaterBuilder dns() {
+    return cluster.connections().cloud().flatMap(SiteCloud::dns).orElseThrow(() -> missing("zone"));
+  }
+
+  /**
+   * {@return a builder for the site's target groups} Add {@code targets(…)} and {@code leaving(…)}.
+   *
+   * @throws IllegalStateException if the site has no target groups
+   */
+  public LoadBalancerUpdaterBuilder balancer() {
+    return cluster
+        .connections()
+        .cloud()
+        .flatMap(SiteCloud::balancer)
+        .orElseThrow(() -> missing("targetGroups"));
+  }
+
+  /**
+   * {@return a builder that adds the new masters to etcd} It has the platform's starter, if the
+   * platform has one. On OpenShift it has none: {@link #recovery()} grows etcd there.
+   */
+  public MemberExpander.Builder expander() {
+    RecoverySite site = recovery().site();
+    MemberExpander.Builder expander = site.expander(described());
+    site.parts().newStarter().ifPresent(expander::starter);
+    return expander;
+  }
+
+  /**
+   * {@return a client of the survivor's API server} It is closed with the description.
+   *
+   * @throws IllegalStateException if the cluster has no Kubernetes
+   */
+  public ApiClient kubernetes() {
+    return recovery().site().kubernetes();
+  }
+
+  /** {@return the whole recovery with these masters} Add its source with {@code restoring(…)}. */
+  public ClusterRestore recovery() {
+    ClusterRestore restore =
+        ClusterRestore.of(cluster)
+            .lost(lost.toArray(String[]::new))
+            .masters(fresh.toArray(Master[]::new));
+    survivor.ifPresent(restore::survivor);
+    return restore;
+  }
+
+  private List<Master> described() {
+    return fresh.stream().map(master -> SiteAssembly.asDescribed(cluster, master)).toList();
+  }
+
+  private static IllegalStateException missing(String key) {
+    return new IllegalStateException(
+        "the site has no '%s' in its section 'aws'. Add the key to the site file".formatted(key));
+  }
+
+  @Override
+  public String toString() {
+    return cluster
+        + survivor.map(name -> "; survivor: " + name).orElse("")
+        + (lost.isEmpty() ? "" : "; lost: " + String.join(", ", lost))
+        + (fresh.isEmpty() ? "" : "; new: " + fresh);
+  }
+}
