@@ -141,22 +141,25 @@ final class Execution {
   private @Nullable RecoveryException runSteps(RunSettings run) {
     RecoveryException first = null;
     for (RunbookStep<?> step : steps) {
-      RecoveryException failure = runStep(step, withTimeFor(step, run));
-      OnFailure effect = failure == null ? step.onFailure() : step.onFailure().with(failure.code());
-      if (effect == OnFailure.LEAVE_TASK) {
-        failure = leaveTask(step.ref().name(), failure, run);
-        effect = OnFailure.STOP;
+      RecoveryException failure = runOrLeaveTask(step, run);
+      if (failure == null) {
+        continue;
       }
-      if (failure != null && effect == OnFailure.STOP) {
+      if (step.onFailure().with(failure.code()) != OnFailure.FINISH_FIRST) {
         Optional.ofNullable(first).ifPresent(failure::addSuppressed);
         return failure;
       }
-      if (failure != null) {
-        tell(run, "%s The run goes on, and fails at its end.".formatted(failure.found()));
-        first = first == null ? failure : first;
-      }
+      tell(run, "%s The run goes on, and fails at its end.".formatted(failure.found()));
+      first = first == null ? failure : first;
     }
     return first;
+  }
+
+  /** {@return the step's failure, unless the step is optional and its failure has become a task} */
+  private @Nullable RecoveryException runOrLeaveTask(RunbookStep<?> step, RunSettings run) {
+    RecoveryException failure = runStep(step, withTimeFor(step, run));
+    OnFailure effect = failure == null ? step.onFailure() : step.onFailure().with(failure.code());
+    return effect == OnFailure.LEAVE_TASK ? leaveTask(step.ref().name(), failure, run) : failure;
   }
 
   private RunSettings withTimeFor(RunbookStep<?> step, RunSettings run) {

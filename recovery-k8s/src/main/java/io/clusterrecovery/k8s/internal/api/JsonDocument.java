@@ -103,7 +103,8 @@ public final class JsonDocument {
         .orElseGet(JsonArray::new);
   }
 
-  private static Optional<JsonElement> at(JsonElement from, String... path) {
+  /** {@return the element at that path, if there is one} */
+  public static Optional<JsonElement> at(JsonElement from, String... path) {
     JsonElement here = from;
     for (String name : path) {
       if (here == null || !here.isJsonObject()) {

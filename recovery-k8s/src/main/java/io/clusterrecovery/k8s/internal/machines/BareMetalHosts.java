@@ -97,13 +97,9 @@ record BareMetalHosts(List<JsonObject> hosts) {
 
   /** Only {@code matchLabels} is compared, so a doubt never refuses. */
   private static boolean selects(JsonObject machine, JsonObject host) {
-    JsonElement labels = machine;
-    for (String field : List.of("spec", "providerSpec", "value", "hostSelector", "matchLabels")) {
-      labels =
-          labels instanceof JsonObject object && object.has(field)
-              ? object.get(field)
-              : JsonNull.INSTANCE;
-    }
+    JsonElement labels =
+        JsonDocument.at(machine, "spec", "providerSpec", "value", "hostSelector", "matchLabels")
+            .orElse(JsonNull.INSTANCE);
     return !(labels instanceof JsonObject wanted)
         || wanted.keySet().stream()
             .allMatch(

@@ -71,10 +71,7 @@ public record MachineMasters(KubeApi api, MachineSettings settings)
         MachineDocuments.list(api).stream()
             .filter(machine -> !MachineDocuments.isDeleted(machine))
             .toList();
-    List<JsonObject> fresh =
-        all.stream()
-            .filter(machine -> !MachineDocuments.read(machine).created().isBefore(after))
-            .toList();
+    List<JsonObject> fresh = MachineDocuments.createdSince(all, after);
     if (settings.judge(fresh.stream().map(MachineDocuments::read).toList(), after)
         instanceof Poll.NotYet<List<Machine>> missing) {
       return ReplacementWait.<List<Master>>failure(fresh).orElse(Poll.notYet(missing.seen()));

@@ -47,10 +47,8 @@ record MachineObservation(
 
   /** {@return the Machines that were made after the restore} */
   List<Machine> fresh(Instant restoredAt) {
-    return documents.stream()
-        .filter(machine -> !MachineDocuments.isDeleted(machine))
+    return MachineDocuments.createdSince(documents, restoredAt).stream()
         .map(MachineDocuments::read)
-        .filter(machine -> !machine.created().isBefore(restoredAt))
         .toList();
   }
 

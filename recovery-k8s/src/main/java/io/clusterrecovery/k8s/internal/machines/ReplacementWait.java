@@ -60,13 +60,7 @@ final class ReplacementWait {
 
   private Poll<List<Machine>> look() {
     List<JsonObject> all = MachineDocuments.list(api);
-    List<JsonObject> fresh =
-        all.stream()
-            .filter(machine -> !MachineDocuments.isDeleted(machine))
-            .filter(
-                machine ->
-                    !MachineDocuments.read(machine).created().isBefore(wanted.createdAfter()))
-            .toList();
+    List<JsonObject> fresh = MachineDocuments.createdSince(all, wanted.createdAfter());
     Optional<Poll<List<Machine>>> failed = failure(fresh);
     if (failed.isPresent()) {
       return failed.get();

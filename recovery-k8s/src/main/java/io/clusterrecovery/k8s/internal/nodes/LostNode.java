@@ -42,14 +42,8 @@ public record LostNode(String name, Optional<JsonObject> node, Optional<Instant>
 
   /** Does the same for a client that need not have the right to read nodes. */
   public static LostNode readAsAllowed(KubeApi api, String name) {
-    try {
-      return read(api, name);
-    } catch (ApiFailure e) {
-      if (e.status() != 403) {
-        throw e;
-      }
-      return new LostNode(name, Optional.empty(), renewed(api, name));
-    }
+    return ApiFailure.ifAllowed(() -> read(api, name))
+        .orElseGet(() -> new LostNode(name, Optional.empty(), renewed(api, name)));
   }
 
   private static Optional<Instant> renewed(KubeApi api, String name) {

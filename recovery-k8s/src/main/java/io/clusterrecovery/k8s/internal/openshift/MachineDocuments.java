@@ -79,6 +79,13 @@ public final class MachineDocuments {
         .toList();
   }
 
+  /** {@return the Machines that were created at that time or later, and are not being deleted} */
+  public static List<JsonObject> createdSince(List<JsonObject> machines, Instant time) {
+    return machines.stream()
+        .filter(machine -> !isDeleted(machine) && !read(machine).created().isBefore(time))
+        .toList();
+  }
+
   public static boolean isDeleted(JsonObject machine) {
     return JsonDocument.has(machine, "metadata", "deletionTimestamp");
   }

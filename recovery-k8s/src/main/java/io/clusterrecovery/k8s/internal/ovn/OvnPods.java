@@ -50,13 +50,9 @@ record OvnPods(KubeApi api) {
    */
   Set<String> renew(
       String app, Set<String> nodes, Predicate<String> mayBeDead, Duration limit, RunContext run) {
-    List<JsonObject> old =
-        new ApiCalls(api, run).read("read the pods " + app, () -> of(app, nodes));
-    Set<String> before =
-        new ApiCalls(api, run)
-            .read("read the pods " + app, () -> all(app)).stream()
-                .map(pod -> JsonDocument.uid(pod))
-                .collect(Collectors.toSet());
+    List<JsonObject> there = new ApiCalls(api, run).read("read the pods " + app, () -> all(app));
+    List<JsonObject> old = there.stream().filter(pod -> nodes.contains(node(pod))).toList();
+    Set<String> before = there.stream().map(JsonDocument::uid).collect(Collectors.toSet());
     for (JsonObject pod : old) {
       new ApiCalls(api, run).read("delete a pod " + app, () -> delete(pod));
     }
