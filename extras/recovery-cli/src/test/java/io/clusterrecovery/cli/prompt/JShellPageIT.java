@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The manual's walk-through is typed into the archive's prompt, line by line, as it stands. */
+/** The manual's walk-through is typed into the archive's prompt, line by line. */
 // Takes about 150 s: a control plane of three comes up, loses two masters, and gets two new ones.
 class JShellPageIT {
   @RegisterExtension
@@ -55,7 +55,7 @@ class JShellPageIT {
         new TypedTerminal(shell, home, environment, Duration.ofMinutes(12))) {
       screen.append(terminal.awaitPrompt());
       for (String line : javaLines(Checkout.file("docs/jshell.md"))) {
-        String answer = terminal.type(line);
+        String answer = terminal.type(withAddressesOf(lab, line));
         screen.append(answer);
         assertThat(answer).as("%s", screen).doesNotContainPattern(COMPLAINT);
       }
@@ -88,6 +88,13 @@ class JShellPageIT {
     List.of("master-3", "master-4").forEach(lab::create);
     List.of("master-1", "master-2").forEach(name -> lab.host(name).powerOff());
     Files.copy(lab.sshConfig(), Files.createDirectory(home.resolve(".ssh")).resolve("config"));
+  }
+
+  /** The page gives master-N the address 10.0.0.1N; each lab has a network of its own. */
+  private static String withAddressesOf(Lab lab, String line) {
+    return Pattern.compile("10\\.0\\.0\\.1(\\d)")
+        .matcher(line)
+        .replaceAll(found -> lab.host("master-" + found.group(1)).address());
   }
 
   private static List<String> javaLines(Path page) throws IOException {
