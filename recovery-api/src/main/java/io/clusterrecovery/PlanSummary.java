@@ -125,6 +125,10 @@ final class PlanSummary {
   }
 
   private static String undo(List<Change> changes) {
+    if (changes.size() > 1
+        && changes.stream().allMatch(change -> change.undo() == Change.Undo.IMPOSSIBLE)) {
+      return "  no undo  none of these changes can be undone";
+    }
     String forGood =
         changes.stream()
             .filter(change -> change.undo() == Change.Undo.IMPOSSIBLE)

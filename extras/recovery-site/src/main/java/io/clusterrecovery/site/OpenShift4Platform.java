@@ -111,7 +111,7 @@ public final class OpenShift4Platform implements SitePlatform {
       recovery
           .optionallyAfter(
               RecoveryPart.BACKUP, OVN_ON_WORKERS, found -> ifNeeded(renewal.onWorkers(), site))
-          .describe(OVN_ON_WORKERS, "do the same on each worker that is Ready");
+          .describe(OVN_ON_WORKERS, "restart OVN's pod on each worker that is up");
     }
   }
 

@@ -18,16 +18,28 @@ public final class ChangeSentence {
   /** The states that a verb implies, besides its own participle. */
   private static final Map<String, Set<String>> IMPLIED =
       Map.of(
-          "start", Set.of("running"),
-          "create", Set.of("running"),
-          "stop", Set.of("ended"),
-          "add", Set.of("target"),
-          "delete", Set.of("gone", "absent", "free"),
-          "remove", Set.of("absent", "free", "no member"),
-          "deregister", Set.of("absent"),
-          "enable", Set.of("on"),
-          "disable", Set.of("off"),
-          "move", Set.of("none"));
+          "start",
+          Set.of("running"),
+          "create",
+          Set.of("running"),
+          "stop",
+          Set.of("ended"),
+          "restart",
+          Set.of("new", "reads the restored data"),
+          "renew",
+          Set.of("new"),
+          "delete",
+          Set.of("gone", "absent", "free"),
+          "remove",
+          Set.of("absent", "free", "no member"),
+          "deregister",
+          Set.of("absent"),
+          "enable",
+          Set.of("on"),
+          "disable",
+          Set.of("off"),
+          "move",
+          Set.of("none"));
 
   /** An address, a path, a count or an id; "as it is" and "not there" tell nothing. */
   private static final Pattern VALUE = Pattern.compile("[0-9/]");
@@ -73,6 +85,6 @@ public final class ChangeSentence {
         .anyMatch(
             word ->
                 IMPLIED.getOrDefault(word, Set.of()).contains(state)
-                    || state.matches(Pattern.quote(word) + "(?:d|.?ed)"));
+                    || state.matches(Pattern.quote(word) + "(?:d|.?ed)?"));
   }
 }

@@ -88,9 +88,6 @@ public final class EtcdServerList {
     plan.remains(
         "Remove %s from --etcd-servers of each API server, unless a new member has that URL. Then restart the API servers."
             .formatted(urls));
-    plan.remains(
-        "Wipe etcd's old data on %s before you connect them to the network again."
-            .formatted(names));
   }
 
   /** An override has the form {@code group/resource#URL;URL} (kube-apiserver's reference). */

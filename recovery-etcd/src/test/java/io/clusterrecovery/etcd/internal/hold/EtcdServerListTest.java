@@ -58,8 +58,7 @@ class EtcdServerListTest {
         .satisfiesExactly(
             task ->
                 assertThat(task)
-                    .startsWith("Remove https://10.0.0.11:2379, https://10.0.0.12:2379 from"),
-            task -> assertThat(task).startsWith("Wipe etcd's old data on m1, m2"));
+                    .startsWith("Remove https://10.0.0.11:2379, https://10.0.0.12:2379 from"));
   }
 
   @ParameterizedTest
