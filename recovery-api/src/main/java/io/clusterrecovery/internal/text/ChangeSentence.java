@@ -1,5 +1,7 @@
 package io.clusterrecovery.internal.text;
 
+import static java.util.Map.entry;
+
 import io.clusterrecovery.Change;
 import java.util.Map;
 import java.util.Set;
@@ -17,29 +19,18 @@ public final class ChangeSentence {
 
   /** The states that a verb implies, besides its own participle. */
   private static final Map<String, Set<String>> IMPLIED =
-      Map.of(
-          "start",
-          Set.of("running"),
-          "create",
-          Set.of("running"),
-          "stop",
-          Set.of("ended"),
-          "restart",
-          Set.of("new", "reads the restored data"),
-          "renew",
-          Set.of("new"),
-          "delete",
-          Set.of("gone", "absent", "free"),
-          "remove",
-          Set.of("absent", "free", "no member"),
-          "deregister",
-          Set.of("absent"),
-          "enable",
-          Set.of("on"),
-          "disable",
-          Set.of("off"),
-          "move",
-          Set.of("none"));
+      Map.ofEntries(
+          entry("start", Set.of("running")),
+          entry("create", Set.of("running")),
+          entry("stop", Set.of("ended")),
+          entry("restart", Set.of("new", "reads the restored data")),
+          entry("renew", Set.of("new")),
+          entry("delete", Set.of("gone", "absent", "free")),
+          entry("remove", Set.of("absent", "free", "no member")),
+          entry("deregister", Set.of("absent")),
+          entry("enable", Set.of("on")),
+          entry("disable", Set.of("off")),
+          entry("move", Set.of("none")));
 
   /** An address, a path, a count or an id; "as it is" and "not there" tell nothing. */
   private static final Pattern VALUE = Pattern.compile("[0-9/]");
