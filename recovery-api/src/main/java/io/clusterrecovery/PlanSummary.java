@@ -95,10 +95,18 @@ final class PlanSummary {
       lines.add(undo(changes));
     }
     all(plans, plan -> plan.values(TESTIMONY))
-        .forEach(said -> lines.add(Wrapped.of("  witness  ", said)));
+        .forEach(said -> lines.add(Wrapped.of("  witness  ", withReason(said, plans))));
     add("  you say  ", all(plans, Plan::vouched), lines);
     add("  forced   ", all(plans, Plan::forced), lines);
     return lines;
+  }
+
+  /** The reason of a witness that does not know is a note, so that it is not in the fingerprint. */
+  private static String withReason(String testimony, List<Plan> plans) {
+    return all(plans, Plan::notes).stream()
+        .filter(note -> note.startsWith(testimony + " ("))
+        .findFirst()
+        .orElse(testimony);
   }
 
   /** Some steps cannot be planned before others have results, so their time is unknown. */

@@ -57,7 +57,7 @@ public final class LossConfirmation {
     List<String> mayReturn = new ArrayList<>();
     for (MemberEvidence member : byName) {
       String name = MemberName.given(member.member());
-      member.testimonies().forEach(said -> plan.fact(TESTIMONY, name + ", " + said));
+      member.testimonies().forEach(said -> tell(name, said, plan));
       if (member.host().etcd() == EtcdOnHost.Etcd.NOT_THERE) {
         plan.warn(
             "A host answers in place of %s, and the SDK leaves it untouched: %s."
@@ -81,6 +81,14 @@ public final class LossConfirmation {
       plan.remains(
           "Keep the old hosts of %s off the network until you have wiped their etcd data. With that data they can form a second cluster."
               .formatted(String.join(" and ", mayReturn)));
+    }
+  }
+
+  private static void tell(String name, Testimony said, Plan.Builder plan) {
+    Testimony steady = MemberEvidence.steady(said);
+    plan.fact(TESTIMONY, name + ", " + steady);
+    if (!steady.equals(said)) {
+      plan.note(name + ", " + said);
     }
   }
 

@@ -139,6 +139,23 @@ public record MemberEvidence(
         member, standing, ClientAnswer.SILENT, PeerPort.NOT_ASKED, shown, testimonies);
   }
 
+  /** {@return what was seen, for a plan's fingerprint} */
+  public String fact() {
+    return new MemberEvidence(
+            member,
+            standing,
+            client,
+            peerPort,
+            host,
+            testimonies.stream().map(MemberEvidence::steady).toList())
+        .seen();
+  }
+
+  /** Why a witness does not know can differ from one look to the next, and decides nothing. */
+  static Testimony steady(Testimony said) {
+    return said.state() == Testimony.State.UNKNOWN ? said.because("") : said;
+  }
+
   public String seen() {
     return "%s (%s): client endpoint %s, peer port %s%s%s"
         .formatted(

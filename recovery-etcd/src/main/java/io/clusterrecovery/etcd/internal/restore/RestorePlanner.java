@@ -330,7 +330,7 @@ public final class RestorePlanner {
 
   private void describe(QuorumObservation seen, boolean votersKnown) {
     plan.fact("members, as listed by " + seen.source(), String.join(", ", seen.names()));
-    seen.members().forEach(m -> plan.fact("member", m.seen()));
+    seen.members().forEach(m -> plan.fact("member", m.fact()));
     if (!settings.rewind()) {
       plan.fact("quorum", QuorumDecision.proof(seen.members(), votersKnown));
     }

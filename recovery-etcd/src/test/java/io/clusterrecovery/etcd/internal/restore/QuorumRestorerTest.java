@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -209,6 +210,23 @@ class QuorumRestorerTest {
         .contains("witness  m1, BMC: off", "witness  m1, EC2: unknown (access denied)")
         .contains("WARNING: m1 is off, but can be switched on.")
         .contains("What remains to do:\n  - Keep the old hosts of m1 and m2 off");
+  }
+
+  @Test
+  void plan_witnessThatDoesNotKnowForAnotherReason_keepsItsFingerprint() {
+    Function<Testimony, String> fingerprint =
+        said ->
+            restorer("127.0.0.1")
+                .lost("m1", "m2")
+                .memberAt("m1", new Master("m1", "10.0.0.11"))
+                .witness(unused -> said)
+                .build()
+                .plan()
+                .fingerprint();
+
+    assertThat(fingerprint.apply(Testimony.unknown("ELB").because("no answer in time")))
+        .isEqualTo(fingerprint.apply(Testimony.unknown("ELB").because("the target is unhealthy")))
+        .isNotEqualTo(fingerprint.apply(Testimony.off("ELB")));
   }
 
   @Test
