@@ -57,6 +57,9 @@ public final class JdbcJournal implements JournalStore {
       WHERE current_setting('synchronous_commit') = 'off'
       """;
 
+  /** A worker that stalls before its commit must not block the line for its successor. */
+  private static final String NO_STALL = "SET LOCAL idle_in_transaction_session_timeout = '10s'";
+
   private final DataSource database;
   private final String name;
 
@@ -139,6 +142,7 @@ public final class JdbcJournal implements JournalStore {
     try (Statement setting = connection.createStatement();
         PreparedStatement sql = connection.prepareStatement(APPEND)) {
       setting.execute(DURABLE);
+      setting.execute(NO_STALL);
       sql.setString(1, name);
       sql.setInt(2, expected + 1);
       sql.setString(3, line);

@@ -2,7 +2,6 @@ package io.clusterrecovery.temporal.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.temporal.ClusterStatus;
 import io.clusterrecovery.temporal.ClusterStatus.State;
 import io.clusterrecovery.temporal.RecoveryRequest;
@@ -14,6 +13,8 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowFailedException;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowStub;
+import io.temporal.client.WorkflowTargetOptions;
+import io.temporal.failure.ApplicationFailure;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +79,9 @@ public final class AbandonedSet {
 
   private ClusterStatus ask(String name, WorkflowExecution execution) {
     String identity = identity(execution.getWorkflowId());
-    WorkflowStub cluster = client.newUntypedWorkflowStub(execution, Optional.empty());
+    WorkflowStub cluster =
+        client.newUntypedWorkflowStub(
+            WorkflowTargetOptions.newBuilder().setWorkflowExecution(execution).build());
     try {
       if (cluster.describe().getStatus()
           != WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING) {
@@ -87,7 +90,13 @@ public final class AbandonedSet {
       return Optional.ofNullable(cluster.query("status", ClusterStatus.class))
           .orElseGet(() -> ClusterStatus.of(name, identity, State.PLANNING, ""));
     } catch (WorkflowFailedException e) {
-      return ClusterStatus.of(name, identity, State.STOPPED, FailureText.of(e.getCause()));
+      return ClusterStatus.of(
+          name,
+          identity,
+          State.STOPPED,
+          e.getCause() instanceof ApplicationFailure told
+              ? told.getOriginalMessage()
+              : "Its workflow was ended by force. Start this cluster in another set.");
     } catch (WorkflowNotFoundException e) {
       return ClusterStatus.of(name, identity, State.UNKNOWN, "Temporal has deleted its history.");
     }

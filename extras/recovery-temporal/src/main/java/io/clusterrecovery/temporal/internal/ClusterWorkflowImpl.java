@@ -126,7 +126,8 @@ public final class ClusterWorkflowImpl implements ClusterWorkflow {
       Workflow.getInfo()
           .getParentWorkflowId()
           .ifPresent(id -> Workflow.newExternalWorkflowStub(ManyWorkflow.class, id).tell(status));
-    } catch (SignalExternalWorkflowException e) {
+    } catch (ApplicationFailure | SignalExternalWorkflowException e) {
+      // SDK 1.32 throws the first of these for a closed workflow, and documents the second.
       // No version is asked for: earlier releases ended the workflow here, so none goes on.
       Workflow.getLogger(ClusterWorkflowImpl.class)
           .info("The set of {} has ended. The cluster goes on alone.", status.cluster());

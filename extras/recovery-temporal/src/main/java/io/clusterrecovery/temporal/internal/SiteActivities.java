@@ -59,6 +59,8 @@ public final class SiteActivities implements RecoveryActivities {
                 () -> {
                   try (ClusterSite site = open(cluster, options)) {
                     return site.identity();
+                  } catch (IllegalArgumentException e) {
+                    throw wrongRequest(e);
                   }
                 }));
   }
@@ -114,12 +116,19 @@ public final class SiteActivities implements RecoveryActivities {
       return shown(plan, book.hasJournalStore() ? "" : UNSHARED);
     } catch (RecoveryException e) {
       throw stopped(e.code(), e.getMessage());
+    } catch (IllegalArgumentException e) {
+      throw wrongRequest(e);
     }
   }
 
+  /** A wrong name, option or site file is wrong in the next attempt too. */
+  private static ApplicationFailure wrongRequest(IllegalArgumentException wrong) {
+    return stopped(Code.STEP_REFUSED, FailureText.of(wrong) + ".");
+  }
+
   private Planned shown(RunbookPlan plan, String warning) {
-    String text = warning + sites.reword(plan.toString());
-    String details = warning + sites.reword(plan.details());
+    String text = sites.reword(warning + plan);
+    String details = sites.reword(warning + plan.details());
     String json = plan.toJson();
     return new Planned(
         false,

@@ -2,15 +2,19 @@ package io.clusterrecovery.temporal.internal.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Breaks the lines of a text anew, for less room than the 80 columns that it was broken for. */
 public final class Reflow {
   /** The columns of a screen. */
   public static final int SCREEN = 80;
 
+  /** A row of a table, with three columns or more. */
+  private static final Pattern ROW = Pattern.compile("\\S {2,}\\S.*\\S {2,}\\S");
+
   private Reflow() {}
 
-  /** {@return the text within that width} Paragraphs that fit stay as they are. */
+  /** {@return the text within that width} Tables, and paragraphs that fit, stay as they are. */
   public static String to(int width, String text) {
     List<String> lines = text.lines().toList();
     List<String> fitted = new ArrayList<>();
@@ -21,7 +25,8 @@ public final class Reflow {
         end++;
       }
       List<String> paragraph = lines.subList(first, end);
-      boolean fits = paragraph.stream().allMatch(line -> line.length() <= width);
+      boolean fits =
+          paragraph.stream().allMatch(line -> line.length() <= width || ROW.matcher(line).find());
       fitted.addAll(fits ? paragraph : broken(paragraph, width));
       first = end;
     }
@@ -34,7 +39,11 @@ public final class Reflow {
     String word = line.strip().split(" ", 2)[0];
     boolean hangs =
         paragraph.size() == 1 ? indent(line) > indent(last) : indent(line) == indent(last);
-    return hangs && !word.isEmpty() && !word.equals("-") && last.length() + word.length() >= SCREEN;
+    return hangs
+        && !word.isEmpty()
+        && !word.equals("-")
+        && last.length() <= SCREEN
+        && last.length() + word.length() >= SCREEN;
   }
 
   private static List<String> broken(List<String> paragraph, int width) {

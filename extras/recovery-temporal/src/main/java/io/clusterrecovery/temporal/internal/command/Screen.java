@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints the results of {@code bin/many}: text for people, or one document of JSON. */
 public final class Screen {
@@ -100,8 +101,24 @@ public final class Screen {
     print(document, warnings.stream().map(Screen::warning).collect(Collectors.joining("\n")));
   }
 
-  /** {@return a warning for people} */
-  public static String warning(String text) {
+  /** Prints that a worker has started. */
+  public void printWorker(
+      String queue, String server, List<String> clusters, List<String> warnings) {
+    ObjectNode document = JSON.createObjectNode().put("outcome", "STARTED").put("queue", queue);
+    document.set("clusters", JSON.valueToTree(clusters));
+    document.set("warnings", JSON.valueToTree(warnings));
+    String started =
+        "The worker serves the queue '%s' at %s. Site files: %s."
+            .formatted(queue, server, clusters.size());
+    print(
+        document,
+        Stream.concat(
+                warnings.stream().map(Screen::warning),
+                Stream.of(Reflow.to(Reflow.SCREEN, started)))
+            .collect(Collectors.joining("\n")));
+  }
+
+  private static String warning(String text) {
     return Reflow.to(Reflow.SCREEN, "WARNING: " + text);
   }
 

@@ -19,6 +19,13 @@ class ReflowTest {
   }
 
   @Test
+  void to_longLineAboveATable_joinsNothingAndKeepsTheRows() {
+    String row = "  stop etcd   master-0   running   stopped" + " for good".repeat(6);
+
+    assertThat(Reflow.to(80, "word ".repeat(16) + "end\n" + row).lines()).endsWith("  end", row);
+  }
+
+  @Test
   void to_wordLongerThanALine_keepsItWhole() {
     String word = "x".repeat(90);
 
