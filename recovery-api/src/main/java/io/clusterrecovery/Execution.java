@@ -92,7 +92,8 @@ final class Execution {
       }
       collector.took(name, run.clock().now(), run.times().between(start, run.clock().elapsed()));
       collector.remains(name, run.clock().now(), remaining(run, journal, failure));
-      return collector.report(name, id, outcome(failure), settings.journal, failure);
+      return StepsWithResults.attach(
+          collector.report(name, id, outcome(failure), settings.journal, failure), results);
     } finally {
       run.locks().leave();
     }

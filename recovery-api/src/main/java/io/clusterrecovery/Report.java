@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -77,10 +78,20 @@ public record Report(
 
   /** Copies the lists. */
   public Report {
-    steps = List.copyOf(steps);
+    steps = StepsWithResults.copyOf(steps);
     waits = List.copyOf(waits);
     forced = List.copyOf(forced);
     timeline = List.copyOf(timeline);
+  }
+
+  /**
+   * {@return the result of that step} Empty if the step has not succeeded in this attempt, and in a
+   * report that was made from a journal alone.
+   *
+   * @param step what the runbook's builder has returned for the step
+   */
+  public <R> Optional<R> result(StepRef<R> step) {
+    return StepsWithResults.resultOf(steps, requireNonNull(step, "step"));
   }
 
   /**

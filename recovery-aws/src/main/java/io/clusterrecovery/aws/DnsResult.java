@@ -29,6 +29,14 @@ public final class DnsResult {
     return outcome.records();
   }
 
+  /**
+   * {@return the records that this run has replaced or deleted, as they were before} A resumed run
+   * includes those of its earlier attempts. An alias has no values.
+   */
+  public List<DnsRecord> previous() {
+    return outcome.previous();
+  }
+
   /** {@return the changes of this call; empty if nothing had to change} */
   public List<Change> changed() {
     return outcome.changed();

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemainingTasks;
+import io.clusterrecovery.etcd.internal.growth.MembershipChanges;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -37,6 +38,16 @@ public record Membership(String clusterId, List<EtcdMember> members, List<Change
   /** {@return the tasks that people must still do, such as opening a peer port} */
   public List<String> remaining() {
     return ChangesWithTasks.tasksOf(changed);
+  }
+
+  /** {@return the names of the members that this call has added or completed, in that order} */
+  public List<String> added() {
+    return MembershipChanges.joined(changed);
+  }
+
+  /** {@return the names of the members that this call has removed; the id of one without a name} */
+  public List<String> removed() {
+    return MembershipChanges.removed(changed);
   }
 
   /** {@return how many voters there are} */

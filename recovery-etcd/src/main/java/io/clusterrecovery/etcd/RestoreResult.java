@@ -4,9 +4,11 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.internal.restore.RestoreFacts;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import java.time.Instant;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +46,32 @@ public record RestoreResult(
   /** {@return the tasks that people must still do} */
   public List<String> remaining() {
     return ChangesWithTasks.tasksOf(changed);
+  }
+
+  /**
+   * {@return the revision of the snapshot or of the survivor's data, before any bump} Empty if the
+   * SDK could not read it, or if this call has found etcd restored already.
+   */
+  public OptionalLong sourceRevision() {
+    long source = facts().sourceRevision();
+    return source == 0 ? OptionalLong.empty() : OptionalLong.of(source);
+  }
+
+  /**
+   * {@return the other members that the old cluster or the snapshot has listed, by name} Their
+   * hosts must not come back with their data. Empty if this call has found etcd restored already.
+   */
+  public List<EtcdMember> formerMembers() {
+    return facts().formerMembers();
+  }
+
+  /** {@return the members that {@link #oldMembersSeen} describes, as far as etcd logs their ids} */
+  public List<EtcdMember> formerMembersRunning() {
+    return facts().stillRunning();
+  }
+
+  private RestoreFacts facts() {
+    return ChangesWithTasks.factsOf(changed, RestoreFacts.class).orElse(RestoreFacts.UNKNOWN);
   }
 
   @Override

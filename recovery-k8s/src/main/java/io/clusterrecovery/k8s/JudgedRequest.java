@@ -3,6 +3,7 @@ package io.clusterrecovery.k8s;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.k8s.internal.csr.Approval;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +34,18 @@ public record JudgedRequest(
     CsrDecision decision,
     List<RuleVerdict> verdicts) {
 
+  /** Who has approved a request. */
+  public enum Approver {
+    /** The request is not approved. */
+    NOBODY,
+    /** The run that gives this report. */
+    THIS_RUN,
+    /** Another run of the SDK. */
+    EARLIER_RUN,
+    /** A person, or a controller of the cluster. */
+    SOMEBODY_ELSE
+  }
+
   /** Checks for null, copies the list. */
   public JudgedRequest {
     requireNonNull(name, "name");
@@ -50,6 +63,24 @@ public record JudgedRequest(
   /** {@return whether the request has no decision yet} */
   public boolean pending() {
     return state == CsrState.PENDING;
+  }
+
+  /** {@return who has approved the request} {@link #approval} says the same in words. */
+  public Approver approvedBy() {
+    return switch (approval) {
+      case "" -> Approver.NOBODY;
+      case Approval.BY_THIS_RUN -> Approver.THIS_RUN;
+      case Approval.BY_AN_EARLIER_RUN -> Approver.EARLIER_RUN;
+      default -> Approver.SOMEBODY_ELSE;
+    };
+  }
+
+  /** {@return the stable names of the rules that the request breaks} */
+  public List<String> brokenRules() {
+    return verdicts.stream()
+        .filter(verdict -> verdict.result() == RuleVerdict.Result.BROKEN)
+        .map(RuleVerdict::rule)
+        .toList();
   }
 
   @Override

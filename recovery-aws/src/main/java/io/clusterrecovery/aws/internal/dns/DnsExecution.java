@@ -145,7 +145,7 @@ final class DnsExecution {
         .toList();
   }
 
-  private static DnsRecord told(RecordSeen seen) {
+  static DnsRecord told(RecordSeen seen) {
     return new DnsRecord(seen.id().name(), seen.type(), seen.ttl(), seen.values());
   }
 

@@ -28,4 +28,9 @@ public record DnsOutcome(
     edits = List.copyOf(edits);
     remaining = List.copyOf(remaining);
   }
+
+  /** {@return the records that the edits have replaced or deleted} */
+  public List<DnsRecord> previous() {
+    return edits.stream().flatMap(edit -> edit.before().stream()).map(DnsExecution::told).toList();
+  }
 }

@@ -37,6 +37,7 @@
  *   <li>{@link GrowthVerification} verifies the goal.
  *   <li>{@link MemberRetirement} removes members and fences their hosts, for {@code MemberRetirer}.
  *   <li>{@link RetirementRules} decides whether they may go, and in which order.
+ *   <li>{@link MembershipChanges} tells the result which members were added and removed.
  * </ol>
  */
 @NullMarked

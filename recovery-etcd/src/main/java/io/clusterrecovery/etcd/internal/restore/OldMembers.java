@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,6 +74,18 @@ public final class OldMembers {
                       : Poll.done(end));
     }
     return senders(restoration.logged(TURNED_AWAY));
+  }
+
+  /** {@return the members of before, by name} */
+  List<EtcdMember> all() {
+    return members.values().stream()
+        .sorted(Comparator.comparing(EtcdMember::name).thenComparing(EtcdMember::id))
+        .toList();
+  }
+
+  /** {@return the members that an answer of {@link #asking} names} */
+  List<EtcdMember> among(List<String> asking) {
+    return all().stream().filter(member -> asking.contains(label(member.id()))).toList();
   }
 
   List<String> senders(List<String> lines) {

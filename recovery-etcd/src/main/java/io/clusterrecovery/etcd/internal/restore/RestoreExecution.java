@@ -16,7 +16,6 @@ import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -50,12 +49,16 @@ record RestoreExecution(
     revisions.resolveIfBumped(verified, run);
     restart.accept(run);
     SafetySnapshot after = safety.after(run);
-    List<String> asking = watchOldMembers(verified, run);
+    OldMembers old = oldMembers(run);
+    List<String> asking =
+        old.asking(restoration, verified.answered().plus(settings.oldMembersWatch()), run);
     RunningOldMembers.record(asking, inRecovery, run);
     remember(verified, run);
     if (inRecovery && !asking.isEmpty()) {
       throw RunningOldMembers.failure(asking, run);
     }
+    List<EtcdMember> former =
+        old.all().stream().filter(m -> !m.name().equals(settings.memberName())).toList();
     return new RestoreResult(
         run.runId(),
         verified.clusterId(),
@@ -65,15 +68,16 @@ record RestoreExecution(
         asking,
         gate.saved().orElse(before),
         after,
-        ChangesWithTasks.of(run));
+        ChangesWithTasks.of(
+            run, new RestoreFacts(revisions.revisionBump().snapshot(), former, old.among(asking))));
   }
 
   /** Old members are those that this run or the snapshot names. */
-  private List<String> watchOldMembers(VerifiedEtcd verified, RunContext run) {
+  private OldMembers oldMembers(RunContext run) {
     List<EtcdMember> old = new ArrayList<>(RestoreCheckpoint.of(run).orElse(memory).members());
     old.addAll(source.members());
-    Duration end = verified.answered().plus(settings.oldMembersWatch());
-    return new OldMembers(old, settings.otherHosts()).asking(restoration, end, run);
+
+    return new OldMembers(old, settings.otherHosts());
   }
 
   private VerifiedEtcd restoreAndVerify(RunContext run) {

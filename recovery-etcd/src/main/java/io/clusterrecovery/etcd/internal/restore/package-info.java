@@ -49,6 +49,7 @@
  *   <li>{@link VerifiedEtcd} is that cluster once it reads and writes.
  *   <li>{@link OldMembers} finds members of the old cluster that still try to join.
  *   <li>{@link RunningOldMembers} stops a whole recovery for them.
+ *   <li>{@link RestoreFacts} holds further facts for the result.
  *   <li>{@link RestoreRollback} puts the old data back.
  *   <li>{@link RollbackRules} decides whether somebody would lose by that.
  * </ol>

@@ -31,6 +31,13 @@ class OldMembersTest {
   }
 
   @Test
+  void among_knownAndUnknownSenders_areOnlyTheKnownMembers() {
+    List<String> asking = OLD.senders(List.of(line("server-name", "9f5f"), line("id-from", "77")));
+
+    assertThat(OLD.among(asking)).containsExactly(B);
+  }
+
+  @Test
   void senders_hostThatTheCallerGave_isNamedAsTheCallerDoes() {
     OldMembers given = new OldMembers(List.of(B), Map.of("b", new RecordingHost("10.0.0.11")));
 

@@ -7,6 +7,7 @@ import io.clusterrecovery.k8s.internal.api.PrintableText;
 public record Approval(RunId run) {
   static final String REASON = "ControlPlaneRecovery";
   public static final String BY_THIS_RUN = "approved by this run";
+  public static final String BY_AN_EARLIER_RUN = "approved by an earlier run";
 
   String message(CertificateRequest request) {
     return "%s request of the expected node %s; every rule holds; run %s"
@@ -23,7 +24,7 @@ public record Approval(RunId run) {
     }
     String who = PrintableText.text(approved.reason() + ": " + approved.message());
     return approved.reason().equals(REASON)
-        ? "approved by an earlier run"
+        ? BY_AN_EARLIER_RUN
         : "approved by somebody else (" + who + ")";
   }
 }
