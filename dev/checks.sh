@@ -36,10 +36,12 @@ lint_python() {
     mypy --cache-dir=/dev/null --disallow-untyped-defs --follow-imports=silent "${files[@]}"
 }
 
-# A plain project that has only what was deployed. It runs on the class path and the module path.
+# A plain project that has only what was deployed. Its JUnit test recovers a cluster in memory, and
+# its programs run on the class path and the module path.
 build_consumer() {
   local project=recovery-examples/consumer target=recovery-examples/consumer/target
   mvn -B -q -f "$project" "-Drecovery.repository=$repository" clean package &&
+    grep 'Tests run: [1-9].*Skipped: 0' "$target/surefire-reports/example.RecoveryTest.txt" &&
     java -cp "$target/consumer-1.jar:$target/lib/*" example.CheckBackup "$snapshot" &&
     java -cp "$target/consumer-1.jar:$target/lib/*" example.EachClient &&
     java "@$project/module-path.txt" -p "$target/consumer-1.jar:$target/lib" -m consumer/example.EachClient

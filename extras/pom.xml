@@ -18,6 +18,7 @@
     <module>recovery-otel</module>
     <module>recovery-temporal</module>
     <module>recovery-testkit</module>
+    <module>recovery-testkit-memory</module>
   </modules>
 
   <!-- This file only lists modules. Their parent is the POM at the top. -->

@@ -74,6 +74,11 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.clusterrecovery</groupId>
+        <artifactId>recovery-testkit-memory</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>

@@ -30,7 +30,7 @@ public final class EtcdCluster {
   private static final Duration DEFAULT_CALL_LIMIT = Duration.ofSeconds(5);
 
   static {
-    EtcdEndpoints.openedBy(cluster -> cluster.endpoints);
+    EtcdEndpoints.openedBy(cluster -> cluster.endpoints, EtcdCluster::new);
   }
 
   private final EtcdEndpoints endpoints;

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.Supervised;
 import java.util.Optional;
 
 /** A platform on which the SDK knows what starts etcd: the base of its diagnosis and remedies. */
@@ -9,6 +10,9 @@ abstract class SupervisedEtcd {
 
   /** {@return how etcd is supervised on the hosts of a method, if the SDK knows that} */
   static Optional<EtcdService> serviceOf(RestoreMethod method) {
+    if (method instanceof Supervised other) {
+      return Optional.of(other.service());
+    }
     return method instanceof SupervisedEtcd known ? Optional.of(known.service()) : Optional.empty();
   }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.testkit.internal.etcdfiles.ProtobufBytes;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 

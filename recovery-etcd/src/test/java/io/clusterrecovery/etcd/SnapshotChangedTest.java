@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
+import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

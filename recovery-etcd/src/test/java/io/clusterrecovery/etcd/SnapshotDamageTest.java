@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.etcd.BoltWriter.Element;
+import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.BoltWriter;
+import io.clusterrecovery.testkit.internal.etcdfiles.BoltWriter.Element;
+import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

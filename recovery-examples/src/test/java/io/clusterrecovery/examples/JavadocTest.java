@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JavadocTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"api", "ssh", "etcd", "k8s", "aws", "site", "otel", "testkit"})
+  @ValueSource(
+      strings = {"api", "ssh", "etcd", "k8s", "aws", "site", "otel", "testkit", "testkit-memory"})
   void module_whatIsPublic_hasACommentAndItsExceptions(String module, @TempDir Path classes)
       throws IOException {
     assertThat(missing(Checkout.module(module).resolve("src/main/java"), classes)).isEmpty();

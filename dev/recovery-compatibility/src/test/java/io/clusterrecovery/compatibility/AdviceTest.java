@@ -182,7 +182,8 @@ class AdviceTest {
   /** The text of each test class, by its simple name. */
   private static Map<String, String> testSources() throws IOException {
     Map<String, String> sources = new HashMap<>();
-    for (String module : List.of("api", "ssh", "etcd", "k8s", "aws", "site", "cli", "drill")) {
+    for (String module :
+        List.of("api", "ssh", "etcd", "k8s", "aws", "site", "cli", "drill", "testkit-memory")) {
       try (Stream<Path> files = Files.walk(Checkout.module(module).resolve("src/test/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           String name = file.getFileName().toString().replace(".java", "");

@@ -24,6 +24,16 @@ public final class EtcdCallException extends RuntimeException {
     this.kind = kind;
   }
 
+  /** {@return the failure of a call that got no answer} */
+  public static EtcdCallException noAnswer(URI endpoint, String call, String why) {
+    return new EtcdCallException(Kind.NO_ANSWER, endpoint, call, why, null);
+  }
+
+  /** {@return the failure of a call that etcd refused} */
+  public static EtcdCallException refused(URI endpoint, String call, String why) {
+    return new EtcdCallException(Kind.REFUSED, endpoint, call, why, null);
+  }
+
   public Kind kind() {
     return kind;
   }

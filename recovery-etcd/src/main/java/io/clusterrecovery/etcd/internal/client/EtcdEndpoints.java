@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.client;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.etcd.EtcdCluster;
+import java.lang.invoke.MethodHandles;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,6 +23,8 @@ public record EtcdEndpoints(
     List<URI> urls, Function<URI, EtcdClient> connector, Supplier<String> user) {
   private static final AtomicReference<Function<EtcdCluster, EtcdEndpoints>> OPENER =
       new AtomicReference<>();
+  private static final AtomicReference<Function<EtcdEndpoints, EtcdCluster>> MAKER =
+      new AtomicReference<>();
 
   public EtcdEndpoints {
     urls = List.copyOf(urls);
@@ -33,8 +36,20 @@ public record EtcdEndpoints(
   }
 
   /** Called once, by the class whose inner part this is. */
-  public static void openedBy(Function<EtcdCluster, EtcdEndpoints> opener) {
+  public static void openedBy(
+      Function<EtcdCluster, EtcdEndpoints> opener, Function<EtcdEndpoints, EtcdCluster> maker) {
     OPENER.set(opener);
+    MAKER.set(maker);
+  }
+
+  /** {@return a cluster that is reached by this connector} The test kit's etcd has no network. */
+  public EtcdCluster asCluster() {
+    try {
+      MethodHandles.lookup().ensureInitialized(EtcdCluster.class);
+    } catch (IllegalAccessException e) {
+      throw new AssertionError("the class of clusters is public", e);
+    }
+    return requireNonNull(MAKER.get(), "set with the class of clusters").apply(this);
   }
 
   public static EtcdEndpoints of(EtcdCluster cluster) {

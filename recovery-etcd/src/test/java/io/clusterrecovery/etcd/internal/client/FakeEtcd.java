@@ -164,7 +164,7 @@ public final class FakeEtcd {
       answer("read");
       if (electing) {
         electing = false;
-        throw EtcdFailures.refused(endpoint, "read", "etcdserver: leader changed");
+        throw EtcdCallException.refused(endpoint, "read", "etcdserver: leader changed");
       }
       List<EtcdMember> voters = members.values().stream().filter(EtcdMember::votes).toList();
       long up = voters.stream().filter(EtcdMember::started).count();
@@ -180,7 +180,8 @@ public final class FakeEtcd {
     public void writeTest(String key) {
       answer("write");
       if (!alarms.isEmpty()) {
-        throw EtcdFailures.refused(endpoint, "put", "etcdserver: mvcc: database space exceeded");
+        throw EtcdCallException.refused(
+            endpoint, "put", "etcdserver: mvcc: database space exceeded");
       }
       writes++;
     }

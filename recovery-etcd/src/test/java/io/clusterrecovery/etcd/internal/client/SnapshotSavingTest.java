@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.etcd.BoltBytes;
 import io.clusterrecovery.etcd.Clusters;
-import io.clusterrecovery.etcd.EtcdBytes;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;

@@ -16,7 +16,7 @@ import io.clusterrecovery.etcd.MemberRemover;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.RecordingHost;
-import io.clusterrecovery.etcd.internal.client.EtcdFailures;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.FakeEtcd;
 import io.clusterrecovery.testkit.FakeClock;
 import java.net.URI;
@@ -225,7 +225,7 @@ class GrowthGoalTest {
     etcd.atEachCall =
         () -> {
           if (Thread.currentThread().isInterrupted()) {
-            throw EtcdFailures.noAnswer(FakeEtcd.peer("one"), "member list", "interrupted");
+            throw EtcdCallException.noAnswer(FakeEtcd.peer("one"), "member list", "interrupted");
           }
         };
     MemberStarter interrupting =

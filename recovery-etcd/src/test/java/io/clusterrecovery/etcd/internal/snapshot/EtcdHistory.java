@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd.internal.snapshot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.etcd.EtcdBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.etcd.BoltBytes;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -2,7 +2,6 @@ package io.clusterrecovery.etcd.internal.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.etcd.EtcdBytes;
 import io.clusterrecovery.etcd.ObjectChange;
 import io.clusterrecovery.etcd.ObjectChange.What;
 import io.clusterrecovery.etcd.Snapshot;
@@ -10,6 +9,7 @@ import io.clusterrecovery.etcd.internal.storage.BoltBucket;
 import io.clusterrecovery.etcd.internal.storage.BoltFile;
 import io.clusterrecovery.etcd.internal.storage.BoltPages;
 import io.clusterrecovery.etcd.internal.storage.LocalBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;

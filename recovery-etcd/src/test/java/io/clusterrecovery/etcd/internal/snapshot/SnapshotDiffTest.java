@@ -2,12 +2,12 @@ package io.clusterrecovery.etcd.internal.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.etcd.EtcdBytes;
 import io.clusterrecovery.etcd.KindChanges;
 import io.clusterrecovery.etcd.KubernetesBytes;
 import io.clusterrecovery.etcd.ObjectChange;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotDiff;
+import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

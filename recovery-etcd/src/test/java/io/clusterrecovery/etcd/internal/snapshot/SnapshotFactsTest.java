@@ -4,9 +4,9 @@ import static io.clusterrecovery.etcd.KubernetesBytes.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.etcd.BoltBytes;
-import io.clusterrecovery.etcd.EtcdBytes;
-import io.clusterrecovery.etcd.ProtobufBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.ProtobufBytes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

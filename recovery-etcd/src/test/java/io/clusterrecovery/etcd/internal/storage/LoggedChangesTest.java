@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdMember.Role;
-import io.clusterrecovery.etcd.ProtobufBytes;
-import io.clusterrecovery.etcd.WalBytes;
 import io.clusterrecovery.etcd.internal.voters.ConfState;
 import io.clusterrecovery.etcd.internal.voters.LoggedChanges;
 import io.clusterrecovery.etcd.internal.voters.RaftSnapshot;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
+import io.clusterrecovery.testkit.internal.etcdfiles.ProtobufBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.WalBytes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd.internal.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.etcd.WalBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.WalBytes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;

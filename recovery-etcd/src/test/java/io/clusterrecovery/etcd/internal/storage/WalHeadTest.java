@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterrecovery.etcd.WalBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.WalBytes;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,297 @@
+package io.clusterrecovery.testkit.memory;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Clock;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.aws.DnsUpdater;
+import io.clusterrecovery.aws.DnsUpdaterBuilder;
+import io.clusterrecovery.aws.LoadBalancerUpdater;
+import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
+import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.MemberExpander;
+import io.clusterrecovery.etcd.MemberStarter;
+import io.clusterrecovery.etcd.QuorumRestorer;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.k8s.CsrApprover;
+import io.clusterrecovery.testkit.memory.internal.aws.ModelBalancer;
+import io.clusterrecovery.testkit.memory.internal.aws.ModelZone;
+import io.clusterrecovery.testkit.memory.internal.etcd.DirectWorld;
+import io.clusterrecovery.testkit.memory.internal.kubernetes.ModelApiServer;
+import io.clusterrecovery.testkit.memory.internal.kubernetes.ModelNodes;
+import io.kubernetes.client.openapi.ApiClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
+import software.amazon.awssdk.services.route53.Route53Client;
+
+/**
+ * A control plane in memory: hosts with etcd, an API server with certificate requests, a DNS zone
+ * and a load balancer. The real five operations run on it, with their real checks and refusals. It
+ * needs no root, opens no socket, and has nothing to close. Thread-safe.
+ *
+ * <pre>{@code
+ * InMemoryCluster cluster = InMemoryCluster.start(folder, "master-0", "master-1", "master-2");
+ * Path snapshot = cluster.saveSnapshot();
+ * cluster.lose("master-1", "master-2");
+ * RestoreResult restored =
+ *     cluster.carryOut(
+ *         cluster.restorer("master-0").fromSnapshot(snapshot).lost("master-1", "master-2").build());
+ * }</pre>
+ *
+ * <p>The N-th master has the peer URL {@code http://etcd-N.cluster.test:2380}, counted from 0, and
+ * hosts resolve that name in the zone. A method that takes the name of a host throws {@link
+ * IllegalArgumentException} if there is no such host. {@code docs/testing.md} lists what the model
+ * does not imitate.
+ */
+public final class InMemoryCluster {
+  /** The id of the private zone {@code cluster.test}. */
+  public static final String ZONE_ID = ModelZone.ID;
+
+  /** The ARN of the target group {@code api}, which has the masters by address, on port 6443. */
+  public static final String TARGET_GROUP = ModelBalancer.GROUP;
+
+  /** Elections, health checks and the leases of nodes have noticed a loss after this time. */
+  private static final Duration NOTICED = Duration.ofMinutes(2);
+
+  private final Path folder;
+  private final ClusterClock clock = new ClusterClock();
+  private final ModelZone zone = new ModelZone(clock);
+  private final DirectWorld world = new DirectWorld(clock, zone::resolve);
+  private final ModelNodes nodes = new ModelNodes(clock, world::hasQuorum, world::isOn);
+  private final ModelBalancer balancer = new ModelBalancer(clock, nodes::serves);
+
+  private InMemoryCluster(Path folder) {
+    this.folder = folder;
+  }
+
+  /**
+   * Starts a healthy cluster.
+   *
+   * @param folder an existing folder for snapshots, such as JUnit's {@code @TempDir}
+   * @param masters the names of the hosts, which are also those of their members and nodes
+   * @throws IllegalArgumentException if there is no master, or a name is given twice
+   */
+  public static InMemoryCluster start(Path folder, String... masters) {
+    if (masters.length == 0) {
+      throw new IllegalArgumentException("a cluster needs at least one master");
+    }
+    InMemoryCluster cluster = new InMemoryCluster(requireNonNull(folder, "folder"));
+    cluster.found(List.of(masters));
+    return cluster;
+  }
+
+  private void found(List<String> masters) {
+    Map<String, URI> peerUrls = new LinkedHashMap<>();
+    for (String name : masters) {
+      String record = "etcd-" + peerUrls.size();
+      world.create(name);
+      peerUrls.put(name, peerUrl(record));
+      zone.point(record, address(name));
+      nodes.addJoined(name, address(name));
+      balancer.add(address(name));
+    }
+    world.found(peerUrls);
+    clock.skip(NOTICED);
+    world.write("/registry/namespaces/default");
+  }
+
+  // ---- What happens to the cluster --------------------------------------------------------------
+
+  /**
+   * Writes a key to etcd. The model keeps no values.
+   *
+   * @throws IllegalStateException if etcd has no quorum
+   */
+  public void write(String key) {
+    world.write(requireNonNull(key, "key"));
+  }
+
+  /**
+   * Saves a snapshot of etcd, in etcd's own format. Only this cluster can restore it.
+   *
+   * @return a new file in the cluster's folder
+   * @throws IllegalStateException if etcd has no quorum
+   * @throws UncheckedIOException if the file cannot be written
+   */
+  public Path saveSnapshot() {
+    byte[] snapshot = world.snapshot();
+    try {
+      return Files.write(Files.createTempFile(folder, "snapshot-", ".db"), snapshot);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Switches hosts off for good. Two minutes pass on the {@link #clock()}, so all parts notice. */
+  public void lose(String... hosts) {
+    nodes.catchUp();
+    List.of(hosts).forEach(world::lose);
+    clock.skip(NOTICED);
+  }
+
+  /**
+   * Creates empty hosts. As soon as the API answers, the kubelet of each requests its client
+   * certificate. When that is issued, it registers its node and requests its serving certificate.
+   *
+   * @throws IllegalArgumentException if a name is taken, also by a lost host
+   */
+  public void create(String... hosts) {
+    for (String name : hosts) {
+      world.create(name);
+      nodes.addNew(name, address(name));
+    }
+  }
+
+  // ---- The five operations, with their connections made -----------------------------------------
+
+  /** {@return a restore on that host, with its member and etcd} Add the source and what is lost. */
+  public QuorumRestorerBuilder restorer(String survivor) {
+    return QuorumRestorer.on(host(survivor))
+        .etcd(etcd(survivor))
+        .member(survivor, world.peerUrl(survivor))
+        .method(restoreMethod())
+        .safetySnapshotsIn(folder);
+  }
+
+  /** {@return an approval at the cluster's API} Add the expected nodes and the start time. */
+  public CsrApprover.Builder approver() {
+    return CsrApprover.on(api());
+  }
+
+  /** {@return an update of the cluster's zone} Add the records. */
+  public DnsUpdaterBuilder dnsUpdater() {
+    return DnsUpdater.on(route53()).zone(ZONE_ID);
+  }
+
+  /** {@return an update of the cluster's target group} Add the targets. */
+  public LoadBalancerUpdaterBuilder loadBalancerUpdater() {
+    return LoadBalancerUpdater.on(loadBalancing()).targetGroup(TARGET_GROUP);
+  }
+
+  /** {@return a growth of the etcd that runs on that host} Add the new members. */
+  public MemberExpander.Builder expander(String member) {
+    return MemberExpander.on(etcd(member)).starter(memberStarter()).hostOf(member, host(member));
+  }
+
+  /** Carries an operation out by the cluster's {@link #clock()}, so that no wait takes time. */
+  public <R> R carryOut(RecoveryStep<R> operation) {
+    return RunContext.builder().clock(clock).build().carryOut(operation);
+  }
+
+  // ---- The parts, for code that makes its own builders ------------------------------------------
+
+  /**
+   * {@return the cluster's clock, which skips every pause} Give it to a {@code Runbook} or a {@code
+   * RunContext}. An operation with the system's clock works too, and really waits.
+   */
+  public Clock clock() {
+    return clock;
+  }
+
+  /** {@return that host} It runs only the commands of the restore and of the growth. */
+  public RemoteHost host(String name) {
+    return world.host(name);
+  }
+
+  /** {@return the IP address of that host} */
+  public String address(String host) {
+    return world.address(host);
+  }
+
+  /**
+   * {@return the peer URL with the name of a DNS record}
+   *
+   * @param record such as {@code etcd-1}; it need not exist yet
+   */
+  public URI peerUrl(String record) {
+    return URI.create("http://%s.%s:2380".formatted(record, ModelZone.NAME));
+  }
+
+  /** {@return the endpoint of etcd on that host} */
+  public EtcdCluster etcd(String host) {
+    return world.endpoints(List.of(host));
+  }
+
+  /** {@return how etcd is restored on the cluster's hosts} */
+  public RestoreMethod restoreMethod() {
+    return world.restoreMethod();
+  }
+
+  /** {@return how a new member is started on the cluster's hosts} */
+  public MemberStarter memberStarter() {
+    return world.memberStarter();
+  }
+
+  /** {@return a client of the API, which answers while etcd has quorum} */
+  public ApiClient api() {
+    return new ModelApiServer(clock, nodes).client();
+  }
+
+  /** {@return a client of Route 53, which has the zone {@link #ZONE_ID}} */
+  public Route53Client route53() {
+    return zone;
+  }
+
+  /** {@return a client of Elastic Load Balancing, which has the group {@link #TARGET_GROUP}} */
+  public ElasticLoadBalancingV2Client loadBalancing() {
+    return balancer;
+  }
+
+  // ---- The state, read without the SDK ----------------------------------------------------------
+
+  /** {@return whether etcd takes writes} */
+  public boolean hasQuorum() {
+    return world.hasQuorum();
+  }
+
+  /**
+   * {@return the names of etcd's voters, in order}
+   *
+   * @throws IllegalStateException if etcd has no quorum
+   */
+  public List<String> voters() {
+    return world.voters();
+  }
+
+  /**
+   * {@return etcd's keys, in order}
+   *
+   * @throws IllegalStateException if etcd has no quorum
+   */
+  public Set<String> keys() {
+    return world.keys();
+  }
+
+  /** {@return the hosts whose kubelets wait for the approval of a certificate request, in order} */
+  public List<String> awaitingApproval() {
+    return nodes.awaitingApproval();
+  }
+
+  /** {@return the address of each A record, by its name in the zone, such as {@code etcd-1}} */
+  public Map<String, String> records() {
+    return zone.addresses();
+  }
+
+  /** {@return the addresses in the target group, without those that drain, in order} */
+  public List<String> targets() {
+    return balancer.registered();
+  }
+
+  @Override
+  public String toString() {
+    return "cluster in memory, %s quorum; etcd runs on %s"
+        .formatted(hasQuorum() ? "with" : "without", world.running());
+  }
+}

@@ -1,0 +1,30 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+/**
+ * What is in a data directory of etcd.
+ *
+ * <p>An entry of the log is on a majority of the voters or nowhere, so a log is told by its end.
+ *
+ * @param cluster the cluster's id
+ * @param life tells a cluster from one that was made of its data, which may have the same id
+ * @param member the id of the member whose data it is
+ * @param term the term of the last entry
+ * @param index the index of the last entry
+ * @param agreed what the log has led to
+ */
+record Data(String cluster, int life, String member, long term, long index, Agreed agreed) {
+
+  /** Whether this log is as far as that one, as a voter judges it. */
+  boolean reaches(Data other) {
+    return term > other.term || (term == other.term && index >= other.index);
+  }
+
+  Data append(long inTerm, Agreed next) {
+    return new Data(cluster, life, member, inTerm, index + 1, next);
+  }
+
+  /** The same log at another member. */
+  Data of(String otherMember) {
+    return new Data(cluster, life, otherMember, term, index, agreed);
+  }
+}

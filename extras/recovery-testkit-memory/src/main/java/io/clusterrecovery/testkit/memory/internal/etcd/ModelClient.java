@@ -1,0 +1,240 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** A client of an etcd of the model, which waits for five seconds as the SDK's own does. */
+final class ModelClient implements EtcdClient {
+  private static final Duration LIMIT = Duration.ofSeconds(5);
+
+  private final ModelWorld world;
+  private final URI endpoint;
+
+  ModelClient(ModelWorld world, URI endpoint) {
+    this.world = world;
+    this.endpoint = endpoint;
+  }
+
+  @Override
+  public URI endpoint() {
+    return endpoint;
+  }
+
+  @Override
+  public EndpointStatus status() {
+    return call(
+        "status",
+        at -> {
+          Data data = at.data();
+          boolean votes = data.agreed().member(data.member()).map(EtcdMember::votes).orElse(true);
+          boolean deceives =
+              world.lacks(Rule.SIGNS_OF_LIFE)
+                  || (world.lacks(Rule.LAST_QUESTION) && world.backSinceTheLook);
+          boolean blind = deceives && data.life() == 1;
+          return new EndpointStatus(
+              data.cluster(),
+              data.member(),
+              at.leader == null || blind ? "0" : at.leader().data().member(),
+              blind ? 1 : data.index(),
+              data.agreed().revision(),
+              version(at),
+              votes ? EtcdMember.Role.VOTER : EtcdMember.Role.LEARNER,
+              1L << 20);
+        });
+  }
+
+  private String version(Machine at) {
+    if (world.lacks(Rule.LEARNERS)) {
+      return "3.3.10";
+    }
+    return at.flaw == Flaw.VERSION ? "3.8.0" : "3.5.16";
+  }
+
+  @Override
+  public List<EtcdMember> members() {
+    return call("member list", at -> at.data().agreed().members());
+  }
+
+  @Override
+  public void linearizableRead() {
+    agreed("read");
+  }
+
+  private Agreed agreed(String call) {
+    return asked(
+        call,
+        at -> world.etcd().reads(at) ? Optional.of(at.leader().data().agreed()) : Optional.empty());
+  }
+
+  @Override
+  public void writeTest(String key) {
+    put(key);
+    change("delete", at -> Optional.empty(), now -> now.delete(key));
+  }
+
+  void put(String key) {
+    change("put", at -> againstWriting(), now -> now.put(key));
+  }
+
+  /** The member that is over its quota applies the write, and raises the alarm for all. */
+  private Optional<String> againstWriting() {
+    if (!world.alarmed.isEmpty()) {
+      return Optional.of("etcdserver: mvcc: database space exceeded");
+    }
+    world.machines().stream()
+        .filter(m -> m.flaw == Flaw.QUOTA && world.etcd().reads(m))
+        .forEach(m -> world.alarmed.add(m.data().member()));
+    return Optional.empty();
+  }
+
+  @Override
+  public void saveSnapshot(OutputStream to, Duration stalled) {
+    byte[] bytes = call("snapshot", at -> SnapshotFile.of(at.data().agreed(), world));
+    try {
+      to.write(bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public Set<String> writtenSince(long revision) {
+    return agreed("watch").keys().entrySet().stream()
+        .filter(key -> key.getValue() > revision)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public long keysAt(long revision) {
+    return agreed("count").keys().size();
+  }
+
+  @Override
+  public List<String> alarms() {
+    agreed("alarm list");
+    return call(
+        "alarms", at -> world.alarmed.stream().map(id -> "NOSPACE of member " + id).toList());
+  }
+
+  @Override
+  public void disarm(String memberId) {
+    agreed("alarm disarm");
+    call("alarms", at -> world.alarmed.remove(memberId));
+  }
+
+  @Override
+  public Optional<byte[]> value(String key) {
+    return call(
+        "own read",
+        at ->
+            Optional.ofNullable(at.data().agreed().keys().get(key))
+                .map(any -> "written".getBytes(UTF_8)));
+  }
+
+  @Override
+  public KeyHash hash(long revision) {
+    throw new UnsupportedOperationException("no remedy compares hashes");
+  }
+
+  @Override
+  public void disarmNoSpace() {
+    agreed("alarm disarm");
+    call("alarms", at -> world.alarmed.removeIf(any -> true));
+  }
+
+  @Override
+  public Map<String, Long> keysBelow(String prefix) {
+    return agreed("list of keys").keys().entrySet().stream()
+        .filter(key -> key.getKey().startsWith(prefix))
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  @Override
+  public boolean deleteUnchanged(String key, long revision) {
+    throw new UnsupportedOperationException("no recovery of etcd deletes keys");
+  }
+
+  @Override
+  public String add(URI peerUrl, EtcdMember.Role role) {
+    String id = world.etcd().newId();
+    change(
+        "member add",
+        at -> new Reconfiguration(world.etcd(), at).againstAdding(peerUrl, role),
+        now -> now.add(id, peerUrl, role));
+    return id;
+  }
+
+  @Override
+  public void promote(String memberId) {
+    change(
+        "member promote",
+        at -> new Reconfiguration(world.etcd(), at).againstPromoting(memberId),
+        now -> now.promote(memberId));
+  }
+
+  @Override
+  public void remove(String memberId) {
+    change(
+        "member remove",
+        at -> new Reconfiguration(world.etcd(), at).againstRemoving(memberId),
+        now -> now.remove(memberId));
+  }
+
+  private void change(
+      String call, Function<Machine, Optional<String>> against, UnaryOperator<Agreed> change) {
+    asked(
+        call,
+        at -> {
+          if (!world.etcd().reads(at)) {
+            return Optional.empty();
+          }
+          Optional<String> why = against.apply(at);
+          if (why.isPresent()) {
+            throw EtcdCallException.refused(endpoint, call, why.get());
+          }
+          return world.etcd().commit(at, change) ? Optional.of(true) : Optional.empty();
+        });
+  }
+
+  private <T> T call(String call, Function<Machine, T> act) {
+    return asked(call, at -> Optional.of(act.apply(at)));
+  }
+
+  private <T> T asked(String call, Function<Machine, Optional<T>> act) {
+    RuntimeException timeout =
+        EtcdCallException.noAnswer(endpoint, call, "no answer within 5000 ms");
+    Machine machine = world.at(endpoint.getHost()).orElseThrow(() -> timeout);
+    return world.call(
+        machine,
+        "etcd " + call,
+        new Ends(LIMIT, timeout, timeout),
+        at -> {
+          boolean unseen = !endpoint.getHost().startsWith("a.") || call.equals("read");
+          if (!at.serves || (unseen && at.data().life() == 1 && world.lacks(Rule.SIGNS_OF_LIFE))) {
+            throw EtcdCallException.noAnswer(endpoint, call, "connection refused");
+          }
+          return act.apply(at);
+        });
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,150 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.DetachedCommand;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteFile;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.TransferProgress;
+import io.clusterrecovery.Tunnel;
+import io.clusterrecovery.Upload;
+import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The way to a machine of the model, as the SDK has it. */
+record ModelHost(ModelWorld world, Machine machine) implements RemoteHost {
+  private static final Duration LIMIT = Duration.ofSeconds(15);
+
+  @Override
+  public String name() {
+    return "host-" + machine.name();
+  }
+
+  /** Has something done there that takes a moment. */
+  <T> T does(String what, Function<Machine, T> act) {
+    return world.call(
+        machine, what, new Ends(LIMIT, unreachable(), broken()), at -> Optional.of(act.apply(at)));
+  }
+
+  private RuntimeException unreachable() {
+    return new RefusedException(
+        new Refusal(Code.HOST_UNREACHABLE, name() + " does not answer.", "Make it reachable."),
+        null);
+  }
+
+  private RuntimeException broken() {
+    return new StepFailedException(
+        Code.CONNECTION_LOST,
+        "The connection to " + name() + " broke.",
+        List.of(),
+        "whether the host did what it was told",
+        "Run it again.",
+        null);
+  }
+
+  @Override
+  public CommandResult run(Command command) {
+    return does(command.toString(), at -> new HostScripts(world, at).run(command));
+  }
+
+  /**
+   * The locks of all hosts are read at the same time by threads that wait in another way than all
+   * others, so these reads take no time, and are always well.
+   */
+  @Override
+  public Optional<byte[]> read(String path) {
+    synchronized (world) {
+      if (!world.isReached(machine)) {
+        throw unreachable();
+      }
+      return Optional.ofNullable(machine.files.get(path)).map(text -> text.getBytes(UTF_8));
+    }
+  }
+
+  @Override
+  public RemoteFile upload(Upload upload, Consumer<TransferProgress> progress) {
+    byte[] content = bytes(upload.from());
+    try {
+      String sha256 = SnapshotFile.digest(content);
+      does(
+          "upload",
+          at -> {
+            if (at.full) {
+              throw new RefusedException(
+                  new Refusal(Code.DISK_FULL, name() + " has no room.", "Free some space."), null);
+            }
+            at.files.put(upload.to(), sha256);
+            return sha256;
+          });
+      return new RemoteFile(upload.to(), content.length, sha256);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+
+  private static byte[] bytes(Path file) {
+    try {
+      return Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public DetachedCommand start(String job, Command command) {
+    throw new UnsupportedOperationException("the model has no detached commands");
+  }
+
+  @Override
+  public Optional<DetachedCommand> find(String job) {
+    return Optional.empty();
+  }
+
+  @Override
+  public RemoteFile download(String path, Path to, Consumer<TransferProgress> progress) {
+    byte[] content = does("download", at -> new HostScripts(world, at).file(path));
+    try {
+      Files.write(to, content);
+      String sha256 = SnapshotFile.digest(content);
+      does(
+          "digest",
+          at -> {
+            if (at.data != null) {
+              world.keep(sha256, at.data().agreed());
+            }
+            return true;
+          });
+      return new RemoteFile(path, content.length, sha256);
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalStateException("a test can write a file", e);
+    }
+  }
+
+  @Override
+  public Tunnel tunnel(String host, int port) {
+    throw new UnsupportedOperationException("the model has no tunnels");
+  }
+
+  @Override
+  public void close() {}
+
+  @Override
+  public String toString() {
+    return name();
+  }
+}
