@@ -15,6 +15,9 @@ public final class ChangeSentence {
   private static final Pattern KIND =
       Pattern.compile("(.+?)(?: the)? (record|target|secret|(?:failed|new) member)");
 
+  /** The target is the object of such a verb: "add master-3 as learner". */
+  private static final Pattern ROLE = Pattern.compile("\\w+ (?:as|to) .+");
+
   private static final Set<String> WITH_DESTINATION = Set.of("copy", "move", "restore", "save");
 
   /** The states that a verb implies, besides its own participle. */
@@ -42,6 +45,9 @@ public final class ChangeSentence {
     String what = change.what();
     if ((" " + what + " ").contains(" " + change.on() + " ")) {
       return what;
+    }
+    if (ROLE.matcher(what).matches()) {
+      return what.replaceFirst(" ", Matcher.quoteReplacement(" " + change.on() + " "));
     }
     Matcher kind = KIND.matcher(what);
     if (!kind.matches()) {

@@ -12,7 +12,8 @@ class ChangeSentenceTest {
       delimiter = '|',
       textBlock =
           """
-      stop etcd | m0 | as it is | stopped | stop etcd on m0
+      add as learner | m3 | absent | learner | add m3 as learner
+          stop etcd | m0 | as it is | stopped | stop etcd on m0
       start etcd | m0 | stopped | a cluster of one | start etcd on m0; afterwards: a cluster of one
       point record | a.test A | 10.0.0.2 | 10.0.0.5 | point the record a.test A to 10.0.0.5 (before: 10.0.0.2)
       create record | a.test A | absent | 10.0.0.5 | create the record a.test A with 10.0.0.5

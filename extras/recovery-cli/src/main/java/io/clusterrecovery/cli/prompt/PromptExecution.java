@@ -32,12 +32,15 @@ final class PromptExecution extends DirectExecutionControl {
     }
   }
 
-  /** JShell cuts long values off. A plan that is cut off is none to decide on. */
+  /**
+   * JShell cuts long values off, and an assigned one after 80 characters. A plan that is cut off is
+   * none to decide on.
+   */
   @SuppressWarnings("SystemOut") // a prompt is read where it is printed
   private static String shown(@Nullable Object value) {
     String text = Printable.lines(valueString(value));
     if (value == null
-        || text.length() <= LONGEST
+        || (text.length() <= LONGEST && !text.contains("\n"))
         || !value.getClass().getName().startsWith("io.clusterrecovery.")) {
       return text;
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The manual's walk-through is typed into the archive's prompt, line by line. */
-// Takes about 150 s: a control plane of three comes up, loses two masters, and gets two new ones.
+// Takes about 200 s: a control plane of three comes up, loses two masters, and gets two new ones.
 class JShellPageIT {
   @RegisterExtension
   static final LabExtension LAB =
@@ -66,7 +66,9 @@ class JShellPageIT {
       Files.writeString(Path.of("target/jshell-screen.txt"), screen);
     }
 
-    assertThat(screen).contains("point the record etcd-1.lab.test A", "book ==> Runbook");
+    assertThat(screen)
+        .contains("  - point the record etcd-1.lab.test A", "book ==> Runbook")
+        .doesNotContain("not checked");
     assertThat(
             kubectl(lab, "get", "nodes")
                 .lines()

@@ -60,7 +60,8 @@ class ReleasedSessionTest {
         .contains("restorer ==> QuorumRestorer[")
         .contains("grown ==> ", "book ==> Runbook 'night'")
         .contains("whole ==> (shown above)")
-        .contains("seen ==> REFUSED: SNAPSHOT_UNREADABLE: ", "Nothing will be changed.")
+        .contains("REFUSED: SNAPSHOT_UNREADABLE: ", "Nothing will be changed.")
+        .contains("seen ==> (shown above)")
         .doesNotContain("Error", "Exception");
   }
 }
