@@ -53,7 +53,13 @@ class ReleasedSessionTest {
             .err(out)
             .persistence(new HashMap<>());
 
-    Shell.run(tool, List.of("--startup", "src/main/dist/lib/recovery.jsh"));
+    PrintStream screen = System.out;
+    System.setOut(out);
+    try {
+      Shell.run(tool, List.of("--startup", "src/main/dist/lib/recovery.jsh"));
+    } finally {
+      System.setOut(screen);
+    }
 
     assertThat(printed.toString(UTF_8))
         .contains("snapshot " + snapshot + ", 20512 bytes, checksum MATCHES")
