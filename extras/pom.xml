@@ -17,6 +17,7 @@
     <module>recovery-cli</module>
     <module>recovery-otel</module>
     <module>recovery-temporal</module>
+    <module>recovery-many</module>
     <module>recovery-testkit</module>
     <module>recovery-testkit-memory</module>
   </modules>

@@ -12,6 +12,9 @@ public final class Reflow {
   /** A row of a table, with three columns or more. */
   private static final Pattern ROW = Pattern.compile("\\S {2,}\\S.*\\S {2,}\\S");
 
+  /** A line that begins in the middle of a sentence, and has no label. */
+  private static final Pattern PROSE = Pattern.compile(" *+[a-z](?!.* {2}).*");
+
   private Reflow() {}
 
   /** {@return the text within that width} Tables, and paragraphs that fit, stay as they are. */
@@ -33,12 +36,17 @@ public final class Reflow {
     return String.join("\n", fitted);
   }
 
-  /** A line continues a paragraph if it hangs below it, and its first word had no room above. */
+  /**
+   * A line continues a paragraph if it hangs below it or is prose, and its first word had no room
+   * above.
+   */
   private static boolean continues(List<String> paragraph, String line) {
     String last = paragraph.get(paragraph.size() - 1);
     String word = line.strip().split(" ", 2)[0];
     boolean hangs =
-        paragraph.size() == 1 ? indent(line) > indent(last) : indent(line) == indent(last);
+        indent(line) == indent(last)
+            ? indent(line) > indent(paragraph.get(0)) || PROSE.matcher(line).matches()
+            : paragraph.size() == 1 && indent(line) > indent(last);
     return hangs
         && !word.isEmpty()
         && !word.equals("-")

@@ -26,6 +26,15 @@ class ReflowTest {
   }
 
   @Test
+  void to_proseWithoutAHangingIndent_leavesNoWordAlone() {
+    String line = "  " + "word ".repeat(15) + "end\n";
+
+    assertThat(Reflow.to(78, line + line + "  label  text").lines())
+        .hasSize(4)
+        .endsWith("  label  text");
+  }
+
+  @Test
   void to_wordLongerThanALine_keepsItWhole() {
     String word = "x".repeat(90);
 
