@@ -22,8 +22,8 @@ final class Machine {
   /** Text files, by their paths. */
   final SortedMap<String, String> files = new TreeMap<>();
 
-  /** Data of etcd that is not in use, by the folder where it is kept. */
-  final SortedMap<String, Data> kept = new TreeMap<>();
+  /** Data of etcd that is not in use, by the folder where it is kept; null if there was none. */
+  final SortedMap<String, @Nullable Data> kept = new TreeMap<>();
 
   /** The data directory; null if there is none. */
   @Nullable Data data;

@@ -206,7 +206,7 @@ final class ModelPlatform implements RestoreMethod, MemberStarter, Supervised {
         if (!at.kept.containsKey(old)) {
           world.etcd().stop(at);
           Data made = taken.apply(at);
-          at.kept.put(old, at.data());
+          at.kept.put(old, at.data);
           at.replace(made);
           world.restored(source.apply(at));
         }
