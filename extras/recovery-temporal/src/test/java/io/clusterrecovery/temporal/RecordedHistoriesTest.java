@@ -24,7 +24,9 @@ class RecordedHistoriesTest {
         "version-1/many.json",
         "version-1/many-at-once.json",
         "version-1/one.json",
-        "version-1/one-stopped.json"
+        "version-1/one-stopped.json",
+        "version-2/one-abandoned.json",
+        "version-2/one-declined.json"
       })
   void replay_historyOfAnEarlierRelease_takesTheSameWay(String history) {
     try (TestWorkflowEnvironment temporal = TestWorkflowEnvironment.newInstance()) {
