@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.DecisionLog;
 import io.clusterrecovery.internal.journal.Journal;
+import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.report.ReportBundle;
 import io.clusterrecovery.internal.report.ReportCollector;
@@ -11,6 +12,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +69,30 @@ public final class RunHistory {
   /** {@return whether any attempt has begun a change} */
   public boolean hasChanges() {
     return journal.hasChanges();
+  }
+
+  /**
+   * {@return the changes that any attempt has begun, in their order} Each is the name of its step,
+   * a slash, and the {@link Change#id()}. A step that undoes the run can use them.
+   */
+  public List<String> begun() {
+    return journal.entries().stream()
+        .filter(entry -> entry.kind() == JournalEntry.Kind.INTENT)
+        .map(JournalEntry::key)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * {@return the values that steps have stored with {@link RunContext#once}, in their order} Each
+   * key begins with the name of its step and a slash. The values can be secret.
+   */
+  public Map<String, String> remembered() {
+    Map<String, String> values = new LinkedHashMap<>();
+    journal.entries().stream()
+        .filter(entry -> entry.kind() == JournalEntry.Kind.VALUE)
+        .forEach(entry -> values.putIfAbsent(entry.key(), entry.detail()));
+    return Collections.unmodifiableMap(values);
   }
 
   /** {@return the plan that was accepted last, if the run has one} */

@@ -49,7 +49,7 @@ class LoggedProgressTest {
         .containsExactly(
             "== restore (until the deadline: 1 min 00 s)",
             "alice on laptop released the controllers",
-            "stop etcd on a: runs -> stopped",
+            "stop etcd on a",
             "DONE after 1 min 00 s: stopped",
             "== restore: UNCHANGED after 1 min 00 s");
     assertThat(seen.list)

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.clusterrecovery.AddressRecord;
 import io.clusterrecovery.DnsRecords;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.aws.internal.calls.Ip;
 import io.clusterrecovery.aws.internal.calls.Require;
 import io.clusterrecovery.aws.internal.dns.DnsAccepted;
@@ -15,9 +16,7 @@ import io.clusterrecovery.aws.internal.dns.DnsSettings;
 import io.clusterrecovery.aws.internal.dns.LostAddresses;
 import io.clusterrecovery.aws.internal.dns.ZoneChoice;
 import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.RunRecord;
 import io.clusterrecovery.internal.shared.SetOnce;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -328,18 +327,17 @@ public final class DnsUpdaterBuilder {
   /**
    * {@return a step that undoes what a run has changed in this zone; empty if it has changed
    * nothing} The step works as {@link DnsUpdater#undoing} does, but needs no result, so another
-   * process can make it. Reads the journal.
+   * process can make it.
    *
-   * @param journal the journal of that run
+   * @param run as its journal tells it
    * @throws IllegalStateException if the zone was not given by {@link #zone(String)}
-   * @throws RefusedException if the journal cannot be read
    */
-  public Optional<RecoveryStep<DnsResult>> undoingRun(Path journal) {
+  public Optional<RecoveryStep<DnsResult>> undoingRun(RunHistory run) {
     if (!(zone instanceof ZoneChoice.ById byId)) {
       throw new IllegalStateException("a journal names zones by their ids: give one with zone(…)");
     }
     DnsUpdater updater = new DnsUpdater(route53, settings(List.of(), Map.of(), List.of()));
-    return Optional.of(DnsBatches.editsOf(RunRecord.read(journal), byId.id()))
+    return Optional.of(DnsBatches.editsOf(run, byId.id()))
         .filter(edits -> !edits.isEmpty())
         .map(edits -> updater.undoing(byId.id(), edits));
   }

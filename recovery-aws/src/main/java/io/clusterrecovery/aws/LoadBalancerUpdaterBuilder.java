@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.aws.internal.balancer.BalancerLimits;
 import io.clusterrecovery.aws.internal.balancer.BalancerSettings;
@@ -13,9 +14,7 @@ import io.clusterrecovery.aws.internal.balancer.LoadBalancerRollback;
 import io.clusterrecovery.aws.internal.balancer.RequireTarget;
 import io.clusterrecovery.aws.internal.balancer.TargetsBefore;
 import io.clusterrecovery.internal.shared.Limits;
-import io.clusterrecovery.internal.shared.RunRecord;
 import io.clusterrecovery.internal.shared.SetOnce;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -233,13 +232,12 @@ public final class LoadBalancerUpdaterBuilder {
   /**
    * {@return a step that undoes what a run has changed in target groups; empty if it has changed
    * nothing} The step works as {@link LoadBalancerUpdater#undoing} does, but needs no result, so
-   * another process can make it. Reads the journal, which names the groups.
+   * another process can make it. The history names the groups.
    *
-   * @param journal the journal of that run
-   * @throws RefusedException if the journal cannot be read
+   * @param run as its journal tells it
    */
-  public Optional<RecoveryStep<LoadBalancerResult>> undoingRun(Path journal) {
-    return Optional.of(TargetsBefore.changedBy(RunRecord.read(journal)))
+  public Optional<RecoveryStep<LoadBalancerResult>> undoingRun(RunHistory run) {
+    return Optional.of(TargetsBefore.changedBy(run))
         .filter(groups -> !groups.isEmpty())
         .map(
             groups ->

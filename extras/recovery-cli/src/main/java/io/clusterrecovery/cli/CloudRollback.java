@@ -5,6 +5,7 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsResult;
 import io.clusterrecovery.aws.LoadBalancerResult;
@@ -56,14 +57,14 @@ final class CloudRollback {
   private static Optional<RecoveryStep<DnsResult>> records(
       StoredRun run, ClusterDescription cluster) {
     return has(cluster, "zone")
-        ? ClusterOperations.of(cluster).dns().undoingRun(run.journal())
+        ? ClusterOperations.of(cluster).dns().undoingRun(RunHistory.read(run.journal()))
         : Optional.empty();
   }
 
   private static Optional<RecoveryStep<LoadBalancerResult>> targets(
       StoredRun run, ClusterDescription cluster) {
     return has(cluster, "targetGroups")
-        ? ClusterOperations.of(cluster).balancer().undoingRun(run.journal())
+        ? ClusterOperations.of(cluster).balancer().undoingRun(RunHistory.read(run.journal()))
         : Optional.empty();
   }
 

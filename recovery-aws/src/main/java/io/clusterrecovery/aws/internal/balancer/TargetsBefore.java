@@ -1,10 +1,10 @@
 package io.clusterrecovery.aws.internal.balancer;
 
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.aws.LoadBalancerResult;
 import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
-import io.clusterrecovery.internal.shared.RunRecord;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,10 +30,10 @@ public record TargetsBefore(List<Registration> registered) {
   }
 
   /** {@return what another run has begun to change in each group} Health is not known. */
-  public static List<LoadBalancerResult.Group> changedBy(RunRecord other) {
+  public static List<LoadBalancerResult.Group> changedBy(RunHistory other) {
     Map<String, TargetsBefore> first = new LinkedHashMap<>();
     other
-        .values()
+        .remembered()
         .forEach(
             (key, text) -> {
               Matcher group = KEY.matcher(key);
@@ -48,7 +48,7 @@ public record TargetsBefore(List<Registration> registered) {
         .toList();
   }
 
-  private LoadBalancerResult.Updated changedBy(RunRecord other, String arn) {
+  private LoadBalancerResult.Updated changedBy(RunHistory other, String arn) {
     List<Target> before = registered.stream().map(Registration::target).toList();
     List<Target> out = begun(other, arn, "deregister");
     return new LoadBalancerResult.Updated(
@@ -59,11 +59,10 @@ public record TargetsBefore(List<Registration> registered) {
         registered.stream().filter(one -> out.contains(one.target())).toList());
   }
 
-  private static List<Target> begun(RunRecord other, String arn, String verb) {
+  private static List<Target> begun(RunHistory other, String arn, String verb) {
     Pattern id =
         Pattern.compile(".*/" + Pattern.quote(GroupActions.idPrefix(arn, verb)) + "(.+):(\\d+)");
-    return other.changes().stream()
-        .distinct()
+    return other.begun().stream()
         .map(id::matcher)
         .filter(Matcher::matches)
         .map(found -> new Target(found.group(1), Integer.parseInt(found.group(2))))

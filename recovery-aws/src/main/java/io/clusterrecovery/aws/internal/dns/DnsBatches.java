@@ -1,7 +1,7 @@
 package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.RunRecord;
+import io.clusterrecovery.RunHistory;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -73,10 +73,10 @@ public final class DnsBatches {
   }
 
   /** {@return the edits of another run in a zone, each from its first value to its last} */
-  public static List<DnsEdit> editsOf(RunRecord other, String zoneId) {
+  public static List<DnsEdit> editsOf(RunHistory other, String zoneId) {
     Pattern intent = Pattern.compile(".*/edits \\d+ of " + Pattern.quote(zoneId) + " for .*");
     Map<RecordId, DnsEdit> whole = new LinkedHashMap<>();
-    other.values().entrySet().stream()
+    other.remembered().entrySet().stream()
         .filter(value -> intent.matcher(value.getKey()).matches())
         .flatMap(value -> RecordText.parse(value.getValue()).stream())
         .forEach(
