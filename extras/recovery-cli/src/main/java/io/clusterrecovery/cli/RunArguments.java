@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 
 /**
  * The options of {@code recover run} that describe an outage, for the worker of {@code bin/many}.
- * This class is in the command's package, so that both programs have the same options and advice.
+ * Both programs thus have the same options and advice. This class is not API.
  */
 public final class RunArguments {
   @Mixin RecoveryOptions recovery = new RecoveryOptions();
