@@ -105,6 +105,15 @@ public final class Machines implements RecoveryStep<OnCluster<List<Machine>>> {
     return new MachineMasters(api, settings);
   }
 
+  /**
+   * {@return the master, also at the other addresses and names of its Machine} That is the one
+   * Machine of the control plane that has the master's address. If there is no such Machine, or the
+   * API does not tell, the master is returned as it is.
+   */
+  public static Master withAddresses(ApiClient client, Master master) {
+    return MachineMasters.withAddresses(KubeApi.of(client), master);
+  }
+
   private List<Machine> newMachines(RunContext run) {
     ServerTime time =
         new ApiCalls(api, run).read("compare clocks", () -> ServerTime.ask(api, run.clock()));

@@ -51,6 +51,17 @@ class MachinesAsMastersTest {
   }
 
   @Test
+  void withAddresses_givenHost_getsOnlyTheAddressesOfItsOwnMachine() {
+    machine("m3", "", "InternalIP=10.0.0.13", "InternalIP=fd00::13", "InternalIP=169.254.3.1");
+    machine("m4", "", "InternalIP=10.0.0.14", "InternalIP=169.254.3.1");
+
+    assertThat(Machines.withAddresses(cluster.client(), new Master("m3", "10.0.0.13")).addresses())
+        .containsExactly("10.0.0.13", "fd00::13");
+    assertThat(Machines.withAddresses(cluster.client(), new Master("m5", "10.0.0.15")).addresses())
+        .containsExactly("10.0.0.15");
+  }
+
+  @Test
   void asMasters_registered_takesNameAndAddressFromTheNode() {
     machine(
         "m3",

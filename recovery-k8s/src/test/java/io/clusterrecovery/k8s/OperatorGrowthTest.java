@@ -108,6 +108,13 @@ class OperatorGrowthTest {
   }
 
   @Test
+  void plan_operatorIsUnmanaged_isRefusedBeforeAMemberIsMissing() {
+    cluster.put(ETCD, "{'spec': {'managementState': 'Unmanaged'}}");
+    Plan plan = growth(look -> List.of(OLD, entry("m1", "10.0.0.11", true))).plan();
+    assertThat(plan.refusals()).singleElement().asString().contains("Unmanaged");
+  }
+
+  @Test
   void await_clusterWithoutTheOperator_isRefused() {
     try (FakeCluster plain = new FakeCluster()) {
       OperatorGrowth growth =

@@ -125,7 +125,7 @@ record OperatorChange(
       return;
     }
     if (!fresh.isEmpty()) {
-      steps.add(APPROVE, at -> approver(fresh, at));
+      steps.add(APPROVE, at -> new MachineAddresses<>(client, fresh, whole -> approver(whole, at)));
       steps.add(AWAIT, at -> nodes(fresh, at));
       book.describe(APPROVE, "approve the requests of %s, and no others".formatted(joined(fresh)))
           .describe(AWAIT, "wait until %s is Ready".formatted(joined(fresh)));
@@ -140,7 +140,10 @@ record OperatorChange(
     if (!failed.isEmpty()) {
       steps.add(nodeRemoval(at));
     }
-    steps.add(byMachines ? machines(at) : growth(fresh, at));
+    if (byMachines) {
+      steps.add(machines(at));
+    }
+    steps.add(growth(fresh, at));
     return steps;
   }
 
@@ -153,11 +156,15 @@ record OperatorChange(
                     master ->
                         failed.stream().noneMatch(old -> old.address().equals(master.address())))
                 .toList());
-    return moved.isEmpty()
-        ? List.of()
-        : List.of(
-            "Add %s to the API's load balancers, and take the lost masters out of them."
-                .formatted(String.join(", ", moved)));
+    List<String> tasks = new ArrayList<>();
+    if (!moved.isEmpty()) {
+      tasks.add(
+          "Add %s to the API's load balancers, and take the lost masters out of them."
+              .formatted(String.join(", ", moved)));
+    }
+    tasks.add(
+        "etcd's operator may still restart the members, one after the other. Before you change another master, wait until 'oc get clusteroperator etcd' shows that it is not progressing.");
+    return tasks;
   }
 
   private RecoveryStep<List<String>> nodeRemoval(Instant at) {

@@ -22,6 +22,7 @@ import io.clusterrecovery.k8s.ClusterCleaner;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.EndpointCheck;
+import io.clusterrecovery.k8s.Machines;
 import io.clusterrecovery.k8s.ReleaseCheck;
 import java.time.Instant;
 import java.util.List;
@@ -59,6 +60,12 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
           .describe(RecoveryPart.CLEANING.title(), cleaningIntent());
     } else {
       recovery.check(new PlanCheck("look for Kubernetes", "", plan -> plan.warn(ETCD_ALONE)));
+    }
+    if (!settings.masters().any() && !settings.lost().isEmpty()) {
+      String task =
+          "Add new masters in place of %s, such as with 'recover add'."
+              .formatted(names(settings.lost()));
+      recovery.check(new PlanCheck("look for new masters", "", plan -> plan.remains(task)));
     }
     return withNewMasters(recovery, true);
   }
@@ -305,7 +312,11 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         approver.expectNode(master.name(), master.addresses(), site.host(master));
       } else {
         approver.expectNode(
-            master.name(), master.address(), master.addresses().toArray(String[]::new));
+            master.name(),
+            master.address(),
+            Machines.withAddresses(settings.kubernetes(), master)
+                .addresses()
+                .toArray(String[]::new));
       }
     }
     return approver;

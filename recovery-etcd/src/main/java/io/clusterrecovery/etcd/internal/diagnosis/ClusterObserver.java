@@ -271,7 +271,7 @@ public record ClusterObserver(
                         .formatted(look.peerUrl(), where),
                     unresolved
                         ? "Correct the DNS record or the resolver."
-                        : "Open port %s between the members, in the hosts' firewalls and in the network."
+                        : "If etcd was not just restarting, open port %s between the members, in the hosts' firewalls and in the network."
                             .formatted(Urls.port(look.peerUrl())),
                     List.of()));
           }

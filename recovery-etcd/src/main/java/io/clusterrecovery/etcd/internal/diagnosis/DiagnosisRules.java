@@ -130,6 +130,12 @@ public final class DiagnosisRules {
     return roster.those(look -> roster.votes(look) && roster.isSound(look));
   }
 
+  /** An etcd that has started without quorum does not answer, and neither does a very busy one. */
+  private boolean isOnlySlow() {
+    return roster.those(look -> look.run() == Run.ANSWERS).isEmpty()
+        && soundVoters().stream().filter(MemberLook::runs).count() >= roster.needed();
+  }
+
   private String summary(Situation situation, List<Cause> causes) {
     int serving = roster.those(MemberLook::quorum).size();
     return switch (situation) {
@@ -139,18 +145,23 @@ public final class DiagnosisRules {
                       serving == 1
                           ? "its only member serves"
                           : "all %s members serve".formatted(serving))
+              + (serving == 2
+                  ? " Two members survive no loss: add a third with 'recover add'."
+                  : "")
               + (causes.isEmpty() ? "" : " Something else is wrong.");
       case MINORITY_BROKEN ->
           "etcd has quorum, but only %s of %s hosts %s."
               .formatted(serving, roster.looks().size(), serving == 1 ? "serves" : "serve");
       case QUORUM_LOST ->
-          roster.voters() == 1
-              ? "etcd does not serve. Its only voter has sound data."
-              : "etcd has no quorum. It needs %s of its %s voters, and %s sound data."
-                  .formatted(
-                      roster.needed(),
-                      roster.voters(),
-                      soundVoters().size() + (soundVoters().size() == 1 ? " has" : " have"));
+          isOnlySlow()
+              ? "etcd runs, and no member has answered in time. It has no quorum, or its hosts are overloaded."
+              : roster.voters() == 1
+                  ? "etcd does not serve. Its only voter has sound data."
+                  : "etcd has no quorum. It needs %s of its %s voters, and %s sound data."
+                      .formatted(
+                          roster.needed(),
+                          roster.voters(),
+                          soundVoters().size() + (soundVoters().size() == 1 ? " has" : " have"));
       case NO_SOUND_DATA -> "etcd has no quorum, and no voter that answers has sound data.";
       default -> {
         if (roster.hasQuorum()) {
@@ -389,7 +400,7 @@ public final class DiagnosisRules {
       return List.of(
           Advices.of(
               Action.WAIT,
-              "Enough voters run, and they have no leader yet. Give them a minute. If that does not help, read etcd's log on %s."
+              "Enough voters run, and none reports a leader yet. Give them a minute. If that does not help, read etcd's log on %s."
                   .formatted(words(soundVoters())),
               Roster.names(soundVoters()),
               Need.NOTHING));

@@ -70,8 +70,8 @@ record RetirementRules(List<VoterReport> reports, List<EtcdMember> removed) {
       plan.change(change(member));
       if (isHealthy(member)) {
         plan.warn(
-            "%s is a healthy voter. Without it, etcd has %s."
-                .formatted(MemberName.label(member), new Quorum(staying().size())));
+            "%s is a healthy voter. Without it, etcd has %s voters, and quorum needs %s."
+                .formatted(MemberName.label(member), staying().size(), staying().size() / 2 + 1));
       }
     }
   }

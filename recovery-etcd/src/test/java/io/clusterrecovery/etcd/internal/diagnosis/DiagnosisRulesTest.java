@@ -254,12 +254,21 @@ class DiagnosisRulesTest {
             List.of(looks), List.of(), Set.of(), Optional.empty(), false, Optional.empty()));
   }
 
+  @Test
+  void decide_allRunAndNoneAnswers_doesNotClaimThatQuorumIsLost() {
+    EtcdDiagnosis found = decide(look("a", "mute"), look("b", "mute"), look("c", "mute"));
+
+    assertThat(found.summary()).contains("no member has answered in time", "overloaded");
+    assertThat(found.advice()).extracting(Advice::action).containsExactly(Advice.Action.WAIT);
+  }
+
   private static MemberLook look(String name, String state) {
     return switch (state) {
       case "serves" -> answering(name, Run.ANSWERS, Data.SOUND, view(name, "c1", 9, 1), true);
       case "differs" -> answering(name, Run.ANSWERS, Data.SOUND, view(name, "c1", 9, 2), true);
       case "foreign" -> answering(name, Run.STOPPED, Data.SOUND, view(name, "c2", 5, 3), false);
       case "blank" -> answering(name, Run.RUNS, Data.SOUND, view(name, "c2", 0, 3), false);
+      case "mute" -> answering(name, Run.RUNS, Data.SOUND, view(name, "c1", 9, 1), false);
       case "stopped" -> answering(name, Run.STOPPED, Data.SOUND, view(name, "c1", 9, 1), false);
       case "badlog" ->
           answering(name, Run.CRASHES, Data.LOG_DAMAGED, view(name, "c1", 9, 1), false);

@@ -10,6 +10,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
+import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.Denials;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -98,6 +99,22 @@ public record MachineMasters(KubeApi api, MachineSettings settings)
               .alsoAt(addresses.toArray(String[]::new)));
     }
     return Poll.done(masters);
+  }
+
+  /** See {@link io.clusterrecovery.k8s.Machines#withAddresses}. */
+  public static Master withAddresses(KubeApi api, Master master) {
+    List<JsonObject> all;
+    try {
+      all = MachineDocuments.createdSince(MachineDocuments.list(api), Instant.EPOCH);
+    } catch (ApiFailure untold) {
+      return master;
+    }
+    return all.stream()
+        .map(machine -> ownAddresses(machine, all))
+        .filter(own -> own.contains(master.address()))
+        .findFirst()
+        .map(own -> master.alsoAt(own.toArray(String[]::new)))
+        .orElse(master);
   }
 
   /** Of several names, the kubelet's request tells which one the node will have. */

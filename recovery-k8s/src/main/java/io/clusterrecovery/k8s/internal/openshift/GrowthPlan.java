@@ -47,6 +47,7 @@ public record GrowthPlan(
           "The cluster has no %s, so nobody adds members.".formatted(EtcdOperator.ETCDS),
           "Add the members with MemberExpander.");
     }
+    view.idleness().ifPresent(plan::refuse);
     return new Prepared<>(
         plan.build(),
         own ->

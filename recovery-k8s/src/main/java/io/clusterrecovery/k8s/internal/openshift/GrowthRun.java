@@ -7,6 +7,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.MemberList;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.k8s.internal.api.Denials;
@@ -74,11 +75,9 @@ public final class GrowthRun {
     if (view.missing(masters).isEmpty()) {
       return Poll.done(true);
     }
-    if (view.idle().isPresent()) {
-      return Poll.never(
-          Code.OPERATOR_STALLED,
-          "etcd's operator is %s, so it adds no members.".formatted(view.idle().get()),
-          "Set spec.managementState of etcd/cluster to Managed, then run the step again.");
+    Optional<Refusal> idle = view.idleness();
+    if (idle.isPresent()) {
+      return Poll.never(idle.get().code(), idle.get().found(), idle.get().next());
     }
     String shown = view.shown(masters);
     return stallDetector.since(view.progress())

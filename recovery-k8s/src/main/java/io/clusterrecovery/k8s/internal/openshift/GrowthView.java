@@ -1,8 +1,10 @@
 package io.clusterrecovery.k8s.internal.openshift;
 
 import com.google.gson.JsonObject;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.MemberList;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,8 +59,15 @@ record GrowthView(List<MemberList.Entry> members, JsonObject operator) {
   }
 
   /** {@return why the operator will not do it, whatever the time} */
-  Optional<String> idle() {
-    return new OperatorStatus(operator).idle();
+  Optional<Refusal> idleness() {
+    return new OperatorStatus(operator)
+        .idle()
+        .map(
+            state ->
+                new Refusal(
+                    Code.OPERATOR_STALLED,
+                    "etcd's operator is %s, so it adds no members.".formatted(state),
+                    "Set spec.managementState of etcd/cluster to Managed, then run the step again."));
   }
 
   /** {@return what to do if it does not get any further} */
