@@ -1,6 +1,7 @@
 package io.clusterrecovery.many;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.doAnswer;
@@ -126,7 +127,7 @@ class JdbcJournalIT {
                     assertThat(book("quick", () -> {}).resume().outcome()).isEqualTo(Outcome.DONE))
             .run();
 
-    assertThat(replaced.failure().code()).isEqualTo(Code.JOURNAL_LOCKED);
+    assertThat(requireNonNull(replaced.failure()).code()).isEqualTo(Code.JOURNAL_LOCKED);
     assertThat(done).containsExactly("quick: first", "quick: second", "slow: first");
   }
 

@@ -50,7 +50,7 @@ class ManyWordsTest {
       RunArguments.parse(List.of("--own-data", option), Path.of(""));
       return false;
     } catch (IllegalArgumentException e) {
-      return e.getMessage().matches("(?s).*(Unknown option|Leave out).*");
+      return String.valueOf(e.getMessage()).matches("(?s).*(Unknown option|Leave out).*");
     }
   }
 

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Real TLS on a loopback port, in front of a server of Temporal. It wants a client certificate, and
@@ -48,7 +49,8 @@ final class TlsGateway implements AutoCloseable {
             .fallbackHandlerRegistry(
                 new HandlerRegistry() {
                   @Override
-                  public ServerMethodDefinition<?, ?> lookupMethod(String name, String authority) {
+                  public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
+                      String name, String authority) {
                     return WorkflowServiceGrpc.getServiceDescriptor().getMethods().stream()
                         .filter(method -> method.getFullMethodName().equals(name))
                         .findFirst()

@@ -6,8 +6,10 @@ import io.clusterrecovery.testkit.memory.internal.etcd.Disaster.Fate;
 import io.clusterrecovery.testkit.memory.internal.etcd.Operator.Ended;
 import java.time.Duration;
 import java.util.Map;
+import org.jspecify.annotations.NullUnmarked;
 
 /** An operator who does what failures say, while nothing else goes wrong. */
+@NullUnmarked
 final class AdviceFollower {
   private static final Duration TO_START = Duration.ofSeconds(20);
 

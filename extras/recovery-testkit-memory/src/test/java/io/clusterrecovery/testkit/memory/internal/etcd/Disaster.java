@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * What has become of the members beside the survivor, and what the operator knows and says of it.
  */
+@NullUnmarked
 final class Disaster {
   private final World world;
   private final Map<String, Fate> fates = new TreeMap<>();

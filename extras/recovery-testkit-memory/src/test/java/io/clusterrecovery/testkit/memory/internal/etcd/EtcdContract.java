@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 
 /** What a recovery relies on in etcd. The model and a real etcd pass the same tests. */
+@NullUnmarked
 abstract class EtcdContract {
   private static final int PATIENCE = 200;
 

@@ -1,10 +1,12 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import java.util.List;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * Judges by the model itself whether a growth that reports a plain success has reached its goal.
  */
+@NullUnmarked
 record GrowthOracle(World world, List<String> newMembers) {
   void judge() {
     for (String name : newMembers) {

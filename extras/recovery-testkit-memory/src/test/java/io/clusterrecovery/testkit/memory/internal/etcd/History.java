@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * One history, made of its seed alone: a cluster works, a disaster strikes, and an operator
  * recovers it while more goes wrong. Then all is calm, and the operator goes on as the SDK advises.
  */
+@NullUnmarked
 final class History {
   private static final int ROUNDS = 8;
   private static final int MOST_STEPS = 400;

@@ -4,8 +4,10 @@ import io.clusterrecovery.testkit.memory.internal.etcd.Program.Place;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullUnmarked;
 
 /** One call of a thread to the world outside, until it has its answer. */
+@NullUnmarked
 final class Line<T> {
   private final Scheduler scheduler;
   private final Place place;

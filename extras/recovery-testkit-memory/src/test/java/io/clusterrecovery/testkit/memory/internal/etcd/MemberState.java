@@ -5,8 +5,10 @@ import io.clusterrecovery.etcd.EtcdMember.Role;
 import io.clusterrecovery.etcd.MemberHealth;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullUnmarked;
 
 /** What a diagnosis can find a member in. */
+@NullUnmarked
 enum MemberState {
   RUNNING,
   STOPPED,

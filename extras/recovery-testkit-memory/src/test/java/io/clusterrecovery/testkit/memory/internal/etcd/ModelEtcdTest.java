@@ -11,8 +11,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullUnmarked;
 
 /** The model of etcd keeps what a real one keeps. */
+@NullUnmarked
 class ModelEtcdTest extends EtcdContract {
 
   @Override

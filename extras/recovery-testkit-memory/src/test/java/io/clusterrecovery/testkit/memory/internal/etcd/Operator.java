@@ -20,8 +20,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullUnmarked;
 
 /** Recovers a cluster of the model by a runbook: restores quorum, then adds members. */
+@NullUnmarked
 final class Operator {
   private final World world;
   private final Consumer<Runbook.Builder> steps;

@@ -29,12 +29,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * A cluster whose members are in given states, and an operator who diagnoses it, follows the first
  * advice, and diagnoses again. Remedies are the SDK's own operations, put together as {@code
  * recovery-site} does.
  */
+@NullUnmarked
 final class OutageHistory {
   private static final int MOST_STEPS = 12;
   private static final int MOST_CALLS = 400;

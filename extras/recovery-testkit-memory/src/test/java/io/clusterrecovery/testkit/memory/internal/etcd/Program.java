@@ -2,11 +2,13 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * A program of an operator: the SDK, with all threads that it starts. It can be killed between any
  * two of its steps. What it has sent by then still arrives.
  */
+@NullUnmarked
 final class Program {
   private static final InheritableThreadLocal<Place> PLACE =
       new InheritableThreadLocal<>() {

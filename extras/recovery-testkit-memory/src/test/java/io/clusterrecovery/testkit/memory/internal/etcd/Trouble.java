@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.jspecify.annotations.NullUnmarked;
 
 /** What goes wrong while the SDK is at work; nobody does what was promised not to happen. */
+@NullUnmarked
 final class Trouble {
   /** A member that somebody else wants. */
   static final URI STRANGER = URI.create("http://z.test:2380");

@@ -15,8 +15,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullUnmarked;
 
 /** The model in a history: its scheduler, its network with faults, and what must always hold. */
+@NullUnmarked
 final class World extends ModelWorld {
   /** What is never the same in a history: ids of runs, and the folder of its journals. */
   private static final Pattern RANDOM =
