@@ -136,6 +136,17 @@ public final class DiagnosisRules {
         && soundVoters().stream().filter(MemberLook::runs).count() >= roster.needed();
   }
 
+  private String summaryWithoutQuorum() {
+    if (isOnlySlow()) {
+      return "etcd runs, and no member has answered in time. It has no quorum, or its hosts are overloaded.";
+    }
+    int sound = soundVoters().size();
+    return roster.voters() == 1
+        ? "etcd does not serve. Its only voter has sound data."
+        : "etcd has no quorum. It needs %s of its %s voters, and %s sound data."
+            .formatted(roster.needed(), roster.voters(), sound + (sound == 1 ? " has" : " have"));
+  }
+
   private String summary(Situation situation, List<Cause> causes) {
     int serving = roster.those(MemberLook::quorum).size();
     return switch (situation) {
@@ -152,16 +163,7 @@ public final class DiagnosisRules {
       case MINORITY_BROKEN ->
           "etcd has quorum, but only %s of %s hosts %s."
               .formatted(serving, roster.looks().size(), serving == 1 ? "serves" : "serve");
-      case QUORUM_LOST ->
-          isOnlySlow()
-              ? "etcd runs, and no member has answered in time. It has no quorum, or its hosts are overloaded."
-              : roster.voters() == 1
-                  ? "etcd does not serve. Its only voter has sound data."
-                  : "etcd has no quorum. It needs %s of its %s voters, and %s sound data."
-                      .formatted(
-                          roster.needed(),
-                          roster.voters(),
-                          soundVoters().size() + (soundVoters().size() == 1 ? " has" : " have"));
+      case QUORUM_LOST -> summaryWithoutQuorum();
       case NO_SOUND_DATA -> "etcd has no quorum, and no voter that answers has sound data.";
       default -> {
         if (roster.hasQuorum()) {

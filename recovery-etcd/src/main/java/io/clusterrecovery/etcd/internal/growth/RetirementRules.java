@@ -70,8 +70,8 @@ record RetirementRules(List<VoterReport> reports, List<EtcdMember> removed) {
       plan.change(change(member));
       if (isHealthy(member)) {
         plan.warn(
-            "%s is a healthy voter. Without it, etcd has %s voters, and quorum needs %s."
-                .formatted(MemberName.label(member), staying().size(), staying().size() / 2 + 1));
+            "%s is a healthy voter. Without it, quorum is %s of %s."
+                .formatted(MemberName.label(member), staying().size() / 2 + 1, staying().size()));
       }
     }
   }
