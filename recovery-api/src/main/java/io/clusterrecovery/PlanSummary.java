@@ -26,7 +26,7 @@ final class PlanSummary {
   static String of(Plan plan) {
     List<String> lines = first(List.of(plan));
     lines.add(Printable.line("Plan: %s, %s".formatted(plan.operation(), plan.target())));
-    lines.addAll(decisive(List.of(plan)));
+    lines.addAll(decisive(List.of(plan), true));
     plan.time().ifPresent(time -> lines.add(Wrapped.of("  takes    ", time)));
     lines.addAll(changes(plan, "  "));
     return RemainingTasks.after(String.join("\n", lines), plan.remaining());
@@ -38,7 +38,7 @@ final class PlanSummary {
     List<String> lines = first(plans);
     String maker = plan.maker().map(person -> ", planned by " + person).orElse("");
     lines.add(Printable.line("Runbook '%s'%s".formatted(plan.runbook(), maker)));
-    lines.addAll(decisive(plans));
+    lines.addAll(decisive(plans, plans.size() == plan.steps().size()));
     lines.addAll(time(plan.steps()));
     for (int i = 0; i < plan.steps().size(); i++) {
       RunbookPlan.Ahead ahead = plan.steps().get(i);
@@ -77,8 +77,12 @@ final class PlanSummary {
     return lines;
   }
 
-  /** What the decision depends on. */
-  private static List<String> decisive(List<Plan> plans) {
+  /**
+   * What the decision depends on.
+   *
+   * @param whole whether each step has a plan
+   */
+  private static List<String> decisive(List<Plan> plans, boolean whole) {
     List<String> lines = new ArrayList<>();
     add("  journal  ", all(plans, plan -> plan.values(Resumption.FACT)), lines);
     all(plans, plan -> plan.values(PROBLEM))
@@ -93,6 +97,9 @@ final class PlanSummary {
     List<Change> changes = plans.stream().flatMap(plan -> plan.changes().stream()).toList();
     if (!changes.isEmpty()) {
       lines.add(undo(changes));
+      if (!whole) {
+        lines.add("           later steps may make changes that cannot be undone");
+      }
     }
     all(plans, plan -> plan.values(TESTIMONY))
         .forEach(said -> lines.add(Wrapped.of("  witness  ", withReason(said, plans))));
@@ -135,7 +142,7 @@ final class PlanSummary {
   private static String undo(List<Change> changes) {
     if (changes.size() > 1
         && changes.stream().allMatch(change -> change.undo() == Change.Undo.IMPOSSIBLE)) {
-      return "  no undo  none of these changes can be undone";
+      return "  no undo  no listed change can be undone";
     }
     String forGood =
         changes.stream()
@@ -144,7 +151,7 @@ final class PlanSummary {
             .distinct()
             .collect(Collectors.joining("; "));
     return forGood.isEmpty()
-        ? "  undo     each of these changes can be undone"
+        ? "  undo     each listed change can be undone"
         : Wrapped.of("  no undo  ", forGood);
   }
 

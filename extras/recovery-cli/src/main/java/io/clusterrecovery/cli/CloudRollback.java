@@ -3,6 +3,7 @@ package io.clusterrecovery.cli;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunHistory;
@@ -32,6 +33,7 @@ final class CloudRollback {
   Runbook.Builder runbook(StoredRun run, ClusterDescription cluster) {
     Runbook.Builder book = Runbook.named("roll back " + run.name());
     if (dns) {
+      requireNoMemberByName(run, cluster);
       book.step(
           "put the old records back",
           records(run, cluster).orElseThrow(() -> unchanged(run, "DNS record", "--dns")));
@@ -42,6 +44,23 @@ final class CloudRollback {
           targets(run, cluster).orElseThrow(() -> unchanged(run, "target", "--targets")));
     }
     return book;
+  }
+
+  /** Members that find each other by names lose quorum if the names lead to the old hosts again. */
+  private static void requireNoMemberByName(StoredRun run, ClusterDescription cluster) {
+    boolean byName =
+        cluster.hosts().stream()
+            .flatMap(host -> host.peerUrl().stream())
+            .anyMatch(url -> !Master.isIpAddress(url.getHost().replaceAll("[\\[\\]]", "")));
+    boolean grown =
+        RunHistory.read(run.journal()).begun().stream().anyMatch(key -> key.contains("/grow/"));
+    if (byName && grown && !run.isRolledBack()) {
+      throw refused(
+          Code.ROLLBACK_WOULD_LOSE,
+          "Run %s has added members to etcd, which find each other by names. With the old records, etcd could lose quorum."
+              .formatted(run.name()),
+          "Keep the records. To take a new master out, use 'recover remove', and then correct its record by hand.");
+    }
   }
 
   /** {@return the command that undoes what the run has changed in AWS; empty if that is nothing} */

@@ -33,6 +33,9 @@ final class RollbackCommand implements Callable<Integer> {
       description = "Take the locks of this owner, whose run works no more.")
   @Nullable String takeOver;
 
+  @Option(names = "--plan", description = "Show the plan and its fingerprint, and change nothing.")
+  boolean planOnly;
+
   @Override
   public Integer call() throws Exception {
     StoredRun run = stored.run();
@@ -40,7 +43,9 @@ final class RollbackCommand implements Callable<Integer> {
     if (cloud.isWanted()) {
       return rollBackCloud(run, recording);
     }
-    return recording.continuing(run.undoing(), () -> rollBack(run, recording));
+    return planOnly
+        ? rollBack(run, recording)
+        : recording.continuing(run.undoing(), () -> rollBack(run, recording));
   }
 
   private int rollBackCloud(StoredRun run, Recording recording) throws Exception {
@@ -48,6 +53,9 @@ final class RollbackCommand implements Callable<Integer> {
     try (ClusterDescription cluster = StoredRemedy.describe(run, ssh)) {
       Runbook book = cloud.runbook(run, cluster).listener(output.progress()).build();
       RunbookPlan plan = book.plan();
+      if (planOnly) {
+        return detail.show(plan, output);
+      }
       return recording.decide(
           plan, detail, acceptance, () -> recording.show(run, book.run(plan), ""));
     }
@@ -75,6 +83,9 @@ final class RollbackCommand implements Callable<Integer> {
       // A rollback can be interrupted too.
       boolean begun = book.build().isBegun();
       RunbookPlan plan = begun ? book.build().planResume() : book.build().plan();
+      if (planOnly) {
+        return detail.show(plan, output);
+      }
       int status =
           recording.decide(
               plan,

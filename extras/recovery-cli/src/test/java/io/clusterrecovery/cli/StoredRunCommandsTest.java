@@ -37,11 +37,15 @@ class StoredRunCommandsTest {
   private final StringWriter screen = new StringWriter();
 
   /** Makes one change, and then does what it is told. */
-  private record Step(String operation, String task, Runnable after)
+  private record Step(String operation, Change change, String task, Runnable after)
       implements RecoveryStep<Boolean> {
+    Step(String operation, String task, Runnable after) {
+      this(operation, Change.of("data", operation, "a", "old", "new"), task, after);
+    }
+
     @Override
     public Prepared<Boolean> prepare(RunContext run) {
-      Change change = Change.of("data", operation, "a", "old", "new");
+
       return new Prepared<>(
           Plan.of(operation, "a").change(change).remains(task).build(),
           acting -> {
@@ -144,6 +148,23 @@ class StoredRunCommandsTest {
     run.correctNewMasters(List.of("d=10.0.0.4"));
     recover("resume", run.toString());
     assertThat(screen.toString()).contains("HOST_");
+  }
+
+  @Test
+  void rollbackOfDns_membersHaveJoinedByName_isRefused() throws Exception {
+    StoredRun run = stored("10.0.0.4");
+    Files.writeString(
+        run.site(),
+        "platform: systemd\nmasters: {a: {address: 127.0.0.1, peerUrl: 'https://etcd-0.test:2380'}}\n");
+    Change add = Change.of("grow/add-learner/d", "add as learner", "d", "absent", "learner");
+    Runbook.Builder book = Runbook.named("recover a").journal(run.journal());
+    book.step("grow etcd", new Step("add", add, WIPE, () -> {}));
+    book.build().run().orThrow();
+
+    assertThat(recover("rollback", run.toString(), "--dns", "--plan")).isEqualTo(4);
+    assertThat(screen.toString()).contains("ROLLBACK_WOULD_LOSE", "could lose quorum");
+    assertThat(recover("rollback", run.toString(), "--targets", "--plan")).isEqualTo(4);
+    assertThat(screen.toString()).contains("has changed no target");
   }
 
   /** The site has a wrong address that the release before took, and no host that answers. */

@@ -49,13 +49,16 @@ public final class ClusterOperations {
   }
 
   /**
-   * {@return these operations, with the masters that are gone for good} You vouch that they are
+   * {@return these operations, with further masters that are gone for good} You vouch that they are
    * off.
    *
    * @throws IllegalArgumentException if the cluster has no such host
    */
   public ClusterOperations lost(String... names) {
-    List<String> known = Stream.of(names).map(cluster::host).map(ClusterHost::name).toList();
+    List<String> known =
+        Stream.concat(lost.stream(), Stream.of(names).map(cluster::host).map(ClusterHost::name))
+            .distinct()
+            .toList();
     return new ClusterOperations(cluster, survivor, known, fresh);
   }
 

@@ -5,6 +5,7 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.LoadBalancerResult;
+import io.clusterrecovery.aws.Target;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import java.util.List;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
@@ -34,9 +35,26 @@ public final class LoadBalancerRollback implements RecoveryStep<LoadBalancerResu
         done.updated().stream().<GroupRef>map(u -> new GroupRef.ByArn(u.arn())).toList();
     BalancersSeen seen = new BalancerObserver(elb, calls).look(groups);
     BalancerRules.Decision decision = RollbackRules.decide(settings.floor(), done.updated(), seen);
-    Plan plan = BalancerPlan.of(operation(), settings, seen, decision);
+    Plan plan = withWarning(BalancerPlan.of(operation(), settings, seen, decision), decision);
     return new Prepared<>(
         plan, acting -> BalancerPlan.carryOut(elb, settings, seen, decision, acting));
+  }
+
+  private static Plan withWarning(Plan plan, BalancerRules.Decision decision) {
+    List<String> serving =
+        decision.allActions().stream()
+            .flatMap(group -> group.leavingAlive().stream())
+            .map(Target::toString)
+            .distinct()
+            .toList();
+    return serving.isEmpty()
+        ? plan
+        : Plan.of(plan.operation(), plan.target())
+            .addAll(plan)
+            .warn(
+                "These targets may serve now, and will get no traffic: %s. The old targets may be dead."
+                    .formatted(String.join(", ", serving)))
+            .build();
   }
 
   @Override

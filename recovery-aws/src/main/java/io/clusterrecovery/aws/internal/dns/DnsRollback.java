@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /** Decides how a zone gets back to what it was before an update: by the inverse of each edit. */
 public final class DnsRollback {
+  private static final String CUTS_OFF =
+      "These names will no longer lead to the new hosts. If members of etcd have joined under them, etcd can lose quorum.";
+
   private DnsRollback() {}
 
   /**
@@ -26,7 +29,8 @@ public final class DnsRollback {
         refusals.add(edited(edit, now));
       }
     }
-    return new DnsDecision(refusals, edits, held, List.of(), List.of());
+    return new DnsDecision(
+        refusals, edits, held, List.of(), edits.isEmpty() ? List.of() : List.of(CUTS_OFF));
   }
 
   private static boolean same(Optional<RecordSeen> one, Optional<RecordSeen> other) {

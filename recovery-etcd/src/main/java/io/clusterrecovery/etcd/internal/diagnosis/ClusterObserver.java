@@ -235,7 +235,14 @@ public record ClusterObserver(
         member.peerUrl(),
         Host.NO_LOGIN,
         loggedIn ? List.of() : List.of(noAccess(each.name(), why)),
-        runs ? "its peer port answers" : "the host is on, and its peer port does not answer");
+        withoutLogin(runs, all.isEmpty()));
+  }
+
+  private static String withoutLogin(boolean runs, boolean noWitness) {
+    if (noWitness) {
+      return "the SDK cannot log in to any host, and cannot tell whether this one is on";
+    }
+    return runs ? "its peer port answers" : "the host is on, and its peer port does not answer";
   }
 
   private static Cause noAccess(String host, Refusal why) {
