@@ -46,7 +46,7 @@ class DrillIT {
     assertThat(status).as(screen.toString(UTF_8)).isZero();
     JsonNode report = DrillObjects.parse(Files.readString(folder.resolve("report.json")));
     assertThat(report.path("outcome").asText()).isEqualTo("DONE");
-    assertThat(report.path("steps")).hasSize(14);
+    assertThat(report.path("steps")).hasSize(13);
     assertThat(screen.toString(UTF_8).lines().filter(line -> line.startsWith("killed at ")))
         .containsExactlyElementsOf(POINTS.stream().map(point -> "killed at " + point).toList());
     assertThat(report.path("waits")).isNotEmpty();

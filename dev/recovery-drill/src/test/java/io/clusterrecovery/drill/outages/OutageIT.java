@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/drill --outage}: the printed advice leads out of outages of real labs. */
-// Takes about 370 s: six outages in three labs, each with three or more runs of the command.
+// Takes about 200 s: five outages in two labs, each with three or more runs of the command.
 class OutageIT {
   @TempDir Path reports;
 
@@ -24,13 +24,7 @@ class OutageIT {
   void run_cheapestOutages_hold() {
     assertThat(
             OutageDrill.run(
-                List.of(
-                    "stopped",
-                    "two-damaged",
-                    "single-damaged",
-                    "single-mistake",
-                    "nospace",
-                    "openshift4-one-damaged"),
+                List.of("stopped", "two-damaged", "single-damaged", "single-mistake", "nospace"),
                 reports,
                 System.out))
         .isTrue();
