@@ -65,7 +65,7 @@ final class DiagnoseCommand implements Callable<Integer> {
         output.out().println(Facts.json(json(found, unfinished)));
       } else {
         unfinished.forEach(note -> output.out().println(note + "\n"));
-        output.out().println(found);
+        output.out().println(OptionWords.of(found.toString()));
       }
       return found.isHealthy() ? 0 : FOUND;
     }
@@ -118,14 +118,23 @@ final class DiagnoseCommand implements Callable<Integer> {
                         one.revision().isPresent() ? one.revision().getAsLong() : null,
                         one.evidence()))
             .toList(),
-        found.causes(),
+        found.causes().stream()
+            .map(
+                one ->
+                    new Cause(
+                        one.kind(),
+                        one.host(),
+                        one.evidence(),
+                        OptionWords.of(one.cure()),
+                        one.commands()))
+            .toList(),
         found.advice().stream()
             .map(
                 one ->
                     new Way(
                         one.action(),
                         one.needs(),
-                        one.text(),
+                        OptionWords.of(one.text()),
                         one.hosts(),
                         one.lost(),
                         found.commands(one)))

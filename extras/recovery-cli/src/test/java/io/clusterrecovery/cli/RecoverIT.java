@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * One of two masters is lost, and a person has nothing but the command and an SSH configuration.
  */
-// Takes about 160 s: kubeadm founds a cluster of two, and a third host joins it.
+// Takes about 230 s: kubeadm founds a cluster of two, a third host joins, and DNS changes twice.
 class RecoverIT {
   @RegisterExtension
   static final LabExtension LAB =

@@ -167,6 +167,23 @@ class StoredRunCommandsTest {
     assertThat(screen.toString()).contains("has changed no target");
   }
 
+  @Test
+  void diagnose_withoutAnyKey_advisesNoJavaCall_andCallsNoHostOn() throws Exception {
+    Files.writeString(
+        folder.resolve("ssh-config"),
+        "Port 1\nIdentityAgent none\nIdentityFile %s/none\n".formatted(folder));
+    Files.writeString(
+        folder.resolve("site.yaml"),
+        "platform: kubeadm\nmasters: {a: 127.0.0.1}\nssh: {config: ssh-config}\n");
+
+    for (String json : List.of("--json=false", "--json=true")) {
+      assertThat(recover("diagnose", "site.yaml", json)).isEqualTo(1);
+      assertThat(screen.toString())
+          .contains("IdentityFile")
+          .doesNotContain("identity(", "the host is on");
+    }
+  }
+
   /** The site has a wrong address that the release before took, and no host that answers. */
   private StoredRun stored(String address) throws IOException {
     Files.writeString(folder.resolve("ssh-config"), "Host *\n  ProxyCommand false\n");
