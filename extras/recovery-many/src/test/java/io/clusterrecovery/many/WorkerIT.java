@@ -122,7 +122,7 @@ class WorkerIT {
     Map<String, List<String>> options = Map.of("shop", List.of("--lost=master-1", "--own-data"));
     ManyRecoveries set =
         ManyRecoveries.start(
-            client, "recoveries", "eu", new RecoveryRequest(List.of("shop"), 1, 0, options));
+            client, "recoveries", "eu", new RecoveryRequest(List.of("shop"), 1, 0), options);
     ClusterStatus plan = awaitState(0, State.NEEDS_APPROVAL);
     set.approve("shop", new Approval(plan.fingerprint(), "Alice", plan.vouched()));
     JournalStore journal = JdbcJournal.in(database.database(), "shop");

@@ -1,5 +1,6 @@
 package io.clusterrecovery.temporal;
 
+import io.clusterrecovery.temporal.internal.SetRequest;
 import io.clusterrecovery.temporal.internal.command.Arguments;
 import io.clusterrecovery.temporal.internal.command.OutageFile;
 import io.clusterrecovery.temporal.internal.command.Screen;
@@ -129,7 +130,7 @@ public final class ManyCommand {
   private int run(ServerOptions server, Function<ServerOptions, WorkflowClient> connect) {
     try {
       if (action.equals("start")) {
-        RecoveryRequest request =
+        SetRequest request =
             OutageFile.read(
                 Path.of(words.get(0)),
                 arguments.number("--at-once", 1, AT_ONCE),
@@ -167,7 +168,7 @@ public final class ManyCommand {
         : String.valueOf(cause.getMessage());
   }
 
-  private void start(WorkflowClient client, RecoveryRequest request) {
+  private void start(WorkflowClient client, SetRequest request) {
     String queue = arguments.queue();
     List<String> warnings =
         mayHaveWorker(client, queue)
@@ -175,7 +176,7 @@ public final class ManyCommand {
             : List.of(
                 "No worker serves the queue '%s' now. The set waits for one: see 'bin/many worker --help'."
                     .formatted(queue));
-    ManyRecoveries.start(client, queue, id, request);
+    ManyRecoveries.start(client, queue, id, request.withoutOptions(), request.options());
     screen.printDone(id, action, warnings);
   }
 

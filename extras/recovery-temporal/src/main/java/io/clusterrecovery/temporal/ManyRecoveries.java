@@ -5,12 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.temporal.internal.AbandonedSet;
 import io.clusterrecovery.temporal.internal.ClusterWorkflow;
 import io.clusterrecovery.temporal.internal.ManyWorkflow;
+import io.clusterrecovery.temporal.internal.SetRequest;
 import io.clusterrecovery.temporal.internal.WorkInProgress;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Starts, watches and approves the recoveries of many clusters. Thread-safe. */
 public final class ManyRecoveries {
@@ -33,6 +35,22 @@ public final class ManyRecoveries {
    */
   public static ManyRecoveries start(
       WorkflowClient client, String queue, String id, RecoveryRequest request) {
+    return start(client, queue, id, request, Map.of());
+  }
+
+  /**
+   * {@return a new set, as above, whose clusters have options}
+   *
+   * @param options by a cluster's name, what is known only of this outage, such as {@code --lost}
+   *     and {@code master-1}. The workers' {@link ClusterSite.Directory} gets them. Temporal stores
+   *     them, so they must hold no secret
+   */
+  public static ManyRecoveries start(
+      WorkflowClient client,
+      String queue,
+      String id,
+      RecoveryRequest request,
+      Map<String, List<String>> options) {
     ManyWorkflow many =
         client.newWorkflowStub(
             ManyWorkflow.class,
@@ -41,7 +59,9 @@ public final class ManyRecoveries {
                 .setWorkflowId(id)
                 .setWorkflowTaskTimeout(REPLAY)
                 .build());
-    WorkflowClient.start(many::recover, request);
+    WorkflowClient.start(
+        many::recover,
+        new SetRequest(request.clusters(), request.atOnce(), request.failuresAllowed(), options));
     return of(client, id);
   }
 

@@ -314,11 +314,13 @@ class ManyRecoveriesTest {
 
   @Test
   void recover_optionsForAWorkerThatTakesNone_stops() {
-    RecoveryRequest request =
-        new RecoveryRequest(List.of("a"), 1, 0, Map.of("a", List.of("--own-data")));
+    RecoveryRequest request = new RecoveryRequest(List.of("a"), 1, 0);
+    Map<String, List<String>> options = Map.of("a", List.of("--own-data"));
 
     ClusterStatus ended =
-        ManyRecoveries.start(temporal.getWorkflowClient(), QUEUE, "region", request).await().get(0);
+        ManyRecoveries.start(temporal.getWorkflowClient(), QUEUE, "region", request, options)
+            .await()
+            .get(0);
 
     assertThat(ended.state()).isEqualTo(State.STOPPED);
     assertThat(ended.said()).contains("takes no options");

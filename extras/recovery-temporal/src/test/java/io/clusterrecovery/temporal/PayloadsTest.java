@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.clusterrecovery.temporal.ClusterStatus.State;
 import io.clusterrecovery.temporal.internal.RecoveryActivities.Planned;
+import io.clusterrecovery.temporal.internal.SetRequest;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DefaultDataConverter;
@@ -24,7 +25,7 @@ class PayloadsTest {
         new RecoveryRequest(List.of("shop", "bank"), 2, 1),
         new Approval("f00", "alice", List.of("master-1 is off")),
         new ClusterStatus("shop", "uid", State.NEEDS_APPROVAL, "plan", "f00", List.of("off")),
-        new RecoveryRequest(List.of("shop"), 2, 1, Map.of("shop", List.of("--own-data"))),
+        new SetRequest(List.of("shop"), 2, 1, Map.of("shop", List.of("--own-data"))),
         new WaitingPlan("f00", List.of("off"), "details", "{}"),
         new Planned(false, "plan", "f00", List.of("off"), "details", "{}"));
   }

@@ -1,7 +1,6 @@
 package io.clusterrecovery.temporal.internal;
 
 import io.clusterrecovery.temporal.ClusterStatus;
-import io.clusterrecovery.temporal.RecoveryRequest;
 import io.temporal.workflow.QueryMethod;
 import io.temporal.workflow.SignalMethod;
 import io.temporal.workflow.WorkflowInterface;
@@ -13,7 +12,7 @@ import java.util.List;
 public interface ManyWorkflow {
 
   @WorkflowMethod(name = "cluster-recovery/many")
-  List<ClusterStatus> recover(RecoveryRequest request);
+  List<ClusterStatus> recover(SetRequest request);
 
   /** No further cluster begins until {@link #go}. */
   @SignalMethod(name = "pause")

@@ -3,7 +3,6 @@ package io.clusterrecovery.temporal.internal;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.temporal.ClusterStatus;
 import io.clusterrecovery.temporal.ClusterStatus.State;
-import io.clusterrecovery.temporal.RecoveryRequest;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.api.enums.v1.ParentClosePolicy;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
@@ -48,7 +47,7 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
   private int underWay;
 
   @Override
-  public List<ClusterStatus> recover(RecoveryRequest request) {
+  public List<ClusterStatus> recover(SetRequest request) {
     request
         .clusters()
         .forEach(name -> clusters.put(name, ClusterStatus.of(name, "", State.WAITING, "")));
@@ -66,7 +65,7 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
     return status();
   }
 
-  private boolean ends(RecoveryRequest request) {
+  private boolean ends(SetRequest request) {
     long failures = clusters.values().stream().filter(c -> c.state() == State.STOPPED).count();
     return stopped || failures > request.failuresAllowed();
   }

@@ -1,7 +1,7 @@
 package io.clusterrecovery.temporal.internal.command;
 
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.temporal.RecoveryRequest;
+import io.clusterrecovery.temporal.internal.SetRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ public final class OutageFile {
   private OutageFile() {}
 
   /** {@return the request for the clusters of a file, in its order} */
-  public static RecoveryRequest read(Path file, int atOnce, int failuresAllowed) {
+  public static SetRequest read(Path file, int atOnce, int failuresAllowed) {
     List<String> lines;
     try {
       lines = Files.readString(file).replace("\ufeff", "").lines().toList();
@@ -45,7 +45,7 @@ public final class OutageFile {
       }
     }
     try {
-      return new RecoveryRequest(List.copyOf(clusters.keySet()), atOnce, failuresAllowed, clusters);
+      return new SetRequest(List.copyOf(clusters.keySet()), atOnce, failuresAllowed, clusters);
     } catch (IllegalArgumentException e) {
       throw new UsageException(file + ": " + e.getMessage());
     }

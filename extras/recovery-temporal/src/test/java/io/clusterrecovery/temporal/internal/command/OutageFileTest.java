@@ -3,7 +3,7 @@ package io.clusterrecovery.temporal.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterrecovery.temporal.RecoveryRequest;
+import io.clusterrecovery.temporal.internal.SetRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ class OutageFileTest {
 
   @Test
   void read_linesAsPeopleTypeThem_givesClustersInOrderWithTheirOptions() throws IOException {
-    RecoveryRequest request =
+    SetRequest request =
         read("# eu-1\r\n\r\n shop --lost a,b\t--snapshot='my #1.db'  # it's urgent\r\nbank\r\n");
 
     assertThat(request.clusters()).containsExactly("shop", "bank");
@@ -41,7 +41,7 @@ class OutageFileTest {
         .hasMessageContaining(problem);
   }
 
-  private RecoveryRequest read(String text) throws IOException {
+  private SetRequest read(String text) throws IOException {
     return OutageFile.read(Files.writeString(folder.resolve("outage"), text), 1, 0);
   }
 }
