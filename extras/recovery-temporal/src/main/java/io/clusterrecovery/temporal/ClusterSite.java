@@ -33,7 +33,7 @@ public interface ClusterSite extends AutoCloseable {
     ClusterSite open(String name);
 
     /**
-     * {@return the cluster of that name, with its {@linkplain RecoveryRequest#options() options}}
+     * {@return the cluster of that name, with its {@linkplain ManyRecoveries#start options}}
      *
      * @throws IllegalArgumentException by default, if there are any options
      */
