@@ -14,6 +14,7 @@
   <modules>
     <module>recovery-bom</module>
     <module>recovery-site</module>
+    <module>recovery-backup</module>
     <module>recovery-cli</module>
     <module>recovery-otel</module>
     <module>recovery-temporal</module>

@@ -32,6 +32,10 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.clusterrecovery</groupId>
+      <artifactId>recovery-backup</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>

@@ -56,6 +56,11 @@
     </dependency>
     <dependency>
       <groupId>io.clusterrecovery</groupId>
+      <artifactId>recovery-backup</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterrecovery</groupId>
       <artifactId>recovery-testkit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -24,6 +24,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.12</xz.version>
+    <jagged.version>1.0.0</jagged.version>
   </properties>
 
   <dependencyManagement>
@@ -56,6 +57,11 @@
       <dependency>
         <groupId>io.clusterrecovery</groupId>
         <artifactId>recovery-site</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterrecovery</groupId>
+        <artifactId>recovery-backup</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -106,6 +112,16 @@
         <version>${zstd.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-framework</artifactId>
+        <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-x25519</artifactId>
+        <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>route53</artifactId>
         <version>${aws.version}</version>
@@ -138,6 +154,21 @@
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>ec2</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
         <version>${aws.version}</version>
         <exclusions>
           <exclusion>

@@ -46,6 +46,10 @@
       <artifactId>recovery-site</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.clusterrecovery</groupId>
+      <artifactId>recovery-backup</artifactId>
+    </dependency>
+    <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>url-connection-client</artifactId>
     </dependency>

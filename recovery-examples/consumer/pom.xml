@@ -54,6 +54,10 @@
     </dependency>
     <dependency>
       <groupId>io.clusterrecovery</groupId>
+      <artifactId>recovery-backup</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterrecovery</groupId>
       <artifactId>recovery-testkit-memory</artifactId>
       <scope>test</scope>
     </dependency>

@@ -195,5 +195,17 @@ public enum Code {
   /** etcd cannot start with a member's data. */
   DATA_DAMAGED,
   /** The SDK has no remedy for this platform. */
-  PLATFORM_UNSUPPORTED
+  PLATFORM_UNSUPPORTED,
+  /** The store has no such backup, or none of this cluster. */
+  BACKUP_MISSING,
+  /** The backup is cut short or changed, or holds something that no backup may hold. */
+  BACKUP_DAMAGED,
+  /** Nothing proves who made the backup: it has no signature, or the site pins no signer. */
+  BACKUP_UNSIGNED,
+  /** The backup's signature is wrong, or comes from a key that the site does not pin. */
+  BACKUP_SIGNATURE_REJECTED,
+  /** The backup was encrypted to another key. */
+  BACKUP_KEY_WRONG,
+  /** The backup comes from a member that could not prove that its data was current. */
+  BACKUP_STALE
 }
