@@ -1,0 +1,181 @@
+package io.clusterrecovery.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.backup.internal.store.S3Bucket;
+import io.clusterrecovery.backup.internal.store.S3Connection;
+import io.clusterrecovery.backup.internal.store.S3Download;
+import io.clusterrecovery.backup.internal.store.S3Location;
+import io.clusterrecovery.backup.internal.store.S3Locks;
+import io.clusterrecovery.backup.internal.store.S3Unfinished;
+import io.clusterrecovery.backup.internal.store.S3Upload;
+import io.clusterrecovery.backup.internal.store.S3Versions;
+import io.clusterrecovery.backup.internal.store.StoreNames;
+import io.clusterrecovery.internal.shared.SetOnce;
+import java.io.InputStream;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/**
+ * Keeps backups in a bucket of Amazon S3, or of another server with its API.
+ *
+ * <p>In a bucket with versions, the oldest version of a name counts, also behind a delete marker:
+ * the store never replaces a file, so later versions are not its own. {@link #delete} removes all
+ * versions of a name, and never bypasses an object lock. A draft takes up to 16 MiB of memory and
+ * 78 GiB of content. A name with a slash, {@code ..} or a leading dot causes an {@link
+ * IllegalArgumentException}. Thread-safe.
+ *
+ * <p>The IAM policies are in {@code docs/permissions/README.md}.
+ */
+public final class S3Store implements BackupStore {
+  private final S3Bucket bucket;
+  private final Runnable closing;
+
+  private S3Store(S3Bucket bucket, Runnable closing) {
+    this.bucket = bucket;
+    this.closing = closing;
+  }
+
+  /**
+   * {@return a builder of a store with its own client}
+   *
+   * @param location {@code s3://bucket} or {@code s3://bucket/prefix}
+   * @throws IllegalArgumentException if the location has another form
+   */
+  public static Builder at(URI location) {
+    return new Builder(S3Location.of(requireNonNull(location, "location")));
+  }
+
+  /**
+   * {@return a store that uses the caller's client, and does not close it} For a server other than
+   * AWS, build the client with {@code requestChecksumCalculation(WHEN_REQUIRED)}.
+   *
+   * @param location {@code s3://bucket} or {@code s3://bucket/prefix}
+   * @throws IllegalArgumentException if the location has another form
+   */
+  public static S3Store on(S3Client client, URI location) {
+    requireNonNull(client, "client");
+    S3Location parsed = S3Location.of(requireNonNull(location, "location"));
+    return new S3Store(new S3Bucket(() -> client, parsed), () -> {});
+  }
+
+  @Override
+  public List<Entry> list() {
+    return Stream.concat(
+            S3Versions.counting(bucket).stream().map(v -> new Entry(v.name(), v.length(), false)),
+            S3Unfinished.names(bucket).stream().map(name -> new Entry(name, 0, true)))
+        .toList();
+  }
+
+  @Override
+  public InputStream read(String name) {
+    return new S3Download(
+        bucket, versions(name).oldest().orElseThrow(() -> StoreNames.missing(this, name)));
+  }
+
+  @Override
+  public Draft create(String name) {
+    return S3Upload.create(bucket, StoreNames.require(name));
+  }
+
+  /**
+   * {@return the legal hold or the longest retention of any version of the file} Retention in
+   * governance mode counts too. Refuses if the credentials may not read locks.
+   */
+  @Override
+  public Optional<String> lock(String name) {
+    return S3Locks.find(bucket, versions(name));
+  }
+
+  @Override
+  public void delete(Entry file) {
+    if (file.unfinished()) {
+      S3Unfinished.abortAll(bucket, StoreNames.require(file.name()));
+    } else {
+      versions(file.name()).delete();
+    }
+  }
+
+  @Override
+  public void close() {
+    closing.run();
+  }
+
+  @Override
+  public String toString() {
+    return bucket.toString();
+  }
+
+  private S3Versions versions(String name) {
+    return S3Versions.of(bucket, StoreNames.require(name));
+  }
+
+  /**
+   * Collects the settings; all of them are optional. Without a profile, credentials come from the
+   * AWS SDK's default chain: {@code AWS_ACCESS_KEY_ID} and related variables, web identity, the
+   * profile in {@code AWS_PROFILE}, container, instance. Calling a setter twice throws an {@link
+   * IllegalStateException}. Not thread-safe.
+   */
+  public static final class Builder {
+    private final S3Location location;
+    private final SetOnce<URI> endpoint = new SetOnce<>("endpoint");
+    private final SetOnce<String> region = new SetOnce<>("region");
+    private final SetOnce<String> profile = new SetOnce<>("profile");
+
+    private Builder(S3Location location) {
+      this.location = location;
+    }
+
+    /**
+     * Sends the requests to this server, with the bucket in the path. The region is then {@code
+     * us-east-1}, unless {@link #region}, the environment or the profile sets one.
+     *
+     * @throws IllegalArgumentException unless it is an HTTP or HTTPS address without a user
+     */
+    public Builder endpoint(URI endpoint) {
+      requireNonNull(endpoint, "endpoint");
+      if (!String.valueOf(endpoint.getScheme()).matches("https?")
+          || endpoint.getHost() == null
+          || endpoint.getRawUserInfo() != null
+          || endpoint.getRawQuery() != null) {
+        throw new IllegalArgumentException(
+            "an endpoint is written https://host or http://host:port, without user or query");
+      }
+      this.endpoint.set(endpoint);
+      return this;
+    }
+
+    /** Sets the region of the bucket, such as {@code eu-west-1}. */
+    public Builder region(String region) {
+      if (requireNonNull(region, "region").isBlank()) {
+        throw new IllegalArgumentException("the region is empty");
+      }
+      this.region.set(region);
+      return this;
+    }
+
+    /** Uses the credentials and the region of that profile in the AWS configuration files. */
+    public Builder profile(String name) {
+      this.profile.set(name);
+      return this;
+    }
+
+    /**
+     * {@return the store} Reads no file and sends no request. The store's first call refuses if the
+     * profile, the region or the credentials are missing.
+     */
+    public S3Store build() {
+      S3Connection connection =
+          new S3Connection(endpoint.optional(), region.optional(), profile.optional());
+      return new S3Store(new S3Bucket(connection, location), connection::close);
+    }
+
+    @Override
+    public String toString() {
+      return location + ", not built yet";
+    }
+  }
+}
