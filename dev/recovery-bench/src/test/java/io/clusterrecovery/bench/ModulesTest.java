@@ -26,7 +26,7 @@ class ModulesTest {
   private static final List<String> TOOLS =
       List.of(BASE + ".testkit..", BASE + ".examples..", BASE + ".drill..", BASE + ".bench..");
   private static final List<String> LIBRARY =
-      List.of("api", "ssh", "etcd", "k8s", "aws", "site", "otel", "temporal", "cli");
+      List.of("api", "ssh", "etcd", "k8s", "aws", "site", "backup", "otel", "temporal", "cli");
   private static final Map<String, List<String>> CLIENTS =
       Map.of(
           "ssh", List.of("com.jcraft..", "com.github.luben.."),

@@ -183,7 +183,17 @@ class AdviceTest {
   private static Map<String, String> testSources() throws IOException {
     Map<String, String> sources = new HashMap<>();
     for (String module :
-        List.of("api", "ssh", "etcd", "k8s", "aws", "site", "cli", "drill", "testkit-memory")) {
+        List.of(
+            "api",
+            "ssh",
+            "etcd",
+            "k8s",
+            "aws",
+            "site",
+            "backup",
+            "cli",
+            "drill",
+            "testkit-memory")) {
       try (Stream<Path> files = Files.walk(Checkout.module(module).resolve("src/test/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           String name = file.getFileName().toString().replace(".java", "");

@@ -171,7 +171,7 @@ public final class S3Upload implements BackupStore.Draft {
       throw refused(
           Code.FILE_TOO_LARGE,
           "%s is longer than %s GiB, the limit of an upload."
-              .formatted(bucket.path(name), (long) MOST_PARTS * S3Part.LIMIT >> 30),
+              .formatted(bucket.path(name), MOST_PARTS * (S3Part.LIMIT >> 20) / 1024),
           "Keep this backup in a folder.");
     }
     if (uploadId == null) {

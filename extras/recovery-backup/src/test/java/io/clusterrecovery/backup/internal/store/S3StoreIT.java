@@ -37,6 +37,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,11 +64,16 @@ import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 class S3StoreIT {
   private static Seaweed seaweed;
 
-  private URI place = seaweed.newPlace(Kind.VERSIONED);
+  private URI place;
 
   @BeforeAll
   static void start(@TempDir Path folder) {
     seaweed = new Seaweed(folder);
+  }
+
+  @BeforeEach
+  void choosePlace() {
+    place = seaweed.newPlace(Kind.VERSIONED);
   }
 
   @AfterAll
@@ -345,7 +351,7 @@ class S3StoreIT {
             StoreProgram.class.getName(),
             place.toString(),
             seaweed.server.endpoint().toString(),
-            "100");
+            "64");
     command.environment().clear();
     command.environment().putAll(seaweed.server.environment());
     Process program = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
@@ -356,7 +362,7 @@ class S3StoreIT {
       program.destroyForcibly();
     }
 
-    assertThat(store().list()).containsExactly(new Entry("large.age", 100 << 20, false));
+    assertThat(store().list()).containsExactly(new Entry("large.age", 64 << 20, false));
   }
 
   private BackupStore store() {

@@ -28,7 +28,7 @@ abstract class StoreContract {
   abstract BackupStore store();
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 100_000, S3Part.LIMIT, LONG, 3 * S3Part.LIMIT})
+  @ValueSource(ints = {0, 1, 100_000, S3Part.LIMIT, LONG, 2 * S3Part.LIMIT + 5})
   void publish_anyLength_isListedAndRead(int length) throws IOException {
     put(store(), "a.age", content(length));
 

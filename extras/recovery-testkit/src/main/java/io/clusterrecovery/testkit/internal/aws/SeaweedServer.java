@@ -50,6 +50,7 @@ public final class SeaweedServer implements AutoCloseable {
 
   private final Process process;
   private final Map<String, Integer> ports;
+  private boolean closed;
 
   private SeaweedServer(Process process, Map<String, Integer> ports) {
     this.process = process;
@@ -107,9 +108,23 @@ public final class SeaweedServer implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
     process.destroyForcibly();
     Await.holds(END_LIMIT, () -> !process.isAlive());
+    // SeaweedFS 4.18 has no option for the place of these sockets.
+    for (String service : SERVICES) {
+      String socket =
+          "seaweedfs-%s-grpc-%s.sock".formatted(service, ports.get(service + ".port.grpc"));
+      try {
+        Files.deleteIfExists(Path.of("/tmp", socket));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
   }
 
   private static List<String> command(Path program, Path folder, Map<String, Integer> ports)
