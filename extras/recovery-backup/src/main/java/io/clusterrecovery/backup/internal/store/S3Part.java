@@ -3,26 +3,31 @@ package io.clusterrecovery.backup.internal.store;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.utils.Md5Utils;
 
 /** The buffer for one request of an upload. It grows to its limit, and is then used again. */
 final class S3Part {
   static final int LIMIT = 8 << 20;
-  private static final int SMALL = 64 << 10;
 
-  private byte[] bytes = new byte[0];
+  /** Small blocks, because a small heap may have no room for a part in one piece. */
+  private static final int BLOCK = 128 << 10;
+
+  private final List<byte[]> blocks = new ArrayList<>();
   private int length;
 
-  /** {@return how many of the bytes had room} */
+  /** {@return how many of the bytes were taken} The part must not be full. */
   int append(byte[] source, int offset, int count) {
-    int taken = Math.min(count, LIMIT - length);
-    if (length + taken > bytes.length) {
-      bytes = Arrays.copyOf(bytes, length + taken <= SMALL ? SMALL : LIMIT);
+    if (length == blocks.size() * BLOCK) {
+      blocks.add(new byte[BLOCK]);
     }
-    System.arraycopy(source, offset, bytes, length, taken);
+    int taken = Math.min(count, BLOCK - length % BLOCK);
+    System.arraycopy(source, offset, blocks.get(length / BLOCK), length % BLOCK, taken);
     length += taken;
     return taken;
   }
@@ -49,6 +54,10 @@ final class S3Part {
   }
 
   private InputStream content() {
-    return new ByteArrayInputStream(bytes, 0, length);
+    List<InputStream> filled = new ArrayList<>();
+    for (int at = 0; at < length; at += BLOCK) {
+      filled.add(new ByteArrayInputStream(blocks.get(at / BLOCK), 0, Math.min(BLOCK, length - at)));
+    }
+    return new SequenceInputStream(Collections.enumeration(filled));
   }
 }

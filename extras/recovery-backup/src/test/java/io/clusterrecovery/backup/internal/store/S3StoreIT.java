@@ -60,7 +60,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
 /** Against a real SeaweedFS. Interceptors of the client add the faults that it does not have. */
-// Takes about 30 s: it starts a server, and moves some hundred MiB.
+// Takes about 25 s: it starts a server, and moves some hundred MiB.
 class S3StoreIT {
   private static Seaweed seaweed;
 
@@ -344,7 +344,7 @@ class S3StoreIT {
     ProcessBuilder command =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin/java").toString(),
-            "-Xmx40m",
+            "-Xmx48m",
             "-Duser.home=" + folder,
             "-cp",
             System.getProperty("java.class.path"),

@@ -71,6 +71,8 @@ public final class SeaweedServer implements AutoCloseable {
       builder.environment().clear();
       builder.environment().put("HOME", folder.toString());
       builder.environment().put("TMPDIR", folder.toString());
+      // A new master waits 13 s before it adds a bucket's second volume, and the first put with it.
+      builder.environment().put("WEED_MASTER_VOLUME_GROWTH_COPY_1", "1");
       builder.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
       SeaweedServer server = new SeaweedServer(builder.start(), ports);
       Runtime.getRuntime().addShutdownHook(new Thread(server::close, "end-of-seaweedfs"));
