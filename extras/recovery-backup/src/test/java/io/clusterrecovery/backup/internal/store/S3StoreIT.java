@@ -60,7 +60,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
 /** Against a real SeaweedFS. Interceptors of the client add the faults that it does not have. */
-// Takes about 25 s: it starts a server, and moves some hundred MiB.
+// Takes about 35 s: it starts a server, and moves some hundred MiB.
 class S3StoreIT {
   private static Seaweed seaweed;
 
