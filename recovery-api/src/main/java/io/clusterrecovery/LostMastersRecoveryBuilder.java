@@ -39,6 +39,7 @@ public final class LostMastersRecoveryBuilder<R> {
   private @Nullable DnsRecords dns;
   private @Nullable List<String> names;
   private @Nullable TargetPool balancer;
+  private @Nullable RecoveryStep<?> setUp;
 
   LostMastersRecoveryBuilder(String firstStep, RecoveryStep<R> restore) {
     this.firstStep = firstStep;
@@ -48,6 +49,16 @@ public final class LostMastersRecoveryBuilder<R> {
   /** Sets the masters that still exist and stay. Quorum is restored on the first one. */
   public LostMastersRecoveryBuilder<R> survivors(Master... survivors) {
     this.survivors = SetOnce.value("survivors", this.survivors, List.of(survivors));
+    return this;
+  }
+
+  /**
+   * Sets a step before the restore, for a recovery without any old master: the step makes a new
+   * host the only {@linkplain #survivors survivor}. That host takes the place of the first lost
+   * master. The restore is then planned in its turn.
+   */
+  public LostMastersRecoveryBuilder<R> setUp(RecoveryStep<?> step) {
+    this.setUp = SetOnce.value("setUp", this.setUp, step);
     return this;
   }
 
@@ -225,6 +236,7 @@ public final class LostMastersRecoveryBuilder<R> {
     RecoverySettings<R> settings =
         new RecoverySettings<>(
             firstStep,
+            Optional.ofNullable(setUp),
             restore,
             survivors == null ? List.of() : survivors,
             lost == null ? List.of() : lost,

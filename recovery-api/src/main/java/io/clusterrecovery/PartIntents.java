@@ -22,7 +22,7 @@ record PartIntents(RecoverySettings<?> recovery) {
         switch (part) {
           case RESTORE, MASTERS, API, OPERATORS, CLEANING, BACKUP -> null;
           case FORGETTING ->
-              recovery.lost().isEmpty() ? null : "delete the nodes " + lost(Master::name);
+              forgotten().isEmpty() ? null : "delete the nodes " + String.join(", ", forgotten());
           case APPROVAL -> "approve the requests of %s, and no others".formatted(fresh);
           case NODES ->
               hasNew()
@@ -35,6 +35,15 @@ record PartIntents(RecoverySettings<?> recovery) {
                   + (recovery.lost().isEmpty() ? "" : ", and deregister " + lost(Master::address));
           case GROWTH -> "add %s to etcd".formatted(fresh);
         });
+  }
+
+  /** An empty host that became the survivor keeps the node that has its name. */
+  private List<String> forgotten() {
+    List<String> staying = recovery.survivors().stream().map(Master::name).toList();
+    return recovery.lost().stream()
+        .map(Master::name)
+        .filter(name -> !staying.contains(name))
+        .toList();
   }
 
   private boolean hasNew() {

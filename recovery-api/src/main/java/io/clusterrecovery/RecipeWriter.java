@@ -34,7 +34,18 @@ final class RecipeWriter<R> {
 
   void write() {
     List<RecoveryStep<?>> looks = new RecoveryLooks<>(recovery).all();
-    book.step(restored.name(), new Preflighted<>(restore(), looks, Participants.of(recovery)));
+    recovery
+        .setUp()
+        .ifPresentOrElse(
+            setUp -> {
+              book.step(
+                  setUp.operation(), new Preflighted<>(setUp, looks, Participants.of(recovery)));
+              book.step(restored.name(), results -> restore());
+            },
+            () ->
+                book.step(
+                    restored.name(),
+                    new Preflighted<>(restore(), looks, Participants.of(recovery))));
     pause();
     extras(RecoveryPart.RESTORE);
     boolean beside = recovery.order() == RecoveryOrder.SIDE_BY_SIDE && isGiven();

@@ -10,6 +10,7 @@ import java.util.function.Function;
  * What a recovery is made of.
  *
  * @param firstStep the name of the restore's step
+ * @param setUp makes a new host the survivor, if no old master is left
  * @param checks looks of the caller's own before the first change
  * @param releaseLooks looks of the caller's own while controllers wait
  * @param parts how to build those parts that any step can be
@@ -20,6 +21,7 @@ import java.util.function.Function;
  */
 record RecoverySettings<R>(
     String firstStep,
+    Optional<RecoveryStep<?>> setUp,
     RecoveryStep<R> restore,
     List<Master> survivors,
     List<Master> lost,
@@ -82,7 +84,10 @@ record RecoverySettings<R>(
     if (dns.isEmpty()) {
       return Optional.empty();
     }
-    AddressChanges changes = new AddressChanges(survivors, lost, masters);
+    AddressChanges changes =
+        setUp.isPresent()
+            ? new AddressChanges(List.of(), lost, all(masters))
+            : new AddressChanges(survivors, lost, masters);
     if (names.isEmpty()) {
       return dns.map(port -> port.replacing(changes.replacements(), changes.gone()));
     }

@@ -23,7 +23,7 @@ import java.util.function.Function;
  */
 public final class EtcdStore implements ClusterStore, MemberList {
   /** Where Kubernetes keeps its objects, and where OpenShift does. */
-  private static final List<String> PREFIXES = List.of("/registry/", "/kubernetes.io/");
+  static final List<String> PREFIXES = List.of("/registry/", "/kubernetes.io/");
 
   private static final String API_SERVERS = "masterleases/";
 

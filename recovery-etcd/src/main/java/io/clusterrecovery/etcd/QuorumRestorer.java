@@ -15,7 +15,6 @@ import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.RestorePlanner;
 import io.clusterrecovery.etcd.internal.restore.RestoreRollback;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -154,6 +153,15 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
     return new RestoreRollback(settings, Optional.empty());
   }
 
+  /**
+   * {@return the checks of a restore {@linkplain QuorumRestorerBuilder#onEmptyHost on an empty
+   * host} that can be made before etcd is set up there} They cover the snapshot and the old
+   * members. The plan has no changes.
+   */
+  public Plan planBeforeSetUp(RunContext run) {
+    return new RestorePlanner(settings, holdPolicy, inRecovery, operation(), run).beforeSetUp();
+  }
+
   /** {@return whether it restores the survivor's own data, and no snapshot} */
   public boolean isFromOwnData() {
     return settings.snapshot().isEmpty();
@@ -180,6 +188,6 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
         .formatted(
             settings.memberName(),
             settings.survivor().name(),
-            settings.snapshot().map(Path::toString).orElse("its own data"));
+            settings.snapshot().map(Object::toString).orElse("its own data"));
   }
 }

@@ -52,10 +52,11 @@ public final class QuorumRestorerBuilder {
   private @Nullable Path safetyFolder;
   private @Nullable Duration snapshotAge;
   private @Nullable EtcdCluster etcd;
-  private @Nullable Path snapshot;
+  private @Nullable SnapshotSource snapshot;
   private boolean ownData;
   private boolean databaseCopy;
   private boolean rewind;
+  private boolean emptyHost;
   private boolean damageRequired;
   private final List<RemoteHost> apiHosts = new ArrayList<>();
   private @Nullable String memberName;
@@ -74,7 +75,26 @@ public final class QuorumRestorerBuilder {
 
   /** Sets the snapshot file on this machine. */
   public QuorumRestorerBuilder fromSnapshot(Path file) {
-    this.snapshot = SetOnce.value("fromSnapshot", this.snapshot, file);
+    return from(new SnapshotPath(requireNonNull(file, "fromSnapshot")));
+  }
+
+  /**
+   * Sets where the snapshot comes from, such as an opened backup; in place of {@link
+   * #fromSnapshot}.
+   */
+  public QuorumRestorerBuilder from(SnapshotSource source) {
+    this.snapshot = SetOnce.value("fromSnapshot", this.snapshot, source);
+    return this;
+  }
+
+  /**
+   * Restores a snapshot on a host that is none of its members, because no master is left. etcd must
+   * be set up there, and have no data. Every member of the snapshot must be proven off or given
+   * with {@link #lost}, also one whose name the new member has. Such a restore cannot be rolled
+   * back.
+   */
+  public QuorumRestorerBuilder onEmptyHost() {
+    this.emptyHost = true;
     return this;
   }
 
@@ -390,6 +410,9 @@ public final class QuorumRestorerBuilder {
       throw new IllegalStateException(
           "fromDatabaseCopy() is a source of its own: call neither fromSnapshot(file) nor fromOwnData() with it");
     }
+    if (emptyHost && (rewind || snapshot == null)) {
+      throw new IllegalStateException("onEmptyHost() needs fromSnapshot(file), and cannot rewind");
+    }
     if (rewind && snapshot == null) {
       throw new IllegalStateException("rewind() needs fromSnapshot(file)");
     }
@@ -428,7 +451,7 @@ public final class QuorumRestorerBuilder {
             safetyFolder == null ? defaultFolder() : safetyFolder,
             withoutSafetySnapshots,
             healthyLimit,
-            new RestoreKind(rewind, databaseCopy, damageRequired),
+            new RestoreKind(rewind, databaseCopy, damageRequired, emptyHost),
             SupervisedEtcd.serviceOf(requireNonNull(method)),
             apiHosts.isEmpty() ? List.of(survivor) : List.copyOf(apiHosts)),
         holdPolicy,

@@ -7,12 +7,12 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.etcd.internal.PrivateFolder;
 import io.clusterrecovery.etcd.internal.client.SnapshotSaving;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotComparison;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotFacts;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.snapshot.UnpackedSnapshots;
+import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.internal.snapshot.SnapshotFacts;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.internal.shared.HostPrograms;
 import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.PrivateFolder;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,7 +95,8 @@ public final class SnapshotRehearsal implements RecoveryStep<RehearsalResult> {
   @Override
   public Prepared<RehearsalResult> prepare(RunContext run) {
     RemoteHost host = settings.host;
-    Plan.Builder plan = Plan.of(operation(), settings.snapshot() + " on " + host.name());
+    Plan.Builder plan =
+        Plan.of(operation(), PrivateFolder.origin(settings.snapshot()) + " on " + host.name());
     host.forced().forEach(plan::forced);
     if (settings.disarmingNoSpace) {
       plan.forced("disarmNoSpaceAlarm()");

@@ -20,8 +20,13 @@ import java.util.stream.Stream;
  * Makes remedies, and commands for a person, of the advice of one diagnosis.
  *
  * @param lost the hosts that the caller has called lost
+ * @param backup the newest one in the site's store
  */
-record AdviceRemedies(ClusterDescription cluster, Optional<Path> snapshot, List<String> lost) {
+record AdviceRemedies(
+    ClusterDescription cluster,
+    Optional<Path> snapshot,
+    List<String> lost,
+    Optional<BackupFinder.Found> backup) {
   private static final Duration USUAL_AGE = Duration.ofHours(23);
 
   /** What a restore of the snapshot has to accept. */
@@ -95,13 +100,13 @@ record AdviceRemedies(ClusterDescription cluster, Optional<Path> snapshot, List<
     Optional<Duration> age =
         given
             .flatMap(file -> file.contents().kubernetes().newest())
+            .or(() -> backup.filter(any -> given.isEmpty()).map(BackupFinder.Found::time))
             .map(at -> Duration.between(at, Instant.now()))
             .filter(time -> time.compareTo(USUAL_AGE) > 0);
     return new Accepted(
         found.members().stream()
             .anyMatch(
-                member ->
-                    member.name().equals(advice.hosts().get(0)) && member.revision().isEmpty()),
+                member -> advice.hosts().contains(member.name()) && member.revision().isEmpty()),
         given.filter(file -> file.checksum() == Snapshot.Checksum.ABSENT).isPresent(),
         age.stream().mapToLong(time -> time.plusHours(1).toDays() + 1).findFirst());
   }
@@ -156,18 +161,20 @@ record AdviceRemedies(ClusterDescription cluster, Optional<Path> snapshot, List<
       options.addAll(List.of("--former", String.join(",", advice.former())));
     }
     options.addAll(fresh(advice));
+    if (advice.hosts().isEmpty()) {
+      advice.lost().forEach(any -> options.addAll(List.of("--new", "NAME=ADDRESS")));
+    }
     return options;
   }
 
   private List<String> snapshotOptions(Advice advice, Accepted accepted) {
-    List<String> options =
-        new ArrayList<>(
-            List.of(
-                "--snapshot",
-                snapshot
-                    .filter(any -> advice.needs() != Advice.Need.SNAPSHOT)
-                    .map(Path::toString)
-                    .orElse("FILE")));
+    List<String> options = new ArrayList<>(List.of("--snapshot"));
+    options.addAll(
+        snapshot
+            .filter(any -> advice.needs() != Advice.Need.SNAPSHOT && !advice.hosts().isEmpty())
+            .map(file -> List.of(file.toString()))
+            .or(() -> backup.map(newest -> List.of(newest.name(), "--age-key", "FILE")))
+            .orElse(List.of("FILE")));
     accepted.days().ifPresent(days -> options.addAll(List.of("--accept-snapshot-age", days + "d")));
     if (accepted.memberList()) {
       options.add("--accept-member-list-of-snapshot");

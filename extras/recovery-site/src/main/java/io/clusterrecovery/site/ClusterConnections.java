@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.slf4j.LoggerFactory;
 
 /**
  * The ways to the hosts, to etcd, to the API and to AWS that a description gives. Each is made when
@@ -33,6 +34,7 @@ final class ClusterConnections implements AutoCloseable {
   private final Map<String, RemoteHost> hosts = new ConcurrentHashMap<>();
   private final Map<String, RemoteHost> briefHosts = new ConcurrentHashMap<>();
   private final Map<RemoteHost, EtcdSetup> setups = new ConcurrentHashMap<>();
+  private final Map<Master, RemoteHost> lent = new ConcurrentHashMap<>();
   private final List<Runnable> closing = new CopyOnWriteArrayList<>();
 
   /**
@@ -73,6 +75,28 @@ final class ClusterConnections implements AutoCloseable {
       closing.add(host::close);
     }
     return host;
+  }
+
+  void closeLater(AutoCloseable resource) {
+    closing.add(
+        () -> {
+          try {
+            resource.close();
+          } catch (Exception e) {
+            LoggerFactory.getLogger(ClusterConnections.class).warn(resource + " was not closed", e);
+          }
+        });
+  }
+
+  /** Lets etcd and the API of an empty host be reached as they will be set up. */
+  void expect(Master master, FirstMaster first) {
+    setups.put(host(master), first.etcd());
+    lent.put(master, new LentCredentials(host(master), first));
+  }
+
+  /** {@return the host from which a master's certificates and kubeconfig are read} */
+  private RemoteHost credentials(Master master) {
+    return lent.getOrDefault(master, host(master));
   }
 
   /** A new master may have the name of a described one, and another address. */
@@ -139,7 +163,7 @@ final class ClusterConnections implements AutoCloseable {
     EtcdCluster.Builder etcd =
         EtcdCluster.at(URI.create((files.isPresent() ? "https://" : "http://") + authority))
             .through(host);
-    files.ifPresent(tls -> etcd.tlsFrom(host, tls.get(0), tls.get(1), tls.get(2)));
+    files.ifPresent(tls -> etcd.tlsFrom(credentials(master), tls.get(0), tls.get(1), tls.get(2)));
     files.flatMap(tls -> caller.keyPassword()).ifPresent(etcd::keyPassword);
     return etcd;
   }
@@ -185,7 +209,7 @@ final class ClusterConnections implements AutoCloseable {
             .orElseGet(
                 () ->
                     KubeAccess.onHost(
-                        host,
+                        credentials(master),
                         settings
                             .optional("kubeconfigOnMaster")
                             .orElseGet(site.platform()::kubeconfig)));

@@ -1,5 +1,7 @@
 package io.clusterrecovery.site;
 
+import static java.util.Objects.requireNonNull;
+
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
@@ -98,6 +100,12 @@ public final class ClusterDescription implements AutoCloseable {
   /** {@return the text of a site file that describes this cluster} */
   public String text() {
     return site.text();
+  }
+
+  /** {@return the resource, which is now closed with this description} */
+  public <T extends AutoCloseable> T closeLater(T resource) {
+    connections.closeLater(requireNonNull(resource, "resource"));
+    return resource;
   }
 
   SiteDocument site() {

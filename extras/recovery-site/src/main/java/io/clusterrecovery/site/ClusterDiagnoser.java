@@ -7,6 +7,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnoser;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.ApiHealth;
@@ -52,6 +53,7 @@ public final class ClusterDiagnoser {
   public Diagnosis diagnose() {
     ClusterConnections connections = cluster.connections();
     Set<String> notes = new ConcurrentSkipListSet<>();
+    NewestBackup newest = new NewestBackup(cluster);
     EtcdDiagnoser.Builder etcd = EtcdDiagnoser.on(method()).lost(lost.toArray(String[]::new));
     snapshot.ifPresent(etcd::snapshot);
     for (ClusterHost host : cluster.hosts()) {
@@ -69,8 +71,12 @@ public final class ClusterDiagnoser {
         etcd.apiHost(host.name(), connections.host(master), api);
       }
     }
+    EtcdDiagnosis found = etcd.build().diagnose();
+    Optional<BackupFinder.Found> backup = newest.await(notes);
     return new Diagnosis(
-        new AdviceRemedies(cluster, snapshot, lost), etcd.build().diagnose(), List.copyOf(notes));
+        new AdviceRemedies(cluster, snapshot, lost, backup),
+        NewestBackup.advised(found, backup),
+        List.copyOf(notes));
   }
 
   private RestoreMethod method() {

@@ -34,6 +34,7 @@ public final class ClusterRestore {
   private @Nullable ClusterHost survivor;
   private @Nullable Path staticResources;
   private Consumer<QuorumRestorerBuilder> restoring = restorer -> {};
+  private FirstMaster.@Nullable Factory firstMaster;
   private boolean replacingMachines;
   private boolean witnessRequired;
   private boolean rejoining = true;
@@ -83,6 +84,16 @@ public final class ClusterRestore {
     return this;
   }
 
+  /**
+   * Sets what makes a master of an empty host. If all masters are {@link #lost}, etcd is restored
+   * on the first of the new {@link #masters}. An opened backup of {@code recovery-backup} sets this
+   * by itself.
+   */
+  public ClusterRestore whenNoneIsLeft(FirstMaster.Factory factory) {
+    firstMaster = SetOnce.value("whenNoneIsLeft", firstMaster, factory);
+    return this;
+  }
+
   /** Sets the second file of a backup of OpenShift 4, if it is not beside the snapshot. */
   public ClusterRestore staticResources(Path file) {
     staticResources = SetOnce.value("staticResources", staticResources, file);
@@ -114,15 +125,27 @@ public final class ClusterRestore {
    */
   public Remedy build() {
     RecoverySite site = site();
-    String survivorName = site.survivor().name();
     return new Remedy(
-        "recover " + survivorName,
+        "recover " + site.survivor().name(),
         site::runbook,
-        cluster.connect(survivorName),
+        site.host(site.survivor()),
         Optional.of(site::restorer));
   }
 
   RecoverySite site() {
+    if (firstMaster != null && survivor == null && lost.containsAll(cluster.etcdHosts())) {
+      if (replacingMachines || fresh.isEmpty()) {
+        throw new IllegalArgumentException(
+            "all masters of the site are lost. Give the empty hosts with masters(…); etcd is restored on the first one");
+      }
+      SiteAssembly.requireDistinct(fresh, List.of());
+      RecoverySiteBuilder site =
+          new EmptyHostsSite(cluster, List.copyOf(lost), List.copyOf(fresh)).builder(firstMaster);
+      return built(
+          site,
+          cluster.platform().onSite(cluster.site().platformSettings(), fresh.get(0)),
+          fresh.subList(1, fresh.size()));
+    }
     ClusterHost on = chosen();
     List<ClusterHost> remaining =
         cluster.etcdHosts().stream()
@@ -134,14 +157,6 @@ public final class ClusterRestore {
         lost.stream()
             .filter(host -> host.runs(ClusterHost.Role.ETCD))
             .limit(replacingMachines ? lost.size() : fresh.size())
-            .toList();
-    List<String> members =
-        unchecked.stream()
-            .map(
-                host ->
-                    host.member().equals(host.name())
-                        ? platform.memberName(host.name())
-                        : host.member())
             .toList();
     boolean rejoins = rejoining && platform.rejoining().isPresent();
     RecoverySiteBuilder site =
@@ -155,15 +170,27 @@ public final class ClusterRestore {
                 List.copyOf(fresh),
                 places)
             .builder(platform)
-            .remaining(SiteAssembly.masters(remaining).toArray(Master[]::new))
-            .restoring(
-                restoring.andThen(restorer -> members.forEach(restorer::acceptUncheckedHost)));
+            .remaining(SiteAssembly.masters(remaining).toArray(Master[]::new));
+    return built(site, platform, fresh);
+  }
+
+  private RecoverySite built(
+      RecoverySiteBuilder site, SitePlatform platform, List<Master> joining) {
+    List<String> members =
+        unchecked.stream()
+            .map(
+                host ->
+                    host.member().equals(host.name())
+                        ? platform.memberName(host.name())
+                        : host.member())
+            .toList();
+    site.restoring(restoring.andThen(restorer -> members.forEach(restorer::acceptUncheckedHost)));
     if (replacingMachines) {
       site.replacingMachines();
-    } else if (fresh.isEmpty()) {
+    } else if (joining.isEmpty()) {
       site.withoutNewMasters();
     } else {
-      site.masters(fresh.toArray(Master[]::new));
+      site.masters(joining.toArray(Master[]::new));
     }
     if (witnessRequired) {
       site.requireWitness();
@@ -188,7 +215,7 @@ public final class ClusterRestore {
     if (left.size() != 1) {
       throw new IllegalArgumentException(
           left.isEmpty()
-              ? "all masters of the site are lost, so there is none to restore on"
+              ? "all masters of the site are lost, so there is none to restore on. Empty hosts need a backup with the cluster's keys, as 'recover backup take' makes it"
               : "these masters are left: %s. Choose one with survivor(…); 'recover diagnose' tells which"
                   .formatted(String.join(", ", left.stream().map(ClusterHost::name).toList())));
     }

@@ -95,7 +95,7 @@ public final class KubeadmPlatform implements SitePlatform {
 
   @Override
   public void addGrowth(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {
-    List<String> lost = site.lost().stream().map(Master::name).toList();
+    List<String> lost = site.lostNodes().stream().map(Master::name).toList();
     recovery
         .forgetting(found -> new LostNodes(site.kubernetes(), lost, found.restored().verifiedAt()))
         .growth(found -> site.expander(found.masters()).starter(join.apply(site)).build())

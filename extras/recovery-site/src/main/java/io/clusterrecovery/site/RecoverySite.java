@@ -125,7 +125,7 @@ public final class RecoverySite implements AutoCloseable {
     try {
       // A function that gives the survivor's host for each master knows no other one.
       return Optional.ofNullable(hosts.computeIfAbsent(master, settings.hosts()))
-          .filter(host -> !host.equals(host(survivor())));
+          .filter(host -> master.equals(survivor()) || !host.equals(host(survivor())));
     } catch (RuntimeException e) {
       LoggerFactory.getLogger(RecoverySite.class)
           .debug("there is no host for the lost " + master, e);
@@ -154,6 +154,11 @@ public final class RecoverySite implements AutoCloseable {
   /** {@return the masters that are gone for good} */
   public List<Master> lost() {
     return settings.lost();
+  }
+
+  /** {@return the lost masters whose nodes go} An empty host keeps the node that has its name. */
+  List<Master> lostNodes() {
+    return lost().stream().filter(master -> !master.name().equals(survivor().name())).toList();
   }
 
   /** {@return the masters that are left besides the survivor} */

@@ -35,6 +35,15 @@ record SiteAssembly(
    * survivor.
    */
   RecoverySiteBuilder builder(SitePlatform platform) {
+    return builder(platform, Optional.empty());
+  }
+
+  /**
+   * {@return the same}
+   *
+   * @param first sets the survivor up, if that is an empty host
+   */
+  RecoverySiteBuilder builder(SitePlatform platform, Optional<FirstMaster> first) {
     ClusterConnections connections = cluster.connections();
     SiteLayout layout =
         new SiteLayout(
@@ -47,7 +56,8 @@ record SiteAssembly(
                 cluster.hosts().stream()
                     .filter(host -> !host.runs(Role.ETCD) && !lost.contains(host))
                     .toList()),
-            isStacked(cluster, survivor));
+            isStacked(cluster, survivor),
+            first);
     RecoverySiteBuilder site =
         RecoverySite.on(platform)
             .layout(layout)
@@ -81,7 +91,10 @@ record SiteAssembly(
 
   /** A new master may have the name and the address of a lost one. */
   private RemoteHost host(Master master) {
-    boolean silent = masters(lost).contains(master) && !fresh.contains(master);
+    boolean silent =
+        masters(lost).contains(master)
+            && !fresh.contains(master)
+            && !master.equals(survivor.master());
     return silent ? cluster.connections().briefly(master) : cluster.connections().host(master);
   }
 
@@ -101,6 +114,7 @@ record SiteAssembly(
     cluster
         .hosts()
         .forEach(host -> urls.put(host.master(), connections.peerUrl(host, host.master())));
+    urls.put(survivor.master(), connections.peerUrl(survivor, survivor.master()));
     for (int i = 0; i < fresh.size(); i++) {
       Master master = fresh.get(i);
       urls.put(

@@ -26,7 +26,7 @@ record SiteDocument(
 
   /** Everything that can be in a file, but for the sections of platforms. */
   static final List<String> KEYS =
-      List.of("platform", "masters", "ssh", "etcd", "kubernetes", "aws", "backups");
+      List.of("platform", "masters", "ssh", "etcd", "kubernetes", "aws", "backups", "backup");
 
   static final List<String> MASTER =
       List.of("address", "alsoAt", "member", "roles", "ssh", "peerUrl", "dns", "instance");
@@ -45,6 +45,19 @@ record SiteDocument(
           "targetPort",
           "targetZone",
           "ec2Witness");
+
+  /** {@code recovery-backup} checks their values. */
+  static final List<String> BACKUP =
+      List.of(
+          "store",
+          "endpoint",
+          "region",
+          "profile",
+          "recipients",
+          "signingKey",
+          "signers",
+          "clusterUid",
+          "files");
 
   /** What a person has to say anew for each run, with the option that says so. */
   private static final List<String> PER_RUN =
@@ -101,6 +114,12 @@ record SiteDocument(
     aws.flag("publicZone");
     aws.flag("ec2Witness");
     aws.port("targetPort", 0);
+    top.section("backup").only(BACKUP);
+    if (top.isSection("backups")) {
+      throw top.wrong(
+          "backups",
+          "'backups' is the folder for a restore's own snapshots. The settings of 'recover backup' are in 'backup'");
+    }
     top.path("backups");
     SiteDocument document =
         new SiteDocument(

@@ -18,6 +18,7 @@ import java.util.function.Function;
  * @param retired masters that leave while their hosts run
  * @param apiHosts the hosts with an API server and without etcd
  * @param stacked whether the hosts of etcd run API servers, and are nodes
+ * @param first sets the survivor up, if that is an empty host
  */
 record SiteLayout(
     Function<Master, Optional<String>> members,
@@ -26,12 +27,20 @@ record SiteLayout(
     List<Master> rejoining,
     List<Master> retired,
     List<Master> apiHosts,
-    boolean stacked) {
+    boolean stacked,
+    Optional<FirstMaster> first) {
 
   /** Masters that are nodes and members by one name; those that remain stay fenced. */
   static final SiteLayout USUAL =
       new SiteLayout(
-          master -> Optional.empty(), Map.of(), List.of(), List.of(), List.of(), List.of(), true);
+          master -> Optional.empty(),
+          Map.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          true,
+          Optional.empty());
 
   boolean hasKubernetes() {
     return stacked || !apiHosts.isEmpty();

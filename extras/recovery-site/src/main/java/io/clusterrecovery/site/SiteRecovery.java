@@ -38,6 +38,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   private static final String LOCKS = "free locks of dead leaders";
   private static final String WEBHOOKS = "suspend webhooks that block";
   private static final String ENDPOINT = "try the cluster's endpoint";
+  private static final String FIRST_TARGET = "let the load balancer send to the first master";
   private static final String GROWTH = "grow etcd by the new hosts";
 
   /** {@return the recovery that begins with a restore} */
@@ -61,13 +62,41 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     } else {
       recovery.check(new PlanCheck("look for Kubernetes", "", plan -> plan.warn(ETCD_ALONE)));
     }
-    if (!settings.masters().any() && !settings.lost().isEmpty()) {
+    if (!settings.masters().any()
+        && settings.lost().size() > (layout().first().isPresent() ? 1 : 0)) {
       String task =
           "Add new masters in place of %s, such as with 'recover add'."
               .formatted(names(settings.lost()));
       recovery.check(new PlanCheck("look for new masters", "", plan -> plan.remains(task)));
     }
+    layout().first().ifPresent(first -> addSetUp(recovery, first));
     return withNewMasters(recovery, true);
+  }
+
+  /**
+   * Masters that join one by one need the cluster's endpoint, so its load balancer gets a target
+   * early.
+   */
+  private void addSetUp(LostMastersRecoveryBuilder<RestoreResult> recovery, FirstMaster first) {
+    Master master = settings.survivor();
+    recovery
+        .setUp(new CheckedSetUp(first.setUp(), restorer()))
+        .describe(
+            RecoveryPart.RESTORE.title(),
+            "prove again that the old members are off, restore the snapshot on %s, and start etcd and the API server"
+                .formatted(master.name()));
+    settings
+        .balancer()
+        .filter(any -> settings.order() == RecoveryOrder.ONE_BY_ONE)
+        .ifPresent(
+            pool ->
+                recovery
+                    .after(
+                        RecoveryPart.DNS,
+                        FIRST_TARGET,
+                        found -> pool.serving(List.of(master.address()), List.of()))
+                    .describe(FIRST_TARGET, "register " + master.address()));
+    first.addSteps(recovery);
   }
 
   /** {@return the recovery that begins with another step, while etcd has quorum} */
@@ -134,11 +163,13 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (settings.masters().any()) {
       addGrowth(recovery);
     }
+    if (layout().hasKubernetes() && layout().first().isEmpty()) {
+      recovery.check(endpoint(settings.masters().there(), List.of()));
+    }
     // Last, so that DNS and load balancer are corrected, and the backup is kept in any case.
     return !layout().hasKubernetes()
         ? recovery
         : recovery
-            .check(endpoint(settings.masters().there(), List.of()))
             .after(
                 RecoveryPart.BACKUP, ENDPOINT, found -> endpoint(found.masters(), found.masters()))
             .describe(
@@ -250,6 +281,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (settings.lost().isEmpty()) {
       restorer.requireDamage();
     }
+    layout().first().ifPresent(first -> restorer.onEmptyHost());
     settings.witnesses().forEach(witness -> restorer.witness(host -> witness.of(host, survivor)));
     if (settings.witnessRequired()) {
       restorer.requireWitness();
@@ -332,6 +364,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     List<Master> lost =
         settings.lost().stream()
             .filter(old -> fresh.stream().noneMatch(now -> now.address().equals(old.address())))
+            .filter(old -> !old.address().equals(settings.survivor().address()))
             .toList();
     // Nobody may have a login on masters that the Machine API has made.
     List<RemoteHost> hosts =
@@ -382,14 +415,14 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   private ClusterCleaner.Builder leftovers(Instant restoredAt) {
     ClusterCleaner.Builder cleaner =
         ClusterCleaner.on(settings.kubernetes()).restoredAt(restoredAt);
-    settings.lost().forEach(master -> cleaner.lost(master.name(), master.address()));
+    site.lostNodes().forEach(master -> cleaner.lost(master.name(), master.address()));
     return cleaner;
   }
 
   private String cleaningIntent() {
-    return (settings.lost().isEmpty()
+    return (site.lostNodes().isEmpty()
             ? ""
-            : "delete the nodes, pods and leases of %s, ".formatted(names(settings.lost())))
+            : "delete the nodes, pods and leases of %s, ".formatted(names(site.lostNodes())))
         + "check the cluster, and restore suspended webhooks";
   }
 
@@ -398,7 +431,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   private List<String> lostNames() {
-    return settings.lost().stream().map(Master::name).toList();
+    return site.lostNodes().stream().map(Master::name).toList();
   }
 
   private static Instant at(Recovered<RestoreResult> found) {

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.etcd.EtcdMember;
-import java.io.OutputStream;
+import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -30,11 +30,11 @@ public interface EtcdClient extends AutoCloseable {
   void writeTest(String key);
 
   /**
-   * Writes a snapshot of this member's own data, with a checksum at its end; given without quorum.
+   * Begins a snapshot of this member's own data, with a checksum at its end; given without quorum.
    *
    * @param stalled after how long without a byte it is given up
    */
-  void saveSnapshot(OutputStream to, Duration stalled);
+  SentSnapshot snapshot(Duration stalled);
 
   /** The keys that were written or deleted after that revision; answered with quorum only. */
   Set<String> writtenSince(long revision);
@@ -77,6 +77,11 @@ public interface EtcdClient extends AutoCloseable {
 
   @Override
   void close();
+
+  /**
+   * A snapshot that is being sent, and its length with the checksum. The caller closes the stream.
+   */
+  record SentSnapshot(InputStream content, long length) {}
 
   /** The hash of the keys since the last compaction. */
   record KeyHash(long compacted, int hash) {}

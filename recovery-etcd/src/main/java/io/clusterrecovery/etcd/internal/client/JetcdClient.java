@@ -24,7 +24,6 @@ import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -148,22 +147,10 @@ public final class JetcdClient implements EtcdClient {
   }
 
   @Override
-  public void saveSnapshot(OutputStream to, Duration stalled) {
-    WatchedOutput watched = new WatchedOutput(to);
-    CompletableFuture<Long> saving = client.getMaintenanceClient().snapshot(watched);
-    try {
-      watched.await(saving, stalled);
-    } catch (TimeoutException e) {
-      saving.cancel(true);
-      String why =
-          "no data came for %s ms, after %s bytes".formatted(stalled.toMillis(), watched.bytes());
-      throw new EtcdCallException(EtcdCallException.Kind.NO_ANSWER, endpoint, "snapshot", why, e);
-    } catch (ExecutionException e) {
-      throw EtcdAnswers.failure(endpoint, "snapshot", e);
-    } catch (InterruptedException e) {
-      saving.cancel(true);
-      throw interrupted("snapshot", e);
-    }
+  public SentSnapshot snapshot(Duration stalled) {
+    SnapshotDownload download = new SnapshotDownload(endpoint, stalled);
+    client.getMaintenanceClient().snapshot(download);
+    return download.begun();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.client;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.OwnerOnly;
@@ -9,6 +11,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.Refusals;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -20,7 +23,9 @@ import java.time.Duration;
 
 /** Takes a snapshot into a file: aside, verified, then renamed. */
 public final class SnapshotSaving {
-  private static final Duration STALLED = Duration.ofSeconds(30);
+  /** After so long without a byte, a snapshot is given up. */
+  public static final Duration STALLED = Duration.ofSeconds(30);
+
   private static final int BUFFER = 1 << 20;
 
   private final EtcdCluster cluster;
@@ -76,26 +81,32 @@ public final class SnapshotSaving {
     try (FileChannel channel = FileChannel.open(aside, StandardOpenOption.WRITE);
         EtcdClient client = etcd.connect(etcd.first())) {
       OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER);
-      client.saveSnapshot(out, STALLED);
+      try (InputStream sent = client.snapshot(STALLED).content()) {
+        sent.transferTo(out);
+      }
       out.flush();
       channel.force(true);
     } catch (EtcdCallException e) {
-      throw unsaved(e);
+      throw refusal(
+          "The snapshot %s was not saved: etcd did not send it: %s."
+              .formatted(file, FailureText.of(e)),
+          e);
     }
   }
 
-  private RefusedException unsaved(EtcdCallException e) {
-    String found = "etcd did not send it: " + FailureText.of(e);
+  /** {@return the refusal for a snapshot that etcd did not send} */
+  public static RefusedException refusal(String found, EtcdCallException e) {
     if (Thread.currentThread().isInterrupted()) {
-      return refused(Code.INTERRUPTED, found, "Run it again when you are ready.", e);
+      return Refusals.refused(Code.INTERRUPTED, found, "Run it again when you are ready.", e);
     }
     return e.kind() == EtcdCallException.Kind.ACCESS_DENIED
-        ? refused(
+        ? Refusals.refused(
             Code.ETCD_ACCESS_DENIED,
             found,
             "Check the certificates, and the permissions of etcd's user.",
             e)
-        : refused(Code.ETCD_UNREACHABLE, found, "Check the endpoint, and look at etcd's log.", e);
+        : Refusals.refused(
+            Code.ETCD_UNREACHABLE, found, "Check the endpoint, and look at etcd's log.", e);
   }
 
   private Path folder() {

@@ -38,6 +38,7 @@ import java.util.function.Supplier;
  * @param memberHosts the hosts of other members, by the members' names
  * @param lostHosts the hosts of members that the caller calls lost, likewise
  * @param witnesses are asked about the hosts of other members
+ * @param emptyHost whether the host is none of the old members, whatever its name
  */
 public record QuorumObserver(
     EtcdEndpoints cluster,
@@ -48,7 +49,8 @@ public record QuorumObserver(
     Map<String, RemoteHost> memberHosts,
     Map<String, LostHost> lostHosts,
     Witnesses witnesses,
-    RestoreMethod method) {
+    RestoreMethod method,
+    boolean emptyHost) {
 
   /**
    * Looks once.
@@ -62,6 +64,9 @@ public record QuorumObserver(
   public QuorumObservation observe(
       List<EtcdMember> snapshotted, List<EtcdMember> remembered, Supplier<SurvivorData> own) {
     Optional<Survivor> survivorsEtcd = askSurvivor();
+    if (survivorsEtcd.isEmpty() && emptyHost) {
+      return withoutSurvivor().observation(snapshotted, Optional::empty, Source.SNAPSHOT);
+    }
     if (survivorsEtcd.isEmpty()) {
       return silent(snapshotted, remembered, own);
     }
@@ -77,13 +82,30 @@ public record QuorumObserver(
   public QuorumObservation observeAgain(QuorumObservation earlier, SurvivorData own) {
     List<EtcdMember> known = earlier.members().stream().map(MemberEvidence::member).toList();
     CompletableFuture<Optional<Survivor>> asked = Concurrently.start(this::askSurvivor);
-    QuorumObservation seen = observation(known, () -> Concurrently.join(asked), earlier.source());
+    QuorumObservation seen =
+        (emptyHost && earlier.status().isEmpty() ? withoutSurvivor() : this)
+            .observation(known, () -> Concurrently.join(asked), earlier.source());
     List<String> ids = known.stream().map(EtcdMember::id).toList();
     boolean sameMembers =
         Concurrently.join(asked).stream()
             .flatMap(etcd -> etcd.listed().stream())
             .allMatch(member -> ids.contains(member.id()));
     return sameMembers ? seen : observe(known, known, () -> own);
+  }
+
+  /** No member's name has a space, so each one is asked as another member. */
+  private QuorumObserver withoutSurvivor() {
+    return new QuorumObserver(
+        cluster,
+        survivor,
+        "no member",
+        survivorUrl,
+        vouchedLost,
+        memberHosts,
+        lostHosts,
+        witnesses,
+        method,
+        true);
   }
 
   /** {@return the status of the survivor's etcd at this moment; empty if it does not answer} */

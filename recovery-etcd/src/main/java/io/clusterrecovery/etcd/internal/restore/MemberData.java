@@ -40,13 +40,13 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
   static MemberData of(RestoreSettings settings, QuorumObservation seen) {
     if (settings.service().isEmpty()
         || seen.members().stream().anyMatch(m -> m.client() == ClientAnswer.READ_SUCCEEDED)) {
-      return new MemberData(settings, Map.of(), List.of());
+      return none(settings);
     }
     Map<String, RemoteHost> hosts = new TreeMap<>(settings.otherHosts());
     if (!seen.members().isEmpty()) {
       hosts.keySet().removeIf(name -> seen.named(name).filter(m -> m.host().hasMember()).isEmpty());
     }
-    if (seen.status().isEmpty()) {
+    if (seen.status().isEmpty() && !settings.kind().emptyHost()) {
       hosts.put(settings.memberName(), settings.survivor());
     }
     Map<String, DataCheck> checks = new ConcurrentSkipListMap<>();
@@ -62,6 +62,10 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
                   .map(crash -> "etcd on %s has ended with %s.".formatted(host.getKey(), crash));
             });
     return new MemberData(settings, checks, crashes.stream().flatMap(Optional::stream).toList());
+  }
+
+  static MemberData none(RestoreSettings settings) {
+    return new MemberData(settings, Map.of(), List.of());
   }
 
   /**

@@ -6,5 +6,7 @@ package io.clusterrecovery.etcd.internal.restore;
  * @param rewind whether it stops a living cluster
  * @param databaseCopy whether the source is a copy of the survivor's database
  * @param damageRequired whether it refuses while a majority has sound data
+ * @param emptyHost whether the host is none of the old members
  */
-public record RestoreKind(boolean rewind, boolean databaseCopy, boolean damageRequired) {}
+public record RestoreKind(
+    boolean rewind, boolean databaseCopy, boolean damageRequired, boolean emptyHost) {}

@@ -112,6 +112,41 @@ public final class RestorePlanner {
     return restore(source, data.applyTo(seen), Concurrently.join(own), data, comparison);
   }
 
+  /** {@return the plan's part that holds while the empty host has no etcd set up} */
+  public Plan beforeSetUp() {
+    if (!(source() instanceof RestoreSource.FromSnapshot source) || lacksPrograms()) {
+      return plan.build();
+    }
+    source.describe(plan);
+    SurvivorData own = new SurvivorData.Unread("the host is empty");
+    QuorumObservation seen = observation(source, CompletableFuture.completedFuture(own));
+    if (seen == null) {
+      return plan.build();
+    }
+    Optional<RestoreSettings> renamed = MemberAliases.resolved(settings, seen);
+    if (renamed.isPresent()) {
+      return new RestorePlanner(renamed.get(), holdPolicy, inRecovery, operation, run)
+          .beforeSetUp();
+    }
+    describe(seen, source.tellsVoters());
+    RestoreGate gate =
+        new RestoreGate(
+            new GateRules(seen, source.tellsVoters(), settings.witnessRequired()),
+            () -> seen,
+            observer::survivorStatus);
+    LossConfirmation.tell(
+        seen.members(), MemberFence.addAll(settings, seen, gate, run, plan), plan);
+    new RestoreRefusals(settings, MemberData.none(settings), run)
+        .onEmptyHost(seen, own, gate)
+        .forEach(plan::refuse);
+    SnapshotFit.tooOld(source.snapshot(), run.clock().now(), settings.acceptedAge())
+        .ifPresent(plan::refuse);
+    source
+        .serving(own)
+        .ifPresent(rules -> rules.alarms(settings.disarmingNoSpace()).forEach(plan::refuse));
+    return plan.build();
+  }
+
   /** Without them, the other looks at a host would give wrong reasons. */
   private boolean lacksPrograms() {
     List<RemoteHost> hosts =
@@ -131,7 +166,8 @@ public final class RestorePlanner {
           : new RestoreSource.Survivor();
     }
     try {
-      InspectedSnapshot inspected = SnapshotInspection.of(settings.snapshot().get(), hashed -> {});
+      InspectedSnapshot inspected =
+          SnapshotInspection.of(settings.snapshot().get().open(run, plan), hashed -> {});
       run.atEnd(inspected.snapshot()::release);
       return new RestoreSource.FromSnapshot(inspected);
     } catch (RefusedException e) {
@@ -331,6 +367,10 @@ public final class RestorePlanner {
   private void describe(QuorumObservation seen, boolean votersKnown) {
     plan.fact("members, as listed by " + seen.source(), String.join(", ", seen.names()));
     seen.members().forEach(m -> plan.fact("member", m.fact()));
+    if (settings.kind().emptyHost() && seen.status().isEmpty()) {
+      plan.warn(
+          "The SDK knows only the members in the snapshot. Make sure that masters that joined later are off too.");
+    }
     if (!settings.rewind()) {
       plan.fact("quorum", QuorumDecision.proof(seen.members(), votersKnown));
     }

@@ -43,12 +43,19 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
     if (source instanceof RestoreSource.FromSnapshot from) {
       refusals.addAll(
           RestoreRules.snapshotRefusals(
-              from.snapshot(), seen, settings.memberName(), settings.withoutChecksum()));
+              from.snapshot(),
+              seen,
+              settings.kind().emptyHost() ? Optional.empty() : Optional.of(settings.memberName()),
+              settings.withoutChecksum()));
     }
     if (restoration.inPlace()) {
       EndedRestore.of(RestoreRecord.readAll(settings.survivor()), run)
           .map(EndedRestore::refusal)
           .ifPresent(refusals::add);
+      return refusals;
+    }
+    if (settings.kind().emptyHost()) {
+      refusals.addAll(onEmptyHost(seen, own, gate));
       return refusals;
     }
     Optional<Refusal> first = outweighing(source, seen, own);
@@ -79,6 +86,19 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
     } else {
       refusals.addAll(RestoreRules.sourceRefusals(seen, settings.snapshotsMembers()));
     }
+    return refusals;
+  }
+
+  /** {@return what speaks against a restore on a host that is none of the old members} */
+  List<Refusal> onEmptyHost(QuorumObservation seen, SurvivorData own, PlannedGate gate) {
+    List<Refusal> refusals = new ArrayList<>();
+    if (seen.status().isPresent() || own instanceof SurvivorData.Read) {
+      refusals.add(RestoreRules.notEmpty(settings.survivor().name()));
+    }
+    refusals.addAll(RestoreRules.unknownNames(seen, settings.lost(), "lost(…)"));
+    refusals.addAll(
+        RestoreRules.unknownNames(seen, settings.memberHosts().keySet(), "memberHost(…)"));
+    refusals.addAll(gate.refusals());
     return refusals;
   }
 

@@ -58,6 +58,13 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
   public Prepared<RollbackResult> prepare(RunContext run) {
     RemoteHost host = settings.survivor();
     Plan.Builder plan = Plan.of(operation(), settings.memberName() + " on " + host.name());
+    if (settings.kind().emptyHost()) {
+      // Without its data, etcd would found an empty cluster, and kubelets would end all pods.
+      throw refused(
+          Code.NOTHING_TO_ROLL_BACK,
+          "%s was empty before the restore, so it has no earlier state.".formatted(host.name()),
+          "Resume the run. To begin again, install the host anew.");
+    }
     Optional<RestoreMarker> trace = trace();
     if (trace.isEmpty()) {
       plan.refuse(nothingThere());

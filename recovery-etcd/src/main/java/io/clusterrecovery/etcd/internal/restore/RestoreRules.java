@@ -9,8 +9,8 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
-import io.clusterrecovery.etcd.internal.snapshot.UnpackedSnapshots;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,26 +22,34 @@ import java.util.Set;
 final class RestoreRules {
   private RestoreRules() {}
 
+  /**
+   * {@return what speaks against a snapshot}
+   *
+   * @param memberName the member that the snapshot must have, if any
+   */
   static List<Refusal> snapshotRefusals(
-      Snapshot snapshot, QuorumObservation seen, String memberName, boolean withoutChecksum) {
+      Snapshot snapshot,
+      QuorumObservation seen,
+      Optional<String> memberName,
+      boolean withoutChecksum) {
     List<Refusal> refusals = new ArrayList<>();
     if (snapshot.checksum() == Snapshot.Checksum.ABSENT && !withoutChecksum) {
       refusals.add(
           new Refusal(
               Code.SNAPSHOT_WITHOUT_CHECKSUM,
               "The snapshot %s has no checksum, so the SDK cannot check whether it is damaged."
-                  .formatted(UnpackedSnapshots.name(snapshot.file())),
+                  .formatted(PrivateFolder.origin(snapshot.file())),
               "Use a snapshot taken with 'etcdctl snapshot save', or accept this one with"
                   + " acceptSnapshotWithoutChecksum()."));
     }
-    Optional<EtcdMember> survivor = seen.named(memberName).map(MemberEvidence::member);
+    Optional<EtcdMember> survivor = memberName.flatMap(seen::named).map(MemberEvidence::member);
     if (survivor.isPresent()
         && snapshot.members().stream().noneMatch(m -> isSame(m, survivor.get()))) {
       refusals.add(
           new Refusal(
               Code.SNAPSHOT_OF_OTHER_CLUSTER,
               "The snapshot has no member '%s'. Its members are %s."
-                  .formatted(memberName, MemberName.labels(snapshot.members())),
+                  .formatted(memberName.orElseThrow(), MemberName.labels(snapshot.members())),
               "Check the name given with member(…), and check that the snapshot is from this"
                   + " cluster."));
     }
@@ -150,6 +158,13 @@ final class RestoreRules {
             .formatted(host, EtcdEndpoints.of(etcd).first()),
         "Correct the endpoint given with etcd(…), or remove what blocks the connection, such as a"
             + " firewall.");
+  }
+
+  static Refusal notEmpty(String host) {
+    return new Refusal(
+        Code.MEMBER_ALREADY_THERE,
+        "%s is not empty: it has an etcd with data.".formatted(host),
+        "Check that this is the right host. If it is a master of this cluster, restore on it as the survivor.");
   }
 
   static Refusal otherDirectory(String host, String configured) {

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.SnapshotSource;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.members.LostHost;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * What a restore was told.
  *
- * @param snapshot the file; empty if the survivor's own data is kept
+ * @param snapshot where it comes from; empty if the survivor's own data is kept
  * @param newPeerUrl whether the survivor may get a peer URL that the cluster does not know
  * @param lost the members that the caller vouches are off
  * @param memberHosts the hosts of other members, by the members' names
@@ -46,7 +47,7 @@ import java.util.stream.Stream;
 public record RestoreSettings(
     RemoteHost survivor,
     EtcdCluster etcd,
-    Optional<Path> snapshot,
+    Optional<SnapshotSource> snapshot,
     String memberName,
     URI peerUrl,
     boolean newPeerUrl,
@@ -74,7 +75,7 @@ public record RestoreSettings(
     lost = Collections.unmodifiableSet(new LinkedHashSet<>(lost));
     memberHosts = Collections.unmodifiableMap(new LinkedHashMap<>(memberHosts));
     lostHosts = Collections.unmodifiableMap(new LinkedHashMap<>(lostHosts));
-    if (lost.contains(memberName)) {
+    if (lost.contains(memberName) && !kind.emptyHost()) {
       throw new IllegalArgumentException(
           "'%s' is the survivor, so it cannot be lost: lost(…) is for the other members"
               .formatted(memberName));
@@ -97,7 +98,8 @@ public record RestoreSettings(
         memberHosts,
         lostHosts,
         witnesses,
-        method);
+        method,
+        kind.emptyHost());
   }
 
   /** {@return the hosts of all other members, lost or not, by the members' names} */

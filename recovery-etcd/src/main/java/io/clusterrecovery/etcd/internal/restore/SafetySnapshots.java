@@ -32,6 +32,7 @@ final class SafetySnapshots {
   private static final Wait SAVED = Wait.named("a snapshot from etcd", Duration.ofMinutes(15));
 
   private static final String SWITCHED_OFF = "switched off by withoutSafetySnapshots()";
+  private static final String PROTECTED = "protected-";
   private static final String MOVED = "the old data is kept as the safety copy";
 
   /** Causes that are on this machine, and are mended here before anything is changed. */
@@ -97,7 +98,7 @@ final class SafetySnapshots {
       return none("etcd did not answer; " + MOVED);
     }
     try {
-      return taken(saved("before", run), "the survivor before the restore");
+      return taken("before", run, "the survivor before the restore");
     } catch (RefusedException e) {
       if (OURS.contains(e.code())) {
         throw e;
@@ -109,9 +110,11 @@ final class SafetySnapshots {
 
   /** A rewind gives up what a living cluster has, so it does not go on without the snapshot. */
   SafetySnapshot required(RunContext run) {
-    boolean kept = Files.exists(settings.safetyFolder().resolve(run.runId() + "-before.db"));
+    boolean kept =
+        Files.exists(settings.safetyFolder().resolve(run.runId() + "-before.db"))
+            || run.remembered(PROTECTED + "before").isPresent();
     return (answers || kept) && !settings.withoutSafetySnapshots()
-        ? taken(saved("before", run), "the cluster before the rewind")
+        ? taken("before", run, "the cluster before the rewind")
         : before(run);
   }
 
@@ -121,7 +124,7 @@ final class SafetySnapshots {
       return none(SWITCHED_OFF);
     }
     try {
-      return taken(saved("after", run), "the restored etcd");
+      return taken("after", run, "the restored etcd");
     } catch (RecoveryException e) {
       run.line("No snapshot of the restored etcd, take one by hand: " + e.found());
       return none(e.found());
@@ -132,8 +135,21 @@ final class SafetySnapshots {
     return new SafetySnapshot(Optional.empty(), 0, why);
   }
 
-  private static SafetySnapshot taken(Snapshot saved, String words) {
-    return new SafetySnapshot(Optional.of(saved.file()), saved.contents().revision(), words);
+  /** A protected file cannot be inspected, so the run remembers its revision and its name. */
+  private SafetySnapshot taken(String when, RunContext run, String words) {
+    Optional<String[]> earlier = run.remembered(PROTECTED + when).map(text -> text.split(" ", 2));
+    if (earlier.isPresent()) {
+      return new SafetySnapshot(
+          Optional.of(Path.of(earlier.get()[1])), Long.parseLong(earlier.get()[0]), words);
+    }
+    Snapshot saved = saved(when, run);
+    long revision = saved.contents().revision();
+    Path kept =
+        settings.snapshot().map(source -> source.protect(saved.file())).orElse(saved.file());
+    if (!kept.equals(saved.file())) {
+      run.once(PROTECTED + when, () -> revision + " " + kept);
+    }
+    return new SafetySnapshot(Optional.of(kept), revision, words);
   }
 
   /** A run that was taken up again may have taken it already. */

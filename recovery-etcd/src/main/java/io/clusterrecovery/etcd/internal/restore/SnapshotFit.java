@@ -6,8 +6,8 @@ import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
-import io.clusterrecovery.etcd.internal.snapshot.UnpackedSnapshots;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ final class SnapshotFit {
         new Refusal(
             Code.SNAPSHOT_OF_OTHER_CLUSTER,
             "The snapshot %s %s. In the survivor's own data, that namespace has the uid %s."
-                .formatted(UnpackedSnapshots.name(snapshot.snapshot().file()), what, wanted.get()),
+                .formatted(PrivateFolder.origin(snapshot.snapshot().file()), what, wanted.get()),
             "Use a snapshot of this cluster."));
   }
 
@@ -101,7 +101,7 @@ final class SnapshotFit {
   private static Refusal refusal(Snapshot snapshot, String found) {
     return new Refusal(
         Code.SNAPSHOT_TOO_OLD,
-        "The snapshot %s %s.".formatted(UnpackedSnapshots.name(snapshot.file()), found),
+        "The snapshot %s %s.".formatted(PrivateFolder.origin(snapshot.file()), found),
         "Use a newer snapshot, because a restore loses all changes made after the snapshot. If there is no newer one, accept this one with acceptSnapshotAge(…).");
   }
 }

@@ -46,6 +46,13 @@ public final class KubernetesTally {
     }
   }
 
+  /** {@return the cluster whose namespace kube-system is this value, if the value can be read} */
+  public static Optional<ClusterIdentity> identity(String prefix, byte[] value) {
+    return Optional.of(KubernetesObject.read(ByteBuffer.wrap(value), 0, value.length))
+        .filter(object -> object.kind().equals(NAMESPACE))
+        .map(object -> new ClusterIdentity(prefix, object.uid()));
+  }
+
   /** The shortest prefix counts, should there be another's namespaces below it. */
   public Optional<ClusterIdentity> identity() {
     return clusters.values().stream().min(Comparator.comparingInt(c -> c.prefix().length()));

@@ -80,6 +80,10 @@ enum PackedFile {
   }
 
   String next() {
-    return reader + " it first, then give the snapshot that was in it.";
+    return reader
+        + " it first, then give the snapshot that was in it."
+        + (this == AGE
+            ? " For a backup of this SDK, use 'recover backup verify', or give it to a restore with its site file."
+            : "");
   }
 }

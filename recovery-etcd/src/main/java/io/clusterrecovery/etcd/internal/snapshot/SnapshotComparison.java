@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.ObjectChange.What;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotDiff;
 import io.clusterrecovery.etcd.internal.storage.BoltFormatException;
+import io.clusterrecovery.internal.shared.PrivateFolder;
 import io.clusterrecovery.internal.shared.Refusals;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -139,8 +140,7 @@ public final class SnapshotComparison {
     return Refusals.refused(
         code,
         "The snapshots %s and %s cannot be compared: %s."
-            .formatted(
-                UnpackedSnapshots.name(from.file()), UnpackedSnapshots.name(to.file()), found),
+            .formatted(PrivateFolder.origin(from.file()), PrivateFolder.origin(to.file()), found),
         "Inspect both snapshots again: one of the files has changed.",
         cause);
   }

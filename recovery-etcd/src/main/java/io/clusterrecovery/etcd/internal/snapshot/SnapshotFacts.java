@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotContents;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -18,7 +19,7 @@ public final class SnapshotFacts {
   public static String phrase(Snapshot snapshot) {
     return "snapshot %s, %s bytes, checksum %s, revision %s, %s keys, members %s"
         .formatted(
-            UnpackedSnapshots.name(snapshot.file()),
+            PrivateFolder.origin(snapshot.file()),
             snapshot.size(),
             snapshot.checksum(),
             snapshot.contents().revision(),

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.internal.storage.BoltMeta;
 import io.clusterrecovery.etcd.internal.storage.BoltSource;
 import io.clusterrecovery.etcd.internal.storage.LocalBytes;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -39,7 +40,7 @@ public final class SnapshotInspection {
 
   private SnapshotInspection(Path file, LongConsumer hashed) {
     this.file = file;
-    this.name = UnpackedSnapshots.name(file);
+    this.name = PrivateFolder.origin(file);
     this.hashed = hashed;
   }
 

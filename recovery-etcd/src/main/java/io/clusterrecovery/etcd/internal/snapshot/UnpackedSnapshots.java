@@ -7,7 +7,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.etcd.internal.PrivateFolder;
+import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,11 +16,8 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,9 +38,6 @@ public final class UnpackedSnapshots {
 
   /** Guards the copies' counts too. */
   private static final List<Copy> COPIES = new ArrayList<>();
-
-  /** A name lasts as long as a snapshot has the path, also after its release. */
-  private static final Map<Path, String> NAMES = Collections.synchronizedMap(new WeakHashMap<>());
 
   /** A file as it was when it was unpacked. */
   private record Packed(Path file, FileState state) {}
@@ -73,11 +67,6 @@ public final class UnpackedSnapshots {
   }
 
   private UnpackedSnapshots() {}
-
-  /** {@return how messages and plans call a snapshot: an unpacked one by the file it came from} */
-  public static String name(Path snapshot) {
-    return NAMES.getOrDefault(snapshot, snapshot.toString());
-  }
 
   /**
    * Inspects the snapshot in a packed file, or the file itself if it is not packed.
@@ -158,7 +147,7 @@ public final class UnpackedSnapshots {
   private static Copy unpacked(Path file, Copy copy) throws IOException {
     boolean whole = false;
     try {
-      NAMES.put(copy.file, unpack(file, copy.file));
+      PrivateFolder.setOrigin(copy.file, unpack(file, copy.file));
       whole = true;
     } finally {
       if (!whole) {

@@ -10,7 +10,7 @@ import io.clusterrecovery.etcd.SurvivorState;
 import io.clusterrecovery.etcd.SurvivorState.Known;
 import io.clusterrecovery.etcd.SurvivorState.Source;
 import io.clusterrecovery.etcd.SurvivorState.Unknown;
-import io.clusterrecovery.etcd.internal.snapshot.UnpackedSnapshots;
+import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,7 +133,7 @@ public final class SurvivorRules {
             s -> {
               SnapshotContents c = s.contents();
               Optional<Instant> newest = c.kubernetes().newest();
-              String file = UnpackedSnapshots.name(s.file());
+              String file = PrivateFolder.origin(s.file());
               return option("snapshot", file, c.consistentIndex(), c.revision(), newest);
             })
         .ifPresent(options::add);

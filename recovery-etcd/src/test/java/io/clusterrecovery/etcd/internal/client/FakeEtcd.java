@@ -8,9 +8,7 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.members.Quorum;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
+import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -187,13 +185,9 @@ public final class FakeEtcd {
     }
 
     @Override
-    public void saveSnapshot(OutputStream to, Duration stalled) {
+    public SentSnapshot snapshot(Duration stalled) {
       answer("snapshot");
-      try {
-        to.write(snapshot);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      return new SentSnapshot(new ByteArrayInputStream(snapshot), snapshot.length);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.protobuf.ByteString;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Clusters;
@@ -11,15 +13,13 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
 import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
-import java.io.OutputStream;
+import io.etcd.jetcd.maintenance.SnapshotResponse;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,39 +92,34 @@ class SnapshotSavingTest {
   }
 
   @Test
-  void await_bytesThatKeepComing_goesOn() throws Exception {
-    WatchedOutput out = new WatchedOutput(OutputStream.nullOutputStream());
-    CompletableFuture<Long> end = new CompletableFuture<>();
-    Thread writer =
-        new Thread(
-            () -> {
-              for (int i = 0; i < 20; i++) {
-                try {
-                  out.write(new byte[100]);
-                } catch (java.io.IOException e) {
-                  end.completeExceptionally(e);
-                }
-                Thread.onSpinWait();
-              }
-              end.complete(2000L);
-            });
-    writer.start();
+  void download_messagesOfEtcd_givesTheLengthFirstAndThenAllBytes() throws Exception {
+    SnapshotDownload download =
+        new SnapshotDownload(URI.create("http://m0:2379"), Duration.ofSeconds(20));
+    download.onNext(message("abc", 2));
+    download.onNext(message("de", 0));
+    download.onNext(message("s".repeat(32), 0));
+    download.onCompleted();
 
-    out.await(end, Duration.ofSeconds(20));
-
-    assertThat(out.bytes()).isEqualTo(2000);
-    writer.join();
+    assertThat(download.begun().length()).isEqualTo(37);
+    assertThat(download).hasContent("abcde" + "s".repeat(32));
   }
 
   @Test
-  void await_noByteForTheLimit_isGivenUp() {
-    WatchedOutput out = new WatchedOutput(OutputStream.nullOutputStream());
+  void download_noByteForTheLimit_isGivenUp() {
+    SnapshotDownload download =
+        new SnapshotDownload(URI.create("http://m0:2379"), Duration.ofMillis(20));
+    download.onNext(message("abc", 2));
 
-    assertThat(
-            catchThrowableOfType(
-                TimeoutException.class,
-                () -> out.await(new CompletableFuture<>(), Duration.ofMillis(20))))
-        .isNotNull();
+    assertThatThrownBy(download::readAllBytes)
+        .hasMessageContaining("no data came for 20 ms, after 3 bytes");
+  }
+
+  private static SnapshotResponse message(String bytes, long remaining) {
+    return new SnapshotResponse(
+        io.etcd.jetcd.api.SnapshotResponse.newBuilder()
+            .setBlob(ByteString.copyFromUtf8(bytes))
+            .setRemainingBytes(remaining)
+            .build());
   }
 
   private void assertRefused(Code code) {

@@ -89,7 +89,8 @@ class RestoreRulesTest {
   @Test
   void snapshotRefusals_snapshotWithoutTheSurvivor_isOfAnotherCluster() {
     assertThat(
-            RestoreRules.snapshotRefusals(snapshot("x", "y"), seen("id-a", "a", "b"), "a", false))
+            RestoreRules.snapshotRefusals(
+                snapshot("x", "y"), seen("id-a", "a", "b"), Optional.of("a"), false))
         .singleElement()
         .satisfies(r -> assertThat(r.code()).isEqualTo(Code.SNAPSHOT_OF_OTHER_CLUSTER))
         .satisfies(r -> assertThat(r.found()).contains("x, y"));
@@ -105,12 +106,15 @@ class RestoreRulesTest {
             RestoreRules.snapshotRefusals(
                 SnapshotFixture.whole("00", unnamed, member("b")),
                 seen("id-a", "a", "b"),
-                "a",
+                Optional.of("a"),
                 false))
         .isEmpty();
     assertThat(
             RestoreRules.snapshotRefusals(
-                SnapshotFixture.whole("00", other), seen("id-a", "a", "b"), "a", false))
+                SnapshotFixture.whole("00", other),
+                seen("id-a", "a", "b"),
+                Optional.of("a"),
+                false))
         .extracting(Refusal::code)
         .containsExactly(Code.SNAPSHOT_OF_OTHER_CLUSTER);
   }
@@ -137,7 +141,8 @@ class RestoreRulesTest {
   @Test
   void snapshotRefusals_nameThatNobodyKnows_isLeftToTheMemberRules() {
     assertThat(
-            RestoreRules.snapshotRefusals(snapshot("a", "b"), seen("id-a", "a", "b"), "x", false))
+            RestoreRules.snapshotRefusals(
+                snapshot("a", "b"), seen("id-a", "a", "b"), Optional.of("x"), false))
         .isEmpty();
   }
 
@@ -145,10 +150,11 @@ class RestoreRulesTest {
   void snapshotRefusals_withoutChecksum_refusesUntilForced() {
     Snapshot bare = SnapshotFixture.withoutChecksum(member("a"));
 
-    assertThat(RestoreRules.snapshotRefusals(bare, seen("id-a", "a"), "a", false))
+    assertThat(RestoreRules.snapshotRefusals(bare, seen("id-a", "a"), Optional.of("a"), false))
         .extracting(Refusal::code)
         .containsExactly(Code.SNAPSHOT_WITHOUT_CHECKSUM);
-    assertThat(RestoreRules.snapshotRefusals(bare, seen("id-a", "a"), "a", true)).isEmpty();
+    assertThat(RestoreRules.snapshotRefusals(bare, seen("id-a", "a"), Optional.of("a"), true))
+        .isEmpty();
   }
 
   private static Snapshot snapshot(String... names) {

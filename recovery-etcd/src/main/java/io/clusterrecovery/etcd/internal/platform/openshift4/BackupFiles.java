@@ -7,7 +7,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.snapshot.ArchiveEntries;
-import io.clusterrecovery.etcd.internal.snapshot.UnpackedSnapshots;
+import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,7 +64,8 @@ record BackupFiles(Path file, Map<String, OpenShift4Pod> pods, Map<String, byte[
   static BackupFiles of(Snapshot snapshot, Optional<Path> given) {
     Path file =
         given
-            .or(() -> beside(Path.of(UnpackedSnapshots.name(snapshot.file()))))
+            .or(() -> beside(snapshot.file()))
+            .or(() -> beside(Path.of(PrivateFolder.origin(snapshot.file()))))
             .orElseThrow(() -> missing(snapshot));
     try {
       return read(file);
@@ -91,7 +92,7 @@ record BackupFiles(Path file, Map<String, OpenShift4Pod> pods, Map<String, byte[
     return refused(
         Code.FILE_UNREADABLE,
         "There is no static_kuberesources_DATE.tar.gz with the same date beside %s."
-            .formatted(UnpackedSnapshots.name(snapshot.file())),
+            .formatted(PrivateFolder.origin(snapshot.file())),
         "cluster-backup.sh writes both files. Copy the second one there too, or give it with"
             + " staticResources(…).");
   }

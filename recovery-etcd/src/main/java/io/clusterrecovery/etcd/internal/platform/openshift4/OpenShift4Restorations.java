@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Order.Backup;
 import io.clusterrecovery.etcd.internal.restore.EncryptionFit;
+import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -72,7 +73,7 @@ public final class OpenShift4Restorations {
                 .ofBackup()
                 .filter(revision -> apiServer.replacesManifest())
                 .map(ApiServerRevision::folder));
-    plan.fact("manifests of the backup", files.file().toString());
+    plan.fact("manifests of the backup", PrivateFolder.origin(files.file()));
     return Optional.of(
         OpenShift4Restore.prepare(
             new OpenShift4Order(

@@ -7,9 +7,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
+import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -105,13 +103,9 @@ final class ModelClient implements EtcdClient {
   }
 
   @Override
-  public void saveSnapshot(OutputStream to, Duration stalled) {
+  public SentSnapshot snapshot(Duration stalled) {
     byte[] bytes = call("snapshot", at -> SnapshotFile.of(at.data().agreed(), world));
-    try {
-      to.write(bytes);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new SentSnapshot(new ByteArrayInputStream(bytes), bytes.length);
   }
 
   @Override

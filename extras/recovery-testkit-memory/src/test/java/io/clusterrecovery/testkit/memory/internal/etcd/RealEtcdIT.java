@@ -143,7 +143,7 @@ class RealEtcdIT extends EtcdContract {
     public void save(String name) throws IOException {
       try (OutputStream to = Files.newOutputStream(snapshot(name));
           EtcdClient client = client(name)) {
-        client.saveSnapshot(to, Duration.ofSeconds(30));
+        client.snapshot(Duration.ofSeconds(30)).content().transferTo(to);
       }
     }
 

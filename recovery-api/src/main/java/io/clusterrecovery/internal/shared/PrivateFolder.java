@@ -1,4 +1,4 @@
-package io.clusterrecovery.etcd.internal;
+package io.clusterrecovery.internal.shared;
 
 import io.clusterrecovery.Printable;
 import java.io.IOException;
@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -39,6 +42,9 @@ public final class PrivateFolder implements AutoCloseable {
   private static final Set<PrivateFolder> OPEN = ConcurrentHashMap.newKeySet();
 
   private static final AtomicBoolean SWEPT = new AtomicBoolean();
+
+  /** An origin lasts as long as somebody has the path, also after its folder was closed. */
+  private static final Map<Path, String> ORIGINS = Collections.synchronizedMap(new WeakHashMap<>());
 
   private final Path folder;
   private final RandomAccessFile lock;
@@ -83,6 +89,16 @@ public final class PrivateFolder implements AutoCloseable {
     // Java deletes in reverse order: the files first, then the folder.
     file.toFile().deleteOnExit();
     return file;
+  }
+
+  /** Says what a file in such a folder was taken from, for {@link #origin}. */
+  public static void setOrigin(Path file, String origin) {
+    ORIGINS.put(file, origin);
+  }
+
+  /** {@return how messages and plans call a file: a private copy by what it was taken from} */
+  public static String origin(Path file) {
+    return ORIGINS.getOrDefault(file, file.toString());
   }
 
   /** Deletes the folder with its files. */

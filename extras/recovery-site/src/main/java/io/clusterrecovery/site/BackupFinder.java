@@ -1,0 +1,28 @@
+package io.clusterrecovery.site;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Finds the newest backup of a cluster for its diagnosis. {@code recovery-backup} names its own in
+ * {@code META-INF/services}.
+ */
+@FunctionalInterface
+public interface BackupFinder {
+  /**
+   * A backup in the site's store.
+   *
+   * @param name what {@code recover} takes for it
+   * @param time when it was taken
+   * @param words a sentence that names it, its store and its state
+   * @param onEmptyHosts whether it can be restored on empty hosts
+   */
+  record Found(String name, Instant time, String words, boolean onEmptyHosts) {}
+
+  /**
+   * {@return the newest backup; empty if the site has no store} Decrypts nothing.
+   *
+   * @throws RecoveryException if the store cannot be read, or has no backup
+   */
+  Optional<Found> newest(ClusterDescription cluster);
+}

@@ -1,0 +1,74 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Master;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Puts the site of a recovery together in which no old master is left: the first new master becomes
+ * the survivor.
+ *
+ * @param fresh the new masters, at least one
+ */
+record EmptyHostsSite(ClusterDescription cluster, List<ClusterHost> lost, List<Master> fresh) {
+  /** {@return the site, without its further new masters and the source of the restore} */
+  RecoverySiteBuilder builder(FirstMaster.Factory factory) {
+    ClusterConnections connections = cluster.connections();
+    Master master = fresh.get(0);
+    FirstMaster first = factory.of(fresh, connections::host);
+    connections.expect(master, first);
+    List<ClusterHost> places = places();
+    ClusterHost place = places.get(0);
+    ClusterHost survivor =
+        new ClusterHost(
+            master,
+            first.etcd().member().orElse(master.name()),
+            place.roles(),
+            connections.target(master),
+            Optional.of(connections.peerUrl(place, master)),
+            place.dns());
+    List<ClusterHost> inOrder = Stream.concat(places.stream(), lost.stream()).distinct().toList();
+    return new SiteAssembly(
+            cluster,
+            survivor,
+            inOrder,
+            List.of(),
+            List.of(),
+            List.of(),
+            fresh.subList(1, fresh.size()),
+            places.subList(1, places.size()))
+        .builder(first.platform(), Optional.of(first));
+  }
+
+  /**
+   * {@return the lost master whose place each new one takes: that of its address or name, else the
+   * next}
+   */
+  private List<ClusterHost> places() {
+    List<ClusterHost> free =
+        new ArrayList<>(lost.stream().filter(host -> host.runs(ClusterHost.Role.ETCD)).toList());
+    Map<Master, ClusterHost> own = new HashMap<>();
+    List<Master> placed = fresh.subList(0, Math.min(fresh.size(), free.size()));
+    for (Function<Master, String> key :
+        List.<Function<Master, String>>of(Master::address, Master::name, any -> "")) {
+      for (Master master : placed) {
+        free.stream()
+            .filter(
+                host ->
+                    !own.containsKey(master) && key.apply(host.master()).equals(key.apply(master)))
+            .findFirst()
+            .ifPresent(
+                host -> {
+                  own.put(master, host);
+                  free.remove(host);
+                });
+      }
+    }
+    return placed.stream().map(own::get).toList();
+  }
+}
