@@ -2,6 +2,7 @@ package io.clusterrecovery.cli;
 
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
@@ -55,6 +56,10 @@ final class DiagnoseCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Optional<Path> file = RemedyArguments.snapshot(snapshot);
+    if (file.filter(ClusterBackups::isBackup).isPresent()) {
+      throw new IllegalArgumentException(
+          "a diagnosis decrypts no backup. Leave out --snapshot: with a site file, it finds the newest backup in the store");
+    }
     try (ClusterDescription cluster = site.open(ssh.reader(), file)) {
       ClusterDiagnoser.Builder diagnoser =
           ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new));

@@ -48,6 +48,7 @@ import picocli.CommandLine.ScopeType;
       ReportCommand.class,
       InspectCommand.class,
       DiffCommand.class,
+      BackupCommand.class,
       SaveCommand.class,
       RehearseCommand.class,
       SurvivorsCommand.class,
@@ -57,9 +58,9 @@ import picocli.CommandLine.ScopeType;
     },
     footerHeading = "%nExit status:%n",
     footer = {
-      "  0 done, 1 diagnose has found something, 2 wrong usage or site file, 3 no",
-      "  suitable Java, 4 refused and nothing changed, 5 a step failed or timed out,",
-      "  6 the controllers wait, 130 interrupted"
+      "  0 done, 1 diagnose or verify has found something, 2 wrong usage or site file,",
+      "  3 no suitable Java, 4 refused and nothing changed, 5 a step failed or timed",
+      "  out, 6 the controllers wait, 130 interrupted"
     })
 public final class Recover {
   private static final int WIDTH = 80;

@@ -28,6 +28,7 @@ final class RecoveryOptions {
       paramLabel = "NAME=ADDRESS",
       description =
           "A new master that takes part. It takes the DNS record of a lost one, in the same order."
+              + " If all masters are lost, a backup is restored on the first."
               + " Add further addresses and names of its certificate with '+'.")
   List<String> fresh = List.of();
 
@@ -47,7 +48,8 @@ final class RecoveryOptions {
     @Option(
         names = "--snapshot",
         paramLabel = "FILE",
-        description = "Restore this snapshot. It can be packed.")
+        description =
+            "Restore this snapshot, which can be packed; or this backup, by its path or its name in the store.")
     @Nullable Path snapshot;
 
     @Option(names = "--own-data", description = "Restore the survivor's own data.")
@@ -116,12 +118,12 @@ final class RecoveryOptions {
     }
     RestoreOptions.when(replaceMachines, restoring::replacingMachines);
     RestoreOptions.when(requireWitness, restoring::requireWitness);
-    Optional<Path> snapshot = snapshot();
-    return restoring
+    return restore
+        .backup
+        .from(snapshot(), restoring, cluster)
         .restoring(restore::apply)
         .restoring(
             restorer -> {
-              snapshot.ifPresent(restorer::fromSnapshot);
               RestoreOptions.when(source.ownData, restorer::fromOwnData);
               RestoreOptions.when(source.databaseCopy, restorer::fromDatabaseCopy);
               RestoreOptions.when(newPeerUrl, restorer::acceptNewPeerUrl);

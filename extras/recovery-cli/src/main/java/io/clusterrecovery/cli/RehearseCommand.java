@@ -6,12 +6,9 @@ import io.clusterrecovery.etcd.RehearsalResult;
 import io.clusterrecovery.etcd.SnapshotRehearsal;
 import io.clusterrecovery.ssh.SshHost;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -28,22 +25,7 @@ final class RehearseCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "The file. It can be packed.")
   Path file = Path.of("");
 
-  @Option(
-      names = "--etcdutl",
-      paramLabel = "FILE",
-      description = "Upload this etcdutl, for a host that has none.")
-  @Nullable Path tools;
-
-  @Option(
-      names = "--etcd",
-      paramLabel = "FILE",
-      description = "Upload this etcd, for a host that has none.")
-  @Nullable Path server;
-
-  @Option(
-      names = "--disarm-no-space-alarm",
-      description = "Disarm the alarm NOSPACE in the scratch etcd.")
-  boolean disarm;
+  @Mixin RehearsalOptions options = new RehearsalOptions();
 
   @Mixin SshOptions ssh = new SshOptions();
   @Mixin Output output = new Output();
@@ -53,9 +35,7 @@ final class RehearseCommand implements Callable<Integer> {
     try (SshHost host = ssh.host(target)) {
       SnapshotRehearsal.Builder rehearsal =
           SnapshotRehearsal.on(host).fromSnapshot(RemedyArguments.snapshot(file).orElseThrow());
-      Optional.ofNullable(tools).ifPresent(rehearsal::tools);
-      Optional.ofNullable(server).ifPresent(rehearsal::server);
-      RestoreOptions.when(disarm, rehearsal::disarmNoSpaceAlarm);
+      options.apply(rehearsal);
       RehearsalResult result =
           RunContext.builder().listener(output.progress()).build().carryOut(rehearsal.build());
       output.print(

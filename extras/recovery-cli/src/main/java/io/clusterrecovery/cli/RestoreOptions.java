@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of a restore that a rewind has too. */
@@ -14,6 +15,8 @@ final class RestoreOptions {
       paramLabel = "MASTER",
       description = "The master to restore on, if several are left.")
   @Nullable String survivor;
+
+  @Mixin BackupOptions backup = new BackupOptions();
 
   @Option(
       names = "--former",

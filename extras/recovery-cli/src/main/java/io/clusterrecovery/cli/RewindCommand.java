@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.ClusterRestore;
@@ -24,7 +25,7 @@ final class RewindCommand extends RemedyCommand {
       names = "--snapshot",
       required = true,
       paramLabel = "FILE",
-      description = "The snapshot to go back to. It can be packed.")
+      description = "The snapshot or the backup to go back to.")
   Path file = Path.of("");
 
   @Mixin RestoreOptions options = new RestoreOptions();
@@ -38,11 +39,12 @@ final class RewindCommand extends RemedyCommand {
             .findFirst()
             .orElseThrow()
             .name();
-    Path snapshot = snapshot().orElseThrow();
-    return ClusterRestore.of(cluster)
+    return options
+        .backup
+        .from(snapshot(), ClusterRestore.of(cluster), cluster)
         .survivor(Objects.requireNonNullElse(options.survivor, first))
         .restoring(options::apply)
-        .restoring(restorer -> restorer.fromSnapshot(snapshot).rewind())
+        .restoring(QuorumRestorerBuilder::rewind)
         .build();
   }
 

@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.cli.platform.CliPlatforms;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
@@ -36,7 +37,7 @@ public record SiteArgument(String typed, Path path) {
    * @param snapshot names the members if the host cannot
    */
   ClusterDescription open(ClusterReader reader, Optional<Path> snapshot) {
-    snapshot.ifPresent(reader::snapshot);
+    snapshot.filter(file -> !ClusterBackups.isBackup(file)).ifPresent(reader::snapshot);
     return isFile() ? reader.read(path) : reader.discover(typed);
   }
 }

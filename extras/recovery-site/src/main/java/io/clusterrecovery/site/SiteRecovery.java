@@ -45,6 +45,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   LostMastersRecoveryBuilder<RestoreResult> builder() {
     LostMastersRecoveryBuilder<RestoreResult> recovery =
         etcdParts(LostMastersRecovery.restoring(restorer()));
+    layout().first().ifPresent(first -> addSetUp(recovery, first));
     if (layout().hasKubernetes()) {
       recovery
           .beforeRelease(ReleaseCheck.on(settings.kubernetes(), lostNames().toArray(String[]::new)))
@@ -69,7 +70,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
               .formatted(names(settings.lost()));
       recovery.check(new PlanCheck("look for new masters", "", plan -> plan.remains(task)));
     }
-    layout().first().ifPresent(first -> addSetUp(recovery, first));
+
     return withNewMasters(recovery, true);
   }
 
@@ -415,7 +416,15 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   private ClusterCleaner.Builder leftovers(Instant restoredAt) {
     ClusterCleaner.Builder cleaner =
         ClusterCleaner.on(settings.kubernetes()).restoredAt(restoredAt);
-    site.lostNodes().forEach(master -> cleaner.lost(master.name(), master.address()));
+    // An empty host that became the survivor may have a lost master's address.
+    site.lostNodes()
+        .forEach(
+            master ->
+                cleaner.lost(
+                    master.name(),
+                    Stream.of(master.address())
+                        .filter(address -> !address.equals(settings.survivor().address()))
+                        .toArray(String[]::new)));
     return cleaner;
   }
 

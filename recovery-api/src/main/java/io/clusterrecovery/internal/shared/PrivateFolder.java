@@ -13,10 +13,12 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,9 @@ public final class PrivateFolder implements AutoCloseable {
 
   private final Path folder;
   private final RandomAccessFile lock;
+
+  /** Keeps the origins of its files. */
+  private final List<Path> files = new CopyOnWriteArrayList<>();
 
   private PrivateFolder(Path folder, RandomAccessFile lock) {
     this.folder = folder;
@@ -88,6 +93,7 @@ public final class PrivateFolder implements AutoCloseable {
     Path file = folder.resolve(name);
     // Java deletes in reverse order: the files first, then the folder.
     file.toFile().deleteOnExit();
+    files.add(file);
     return file;
   }
 
@@ -164,8 +170,8 @@ public final class PrivateFolder implements AutoCloseable {
     if (Files.notExists(folder)) {
       return;
     }
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, f -> !f.endsWith(LOCK))) {
-      for (Path file : files) {
+    try (DirectoryStream<Path> content = Files.newDirectoryStream(folder, f -> !f.endsWith(LOCK))) {
+      for (Path file : content) {
         Files.deleteIfExists(file);
       }
     }

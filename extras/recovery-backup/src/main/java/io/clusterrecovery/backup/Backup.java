@@ -1,0 +1,43 @@
+package io.clusterrecovery.backup;
+
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.Refusal;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A backup in a store, as its name and its signature file describe it. Its content was not read.
+ *
+ * @param time when it was taken
+ * @param revision its snapshot has at least this revision
+ * @param length its bytes in the store
+ * @param stale whether it comes from a member that could not prove that its data was current
+ * @param problem why it is not known to be a backup of this cluster; empty if a pinned signer has
+ *     signed it, and it has the signed length
+ */
+public record Backup(
+    String name,
+    Instant time,
+    long revision,
+    long length,
+    boolean stale,
+    Optional<Refusal> problem) {
+  /** {@return its state in a word or two, such as "signed" or "other cluster"} */
+  public String state() {
+    return problem
+        .map(
+            why ->
+                switch (why.code()) {
+                  case BACKUP_UNSIGNED -> "unsigned";
+                  case BACKUP_SIGNATURE_REJECTED -> "bad signature";
+                  case SNAPSHOT_OF_OTHER_CLUSTER -> "other cluster";
+                  default -> "damaged";
+                })
+        .orElse(stale ? "possibly stale" : "signed");
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line("%s (%s, %s)".formatted(name, Sizes.words(length), state()));
+  }
+}

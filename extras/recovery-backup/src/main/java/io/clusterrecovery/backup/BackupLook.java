@@ -1,0 +1,150 @@
+package io.clusterrecovery.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.backup.internal.archive.Contents;
+import io.clusterrecovery.backup.internal.archive.Manifest;
+import io.clusterrecovery.backup.internal.archive.MasterFile;
+import io.clusterrecovery.backup.internal.archive.Places;
+import io.clusterrecovery.backup.internal.collect.Gaps;
+import io.clusterrecovery.backup.internal.collect.KubeadmConfiguration;
+import io.clusterrecovery.backup.internal.collect.MasterFiles;
+import io.clusterrecovery.backup.internal.collect.StaticPod;
+import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.SnapshotSender;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterHost;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * What the masters offer to a backup. Changes nothing.
+ *
+ * @param senders the members that answer, by the names of their hosts
+ */
+record BackupLook(
+    ClusterDescription cluster,
+    SenderRules rules,
+    Map<String, SnapshotSender> senders,
+    List<MasterFiles> masters,
+    List<String> silent) {
+  private static final String KUBEADM = "kubeadm";
+
+  /** Asks all members, and reads the files of all masters, at the same time. */
+  static BackupLook at(ClusterDescription cluster, BackupSettings settings) {
+    List<String> silent = new CopyOnWriteArrayList<>();
+    CompletableFuture<List<Optional<MasterFiles>>> files =
+        Concurrently.start(
+            () ->
+                Concurrently.map(
+                    isOpenShift(cluster) ? List.<ClusterHost>of() : cluster.hosts(),
+                    host -> read(cluster, host, settings.places(), silent)));
+    Map<String, SnapshotSender> senders = new ConcurrentHashMap<>();
+    SenderRules rules =
+        new SenderRules(
+            Concurrently.map(
+                cluster.hosts().stream().filter(host -> host.runs(ClusterHost.Role.ETCD)).toList(),
+                host -> ask(cluster, host.name(), senders)),
+            settings.trust().clusterUid());
+    List<MasterFiles> masters =
+        Concurrently.join(files).stream()
+            .flatMap(Optional::stream)
+            .filter(one -> !rules.isForeign(one.host().name()))
+            .toList();
+    return new BackupLook(cluster, rules, senders, masters, silent.stream().sorted().toList());
+  }
+
+  /** OpenShift's own script saves the keys and manifests that its restore needs. */
+  static boolean isOpenShift(ClusterDescription cluster) {
+    return cluster.platform().name().startsWith("openshift4");
+  }
+
+  private static SenderRules.Answer ask(
+      ClusterDescription cluster, String host, Map<String, SnapshotSender> senders) {
+    try {
+      SnapshotSender sender = SnapshotSender.at(cluster.etcd(host));
+      senders.put(host, sender);
+      return new SenderRules.Answer(
+          host,
+          Optional.empty(),
+          sender.isCurrent(),
+          sender.revision(),
+          sender.identity().map(ClusterIdentity::uid));
+    } catch (RecoveryException e) {
+      return new SenderRules.Answer(
+          host,
+          Optional.of(new Refusal(e.code(), host + ": " + e.found(), e.next())),
+          false,
+          0,
+          Optional.empty());
+    }
+  }
+
+  private static Optional<MasterFiles> read(
+      ClusterDescription cluster, ClusterHost host, Places places, List<String> silent) {
+    try {
+      RestoreMethod method =
+          cluster.platform().method(cluster.settings().section(cluster.platform().name()));
+      return Optional.of(
+          MasterFiles.read(
+              host, cluster.connect(host.name()), method, places, cluster.hosts().size()));
+    } catch (RecoveryException e) {
+      silent.add("The backup lacks the files of %s. %s".formatted(host.name(), e.found()));
+      return Optional.empty();
+    }
+  }
+
+  /** {@return all of the backup but its large files} Call this only if the rules do not refuse. */
+  Contents contents(Instant now) {
+    SenderRules.Answer chosen = rules.chosen().orElseThrow();
+    SnapshotSender sender = sender();
+    String platform = cluster.platform().name();
+    List<MasterFile> files = masters.stream().flatMap(one -> one.files().stream()).toList();
+    List<String> gaps = new ArrayList<>(silent);
+    masters.forEach(one -> gaps.addAll(one.gaps()));
+    gaps.addAll(Gaps.of(files));
+    Optional<String> kubeadm = Optional.empty();
+    if (platform.equals(KUBEADM)) {
+      kubeadm = KubeadmConfiguration.read(sender, cluster.connect(chosen.host()));
+      gaps.addAll(Gaps.ofKubeadm(files, kubeadm));
+    } else if (platform.equals("openshift41")) {
+      gaps.add(
+          "On OpenShift 4.1 the backup holds only the snapshot. A restore needs a master that is left.");
+    }
+    Map<String, String> versions = new TreeMap<>(Map.of("etcd", sender.version()));
+    kubeadm
+        .flatMap(StaticPod::parse)
+        .ifPresent(tree -> versions.put("kubernetes", tree.path("kubernetesVersion").asText()));
+    return new Contents(
+        new Manifest(
+            Manifest.FORMAT,
+            rules.pinned().orElseThrow(),
+            now.truncatedTo(ChronoUnit.SECONDS).toString(),
+            chosen.revision(),
+            !chosen.current(),
+            platform,
+            chosen.host(),
+            versions,
+            gaps.stream().distinct().toList(),
+            masters.stream().map(MasterFiles::host).toList(),
+            List.of()),
+        files,
+        kubeadm);
+  }
+
+  SnapshotSender sender() {
+    return requireNonNull(senders.get(rules.chosen().orElseThrow().host()));
+  }
+}

@@ -1,0 +1,73 @@
+package io.clusterrecovery.backup;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.SetOnce;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Opens a backup for a restore. Each setting can be given once. Not thread-safe. */
+public final class BackupOpener {
+  private final ClusterBackups backups;
+  private final String backup;
+  private @Nullable AgeKey key;
+  private boolean unsigned;
+
+  BackupOpener(ClusterBackups backups, String backup) {
+    this.backups = backups;
+    this.backup = backup;
+  }
+
+  /** Sets the private key of one of the backup's recipients. Required. */
+  public BackupOpener key(AgeKey key) {
+    this.key = SetOnce.value("key", this.key, key);
+    return this;
+  }
+
+  /**
+   * Accepts a backup without a signature file, or a site that pins no signer. A restore installs
+   * keys and manifests as root, and anybody with the public key can make a backup. A wrong
+   * signature, and one by a stranger, are still refused. Shown in plan and report.
+   */
+  public BackupOpener acceptUnsignedBackup() {
+    this.unsigned = true;
+    return this;
+  }
+
+  /**
+   * Fetches the backup, checks its signature, and reads it to its end. Changes nothing.
+   *
+   * @throws RefusedException if the backup is missing, damaged, of another cluster or signer, or
+   *     made for another key
+   */
+  public OpenedBackup open() {
+    return open(RunContext.standalone());
+  }
+
+  /** Opens the backup as {@link #open()} does, and tells the run's listener of the progress. */
+  public OpenedBackup open(RunContext run) {
+    AgeKey given = SetOnce.required("key(…)", key);
+    StoredBackup stored = backups.find(backup);
+    Optional<Refusal> problem = stored.backup().problem();
+    if (problem.isPresent() && !(unsigned && problem.get().code() == Code.BACKUP_UNSIGNED)) {
+      throw new RefusedException(problem.get(), null);
+    }
+    FetchedBackup fetched =
+        backups.cluster().closeLater(FetchedBackup.of(stored, backups.settings(), given, run));
+    try {
+      return new OpenedBackup(backups, fetched, fetched.read(Map.of(), run));
+    } catch (RuntimeException e) {
+      fetched.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line("opener of " + backup);
+  }
+}

@@ -1,0 +1,86 @@
+package io.clusterrecovery.backup;
+
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.backup.internal.archive.Envelope;
+import io.clusterrecovery.backup.internal.archive.Places;
+import io.clusterrecovery.backup.internal.archive.SigningKey;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.SiteSection;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The section {@code backup} of a site file, checked.
+ *
+ * @param recipients the public keys that backups are encrypted to
+ */
+record BackupSettings(SiteSection section, List<String> recipients, Trust trust, Places places) {
+  static BackupSettings of(ClusterDescription cluster) {
+    SiteSection section = cluster.settings().section("backup");
+    SiteSection systemd = cluster.settings().section("systemd");
+    List<String> units =
+        Stream.concat(
+                Stream.of(systemd.optional("unit").orElse("etcd")),
+                systemd.texts("restarting").stream())
+            .toList();
+    return new BackupSettings(
+        section,
+        checked(section, "recipients", Envelope::recipient),
+        new Trust(
+            section.optional("clusterUid").map(uid -> uid(section, uid)),
+            checked(section, "signers", SigningKey::signer)),
+        Places.of(units, checked(section, "files", Places::checked)));
+  }
+
+  private static List<String> checked(
+      SiteSection section, String key, UnaryOperator<String> check) {
+    List<String> texts = section.texts(key);
+    try {
+      return texts.stream().map(check).distinct().toList();
+    } catch (IllegalArgumentException e) {
+      throw section.wrong(key, FailureText.of(e));
+    }
+  }
+
+  private static String uid(SiteSection section, String text) {
+    String uid = text.toLowerCase(Locale.ROOT);
+    if (!uid.matches("[a-z0-9][a-z0-9-]{0,63}")) {
+      throw section.wrong("clusterUid", "a cluster's UID has up to 64 letters, digits and hyphens");
+    }
+    return uid;
+  }
+
+  boolean hasStore() {
+    return section.optional("store").isPresent();
+  }
+
+  /** {@return the site's store} Connects to nothing. */
+  BackupStore openStore() {
+    String place =
+        section
+            .optional("store")
+            .orElseThrow(
+                () ->
+                    section.wrong(
+                        "store",
+                        "backups need a site file with a section 'backup', and there a 'store': a folder, or s3://BUCKET/PREFIX"));
+    if (!place.matches("(?i)[a-z][a-z0-9]+://.*")) {
+      return FolderStore.at(section.path("store").orElseThrow());
+    }
+    Optional<URI> endpoint = section.url("endpoint");
+    URI bucket = section.url("store").orElseThrow();
+    try {
+      S3Store.Builder s3 = S3Store.at(bucket);
+      endpoint.ifPresent(s3::endpoint);
+      section.optional("region").ifPresent(s3::region);
+      section.optional("profile").ifPresent(s3::profile);
+      return s3.build();
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      throw section.wrong("store", FailureText.of(e));
+    }
+  }
+}

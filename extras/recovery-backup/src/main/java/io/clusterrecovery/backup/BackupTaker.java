@@ -1,0 +1,244 @@
+package io.clusterrecovery.backup;
+
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.backup.internal.archive.ArchiveWriter;
+import io.clusterrecovery.backup.internal.archive.BackupName;
+import io.clusterrecovery.backup.internal.archive.Contents;
+import io.clusterrecovery.backup.internal.archive.Manifest;
+import io.clusterrecovery.backup.internal.archive.ScratchFile;
+import io.clusterrecovery.backup.internal.archive.SignatureFile;
+import io.clusterrecovery.backup.internal.archive.SigningKey;
+import io.clusterrecovery.backup.internal.collect.OpenShiftPair;
+import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.site.ClusterDescription;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.security.DigestOutputStream;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.commons.io.output.CountingOutputStream;
+
+/**
+ * Takes a backup: etcd's snapshot, and the masters' keys, manifests and units, in one encrypted and
+ * signed file.
+ *
+ * <ol>
+ *   <li>Asks all members. The snapshot comes from a voter that passes a linearizable read; without
+ *       one, from the member that is furthest, and the backup is marked as possibly stale.
+ *   <li>Reads the files of each master that answers. The plan warns of what the backup cannot hold.
+ *   <li>Streams the snapshot through tar, zstd and age into the store. Nothing unencrypted touches
+ *       a disk, except on OpenShift, whose own script writes two files.
+ *   <li>Publishes the signature file and then the backup, and finds both in the store.
+ * </ol>
+ *
+ * <p>Immutable and thread-safe. Each run takes a new backup.
+ */
+public final class BackupTaker implements RecoveryStep<TakenBackup> {
+  private final ClusterDescription cluster;
+  private final BackupSettings settings;
+  private final BackupStore store;
+
+  /** Adds the large files to a backup. */
+  private interface LargeFiles {
+    void addTo(ArchiveWriter archive) throws IOException;
+  }
+
+  BackupTaker(ClusterDescription cluster, BackupSettings settings, BackupStore store) {
+    this.cluster = cluster;
+    this.settings = settings;
+    this.store = store;
+  }
+
+  /**
+   * Takes a backup now.
+   *
+   * @throws RefusedException if the site lacks a key or a pin, or no member answers
+   * @throws StepFailedException if the backup was not published
+   */
+  public TakenBackup take() {
+    return RunContext.standalone().carryOut(this);
+  }
+
+  @Override
+  public String operation() {
+    return "take a backup";
+  }
+
+  @Override
+  public Prepared<TakenBackup> prepare(RunContext run) {
+    Optional<SigningKey> key = settings.section().path("signingKey").map(SigningKey::read);
+    BackupLook look = BackupLook.at(cluster, settings);
+    List<Refusal> refusals =
+        Stream.concat(refusals(key).stream(), look.rules().refusals().stream()).toList();
+    if (!refusals.isEmpty()) {
+      throw new RefusedException(refusals);
+    }
+    Contents contents = look.contents(run.clock().now());
+    Manifest manifest = contents.manifest();
+    Change change =
+        Change.of(
+            "backup/take", "write an encrypted backup", store.toString(), "not there", "signed");
+    Plan.Builder plan =
+        Plan.of(operation(), store.toString())
+            .fact("cluster", manifest.cluster())
+            .fact("snapshot from", manifest.member())
+            .fact("encrypted to", String.join(", ", settings.recipients()))
+            .note(
+                "%s files of the masters; etcd is at revision %s."
+                    .formatted(contents.files().size(), manifest.revision()))
+            .change(change);
+    if (look.rules().chosen().flatMap(SenderRules.Answer::uid).isEmpty()) {
+      plan.note(
+          "etcd has no readable namespace kube-system, so the site's clusterUid was not checked.");
+    }
+    Stream.concat(look.rules().warnings().stream(), manifest.gaps().stream()).forEach(plan::warn);
+    return new Prepared<>(
+        plan.build(),
+        acting -> {
+          List<String> gaps = new ArrayList<>(manifest.gaps());
+          acting.change(change, () -> write(look, contents, key.orElseThrow(), gaps, acting));
+          return new TakenBackup(
+              published(manifest, acting), manifest.member(), contents.files().size(), gaps);
+        });
+  }
+
+  private List<Refusal> refusals(Optional<SigningKey> key) {
+    List<Refusal> refusals = new ArrayList<>();
+    if (settings.recipients().isEmpty()) {
+      refusals.add(
+          new Refusal(
+              Code.BACKUP_KEY_WRONG,
+              "The site file names no key to encrypt to.",
+              "Make one with 'age-keygen -o key.txt', and add its public key to 'recipients' in the section 'backup'. Keep key.txt away from the cluster."));
+    }
+    if (key.isEmpty()) {
+      refusals.add(
+          new Refusal(
+              Code.BACKUP_UNSIGNED,
+              "The site file names no key to sign with.",
+              "Make one with 'openssl genpkey -algorithm ed25519 -out signing.pem', and add 'signingKey: signing.pem' to the section 'backup'."));
+    } else if (!settings.trust().signers().contains(key.get().signer())) {
+      refusals.add(
+          new Refusal(
+              Code.BACKUP_UNSIGNED,
+              "The site file does not pin the signing key, so no restore would accept the backup.",
+              "Add this to 'signers' in its section 'backup': " + key.get().signer()));
+    }
+    return refusals;
+  }
+
+  private void write(
+      BackupLook look, Contents contents, SigningKey key, List<String> gaps, RunContext run) {
+    if (!cluster.platform().name().equals("openshift4")) {
+      publish(
+          contents,
+          key,
+          archive ->
+              look.sender()
+                  .send((in, length) -> archive.addSnapshot(metered(in, length, run), length)),
+          run);
+      return;
+    }
+    PrivateFolder folder = ScratchFile.folder();
+    try {
+      OpenShiftPair pair =
+          OpenShiftPair.take(cluster.connect(contents.manifest().member()), folder, run);
+      pair.forced()
+          .ifPresent(
+              why ->
+                  gaps.add(
+                      "cluster-backup.sh ran only with --force, so its manifests may not fit the snapshot. It said: "
+                          + why));
+      publish(
+          contents.withGaps(gaps),
+          key,
+          archive -> {
+            try (InputStream snapshot = Files.newInputStream(pair.snapshot());
+                InputStream second = Files.newInputStream(pair.staticResources())) {
+              archive.addSnapshot(
+                  metered(snapshot, Files.size(pair.snapshot()), run), Files.size(pair.snapshot()));
+              archive.addStaticResources(second, Files.size(pair.staticResources()));
+            }
+          },
+          run);
+    } finally {
+      ScratchFile.remove(folder);
+    }
+  }
+
+  private InputStream metered(InputStream snapshot, long length, RunContext run) {
+    return new Meter(run, "the snapshot", store.toString(), length).reading(snapshot);
+  }
+
+  /** The signature file comes first, so that nobody ever finds the backup without it. */
+  private void publish(Contents contents, SigningKey key, LargeFiles large, RunContext run) {
+    String name = contents.manifest().name().toString();
+    try (BackupStore.Draft draft = store.create(name)) {
+      DigestOutputStream digesting = new DigestOutputStream(draft.stream(), Sha256.newDigest());
+      CountingOutputStream counting = new CountingOutputStream(digesting);
+      try (ArchiveWriter archive = new ArchiveWriter(counting, settings.recipients(), contents)) {
+        large.addTo(archive);
+        archive.finish();
+      }
+      String sha256 = HexFormat.of().formatHex(digesting.getMessageDigest().digest());
+      try (BackupStore.Draft signature = store.create(name + BackupName.SIGNATURE)) {
+        signature.stream()
+            .write(
+                SignatureFile.of(contents.manifest(), counting.getByteCount(), sha256, key)
+                    .text()
+                    .getBytes(UTF_8));
+        signature.publish();
+      }
+      draft.publish();
+    } catch (IOException e) {
+      run.stopIfInterrupted();
+      throw refused(
+          Code.FILE_UNWRITABLE,
+          "The backup was not written to %s: %s.".formatted(store, FailureText.of(e)),
+          "Check the store and its free space, then take the backup again.",
+          e);
+    }
+  }
+
+  private Backup published(Manifest manifest, RunContext run) {
+    Optional<Backup> found =
+        Catalog.of(store, settings.trust())
+            .named(manifest.name().toString())
+            .map(StoredBackup::backup);
+    return found
+        .filter(backup -> backup.problem().isEmpty())
+        .orElseThrow(
+            () ->
+                run.failure(
+                    Code.VERIFICATION_FAILED,
+                    found
+                        .flatMap(Backup::problem)
+                        .map(Refusal::found)
+                        .orElse(
+                            "%s does not list the new backup %s."
+                                .formatted(store, manifest.name())),
+                    "Check the store, then take the backup again.",
+                    null));
+  }
+
+  @Override
+  public String toString() {
+    return "BackupTaker[%s into %s]".formatted(cluster, store);
+  }
+}

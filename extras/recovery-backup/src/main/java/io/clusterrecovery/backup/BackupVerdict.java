@@ -1,0 +1,141 @@
+package io.clusterrecovery.backup;
+
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a check of a backup has proven.
+ *
+ * @param cluster the site's cluster UID
+ * @param at when the check began
+ * @param wanted the level that the check was asked for
+ * @param proven the highest level that holds, each lower one included
+ * @param backup the one that was checked; empty if none was found
+ * @param gaps what a recovery needs, and the backup does not hold; known from level {@code WHOLE}
+ *     on
+ * @param problem why the next level does not hold; empty if the wanted one does
+ */
+public record BackupVerdict(
+    String cluster,
+    Instant at,
+    Level wanted,
+    Level proven,
+    Optional<Backup> backup,
+    List<String> gaps,
+    Optional<Refusal> problem) {
+  private static final String METRIC = "cluster_recovery_backup_";
+
+  /** How far a backup is proven. */
+  public enum Level {
+    /** Nothing is proven. */
+    NONE("nothing is proven"),
+    /** Without a key: the backup is there, young, signed, and unchanged. */
+    STORED("it is there, young, signed and unchanged; it was not decrypted"),
+    /**
+     * With a key: each file matches its digest, and the snapshot is undamaged and of this cluster.
+     */
+    WHOLE("it decrypts, is whole and of this cluster; no etcd has served it"),
+    /** A scratch etcd has served the snapshot. */
+    SERVED("it is whole and of this cluster, and a scratch etcd has served it");
+
+    private final String words;
+
+    Level(String words) {
+      this.words = words;
+    }
+
+    /** {@return what this level says of a backup} */
+    public String phrase() {
+      return words;
+    }
+  }
+
+  /** Copies the list. */
+  public BackupVerdict {
+    gaps = List.copyOf(gaps);
+  }
+
+  /** {@return whether the wanted level holds} */
+  public boolean holds() {
+    return problem.isEmpty();
+  }
+
+  /**
+   * {@return this verdict}
+   *
+   * @throws RefusedException if the wanted level does not hold
+   */
+  public BackupVerdict orThrow() {
+    problem.ifPresent(
+        why -> {
+          throw new RefusedException(why, null);
+        });
+    return this;
+  }
+
+  /**
+   * {@return the verdict in Prometheus's text format} The figures of the backup are left out if its
+   * origin is not proven.
+   */
+  public String toMetrics() {
+    StringBuilder text = new StringBuilder();
+    gauge(text, "verified", "Whether the wanted level holds.", holds() ? 1 : 0);
+    gauge(
+        text,
+        "proven_level",
+        "0 none, 1 stored, 2 whole, 3 served.",
+        List.of(Level.values()).indexOf(proven));
+    gauge(text, "check_timestamp_seconds", "When the check began.", at.getEpochSecond());
+    backup
+        .filter(found -> found.problem().isEmpty())
+        .ifPresent(
+            found -> {
+              gauge(
+                  text,
+                  "taken_timestamp_seconds",
+                  "When the backup was taken.",
+                  found.time().getEpochSecond());
+              gauge(text, "size_bytes", "The length of the encrypted backup.", found.length());
+              gauge(text, "revision", "The revision of etcd in the backup.", found.revision());
+            });
+    if (proven.compareTo(Level.WHOLE) >= 0) {
+      gauge(
+          text,
+          "gaps",
+          "How many things a recovery needs that the backup does not hold.",
+          gaps.size());
+    }
+    return text.toString();
+  }
+
+  /** The level is a label, so that checks with and without a key can export side by side. */
+  private void gauge(StringBuilder text, String name, String help, long value) {
+    String uid = cluster.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+    text.append(
+        "# HELP %1$s %2$s\n# TYPE %1$s gauge\n%1$s{cluster_uid=\"%3$s\",wanted=\"%4$s\"} %5$s\n"
+            .formatted(METRIC + name, help, uid, wanted.name().toLowerCase(Locale.ROOT), value));
+  }
+
+  @Override
+  public String toString() {
+    return Printable.lines(
+        Stream.of(
+                Stream.of(
+                    "%s, level %s: %s"
+                        .formatted(holds() ? "VERIFIED" : "FAILED", proven, proven.phrase())),
+                backup.stream().map(Backup::toString),
+                gaps.stream(),
+                problem.stream()
+                    .flatMap(
+                        why -> Stream.of(why.code() + ": " + why.found(), "Next: " + why.next())))
+            .flatMap(lines -> lines)
+            .collect(Collectors.joining("\n  ")));
+  }
+}

@@ -1,0 +1,317 @@
+package io.clusterrecovery.backup;
+
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.backup.BackupVerdict.Level;
+import io.clusterrecovery.backup.internal.archive.Contents;
+import io.clusterrecovery.backup.internal.archive.ScratchFile;
+import io.clusterrecovery.backup.internal.collect.Gaps;
+import io.clusterrecovery.etcd.EncryptedBy;
+import io.clusterrecovery.etcd.KubernetesContents;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.SnapshotRehearsal;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterHost;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Proves that a backup would bring the cluster back, as far as the given key allows: see {@link
+ * BackupVerdict.Level}. By default it checks the newest backup whose name fits the cluster. An
+ * older one that is good does not make up for that one.
+ *
+ * <p>Immutable and thread-safe.
+ */
+public final class BackupVerifier {
+  /** A nightly backup, with time to spare. */
+  private static final Duration USUAL_AGE = Duration.ofHours(26);
+
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
+
+  private final ClusterBackups backups;
+  private final Optional<String> named;
+  private final Optional<Duration> maxAge;
+  private final Optional<AgeKey> key;
+  private final Optional<RemoteHost> host;
+  private final Optional<Consumer<SnapshotRehearsal.Builder>> rehearsing;
+  private final Level wanted;
+
+  private BackupVerifier(Builder settings) {
+    this.backups = settings.backups;
+    this.named = Optional.ofNullable(settings.backup);
+    this.maxAge =
+        Optional.ofNullable(settings.maxAge)
+            .or(() -> named.isPresent() ? Optional.empty() : Optional.of(USUAL_AGE));
+    this.key = Optional.ofNullable(settings.key);
+    this.host = Optional.ofNullable(settings.host);
+    this.rehearsing = Optional.ofNullable(settings.rehearsing);
+    this.wanted = key.isEmpty() ? Level.STORED : settings.serving ? Level.SERVED : Level.WHOLE;
+  }
+
+  /**
+   * {@return the verdict} A bad backup, and a store that does not answer, are verdicts and no
+   * failures.
+   */
+  public BackupVerdict verify() {
+    return verify(RunContext.standalone());
+  }
+
+  /** {@return the verdict} Tells the run's listener of the progress. */
+  public BackupVerdict verify(RunContext run) {
+    Proof proof = new Proof();
+    Instant at = run.clock().now();
+    Optional<Refusal> problem = Optional.empty();
+    try {
+      prove(proof, at, run);
+    } catch (RecoveryException e) {
+      if (e.code() == Code.INTERRUPTED) {
+        throw e;
+      }
+      problem =
+          Optional.of(
+              e instanceof RefusedException refused
+                  ? refused.refusals().get(0)
+                  : new Refusal(e.code(), e.found(), e.next()));
+    }
+    return new BackupVerdict(
+        backups.settings().trust().clusterUid().orElse(""),
+        at,
+        wanted,
+        proof.level,
+        proof.backup,
+        proof.gaps,
+        problem);
+  }
+
+  /** How far a check has come. */
+  private static final class Proof {
+    Level level = Level.NONE;
+    Optional<Backup> backup = Optional.empty();
+    List<String> gaps = List.of();
+  }
+
+  private void prove(Proof proof, Instant now, RunContext run) {
+    StoredBackup stored = named.map(backups::find).orElseGet(this::newest);
+    proof.backup = Optional.of(stored.backup());
+    stored
+        .backup()
+        .problem()
+        .or(() -> notYoung(stored.backup(), now, maxAge))
+        .ifPresent(
+            why -> {
+              throw new RefusedException(why, null);
+            });
+    if (key.isEmpty()) {
+      stored.copyTo(OutputStream.nullOutputStream(), run);
+      proof.level = Level.STORED;
+      return;
+    }
+    PrivateFolder folder = ScratchFile.folder();
+    try (FetchedBackup fetched = FetchedBackup.of(stored, backups.settings(), key.get(), run)) {
+      proof.level = Level.STORED;
+      FetchedBackup.Unpacked unpacked = fetched.unpack(folder, run);
+      requireWhole(fetched.name(), unpacked.contents(), Snapshot.inspect(unpacked.snapshot()));
+      proof.gaps = unpacked.contents().manifest().gaps();
+      proof.level = Level.WHOLE;
+      if (wanted == Level.SERVED) {
+        run.carryOut(rehearsal(unpacked));
+        proof.level = Level.SERVED;
+      }
+    } finally {
+      ScratchFile.remove(folder);
+    }
+  }
+
+  private StoredBackup newest() {
+    Catalog catalog = backups.catalog();
+    return catalog.own().findFirst().orElseThrow(catalog::empty);
+  }
+
+  /** A member that is cut off gives a new backup of the same old data each night. */
+  static Optional<Refusal> notYoung(Backup backup, Instant now, Optional<Duration> maxAge) {
+    Duration age = Duration.between(backup.time(), now);
+    if (age.plus(CLOCK_SKEW).isNegative()) {
+      return Optional.of(
+          new Refusal(
+              Code.CLOCK_SKEW,
+              "The backup %s is dated %s in the future, so its age is unknown."
+                  .formatted(backup.name(), Sizes.words(age.negated())),
+              "Correct the clock of this machine, or of the one that takes the backups."));
+    }
+    if (maxAge.isPresent() && age.compareTo(maxAge.get()) > 0) {
+      return Optional.of(
+          new Refusal(
+              Code.SNAPSHOT_TOO_OLD,
+              "The backup %s is %s old, and the limit is %s."
+                  .formatted(backup.name(), Sizes.words(age), Sizes.words(maxAge.get())),
+              "Find out why no newer backup was taken. To allow this age, set maxAge(…)."));
+    }
+    return maxAge
+        .filter(any -> backup.stale())
+        .map(
+            any ->
+                new Refusal(
+                    Code.BACKUP_STALE,
+                    "The backup %s is possibly stale: no voter passed a linearizable read when it was taken."
+                        .formatted(backup.name()),
+                    "Run 'recover diagnose'. Take a new backup when etcd has quorum."));
+  }
+
+  private void requireWhole(String name, Contents contents, Snapshot snapshot) {
+    KubernetesContents kubernetes = snapshot.contents().kubernetes();
+    kubernetes
+        .identity()
+        .flatMap(found -> backups.settings().trust().otherCluster(name, found.uid()))
+        .ifPresent(
+            why -> {
+              throw new RefusedException(why, null);
+            });
+    // OpenShift's keys are in its second file.
+    List<EncryptedBy> missing =
+        BackupLook.isOpenShift(backups.cluster())
+            ? List.of()
+            : Gaps.missingKeys(kubernetes.encryption(), contents.files());
+    if (!missing.isEmpty()) {
+      throw refused(
+          Code.ENCRYPTION_KEY_MISSING,
+          "The backup %s has objects encrypted by %s, and no EncryptionConfiguration with that key."
+              .formatted(name, missing),
+          "Add that file to 'files' in the site file's section 'backup', and each host with an API server to 'masters'. Then take a new backup.");
+    }
+  }
+
+  private SnapshotRehearsal rehearsal(FetchedBackup.Unpacked unpacked) {
+    ClusterDescription cluster = backups.cluster();
+    SnapshotRehearsal.Builder rehearsal =
+        SnapshotRehearsal.on(host.orElseGet(this::master)).fromSnapshot(unpacked.snapshot());
+    rehearsing.ifPresentOrElse(
+        settings -> settings.accept(rehearsal),
+        () ->
+            cluster
+                .settings()
+                .section(cluster.platform().name())
+                .path("etcdutl")
+                .ifPresent(rehearsal::tools));
+    return rehearsal.build();
+  }
+
+  /** {@return the first master with etcd that answers} */
+  private RemoteHost master() {
+    ClusterDescription cluster = backups.cluster();
+    for (ClusterHost each : cluster.hosts()) {
+      try {
+        if (each.runs(ClusterHost.Role.ETCD)
+            && cluster.connect(each.name()).run(Command.of("true")).succeeded()) {
+          return cluster.connect(each.name());
+        }
+      } catch (RecoveryException silent) {
+        LoggerFactory.getLogger(BackupVerifier.class).debug(each + " does not answer", silent);
+      }
+    }
+    throw refused(
+        Code.HOST_UNREACHABLE,
+        "No master answers, so there is no host for the scratch etcd.",
+        "Name another host with servedOn(…), or leave that level out with withoutScratchEtcd().");
+  }
+
+  @Override
+  public String toString() {
+    return "BackupVerifier[%s, level %s]".formatted(named.orElse("the newest"), wanted);
+  }
+
+  /** Collects the settings; each can be given once. Not thread-safe. */
+  public static final class Builder {
+    private final ClusterBackups backups;
+    private @Nullable String backup;
+    private @Nullable Duration maxAge;
+    private @Nullable AgeKey key;
+    private @Nullable RemoteHost host;
+    private @Nullable Consumer<SnapshotRehearsal.Builder> rehearsing;
+    private boolean serving = true;
+
+    Builder(ClusterBackups backups) {
+      this.backups = backups;
+    }
+
+    /** Checks this backup, whatever its age: a file on this machine, or a name in the store. */
+    public Builder backup(String backup) {
+      this.backup = SetOnce.value("backup", this.backup, backup);
+      return this;
+    }
+
+    /** Sets how old the backup may be, more than zero; for the newest one, 26 hours by default. */
+    public Builder maxAge(Duration age) {
+      this.maxAge = SetOnce.value("maxAge", this.maxAge, Limits.positive("maxAge", age));
+      return this;
+    }
+
+    /**
+     * Sets the key that decrypts the backup. The check then goes on to {@link
+     * BackupVerdict.Level#SERVED}.
+     */
+    public Builder key(AgeKey key) {
+      this.key = SetOnce.value("key", this.key, key);
+      return this;
+    }
+
+    /**
+     * Sets the host of the scratch etcd; by default the first master that answers. That etcd takes
+     * about as much memory as the real one.
+     *
+     * @param host gets the decrypted snapshot for a while; the caller closes it
+     */
+    public Builder servedOn(RemoteHost host) {
+      this.host = SetOnce.value("servedOn", this.host, host);
+      return this;
+    }
+
+    /**
+     * Sets more of the scratch etcd, such as {@link SnapshotRehearsal.Builder#server}. Without
+     * this, the site's {@code etcdutl} is used, if it has one.
+     */
+    public Builder rehearsing(Consumer<SnapshotRehearsal.Builder> settings) {
+      this.rehearsing = SetOnce.value("rehearsing", rehearsing, settings);
+      return this;
+    }
+
+    /** Ends the check at {@link BackupVerdict.Level#WHOLE}, which needs no host. */
+    public Builder withoutScratchEtcd() {
+      this.serving = false;
+      return this;
+    }
+
+    /**
+     * {@return the check} Does no I/O.
+     *
+     * @throws IllegalStateException if there is a host for the scratch etcd, but no key
+     */
+    public BackupVerifier build() {
+      if (host != null && (key == null || !serving)) {
+        throw new IllegalStateException(
+            "servedOn(…) needs key(…), and does not go with withoutScratchEtcd()");
+      }
+      return new BackupVerifier(this);
+    }
+
+    @Override
+    public String toString() {
+      return "BackupVerifier, not built yet";
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package io.clusterrecovery.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.backup.internal.archive.ArchiveReader;
+import io.clusterrecovery.backup.internal.archive.BackupName;
+import io.clusterrecovery.backup.internal.archive.Contents;
+import io.clusterrecovery.backup.internal.archive.Manifest;
+import io.clusterrecovery.backup.internal.archive.ScratchFile;
+import io.clusterrecovery.internal.shared.PrivateFolder;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A backup's encrypted file in a private folder of this machine. Its digest is compared before
+ * anything is decrypted, and the store cannot change it afterwards.
+ */
+record FetchedBackup(
+    StoredBackup stored,
+    BackupSettings settings,
+    AgeKey key,
+    PrivateFolder folder,
+    Path file,
+    String sha256)
+    implements AutoCloseable {
+  static FetchedBackup of(
+      StoredBackup stored, BackupSettings settings, AgeKey key, RunContext run) {
+    PrivateFolder folder = ScratchFile.folder();
+    Path file = folder.file("backup" + BackupName.SUFFIX);
+    boolean whole = false;
+    try (OutputStream out = ScratchFile.create(file, stored.backup().length())) {
+      FetchedBackup fetched =
+          new FetchedBackup(stored, settings, key, folder, file, stored.copyTo(out, run));
+      whole = true;
+      return fetched;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      if (!whole) {
+        ScratchFile.remove(folder);
+      }
+    }
+  }
+
+  String name() {
+    return stored.backup().name();
+  }
+
+  /**
+   * {@return what the backup holds, if it is whole, of this cluster, and the one that was signed}
+   *
+   * @param targets new files for the large entries that are wanted
+   */
+  Contents read(Map<String, Path> targets, RunContext run) {
+    Meter meter = new Meter(run, "the snapshot", "a private folder", stored.backup().length());
+    Contents contents =
+        new ArchiveReader(name(), settings.places(), targets)
+            .read(file, key.keys(), targets.isEmpty() ? read -> {} : meter);
+    Manifest manifest = contents.manifest();
+    settings
+        .trust()
+        .otherCluster(name(), manifest.cluster())
+        .or(
+            () ->
+                stored
+                    .signed()
+                    .filter(signed -> !signed.describes(manifest))
+                    .map(signed -> Trust.misnamed(name(), signed)))
+        .ifPresent(
+            why -> {
+              throw new RefusedException(why, null);
+            });
+    return contents;
+  }
+
+  /** {@return the decrypted snapshot in that folder, with OpenShift's second file beside it} */
+  Unpacked unpack(PrivateFolder into, RunContext run) {
+    Map<String, Path> targets =
+        Stream.of(Contents.SNAPSHOT, Contents.STATIC_RESOURCES)
+            .collect(Collectors.toMap(entry -> entry, into::file));
+    Contents contents = read(targets, run);
+    targets.forEach((entry, path) -> PrivateFolder.setOrigin(path, "in " + name()));
+    return new Unpacked(contents, targets);
+  }
+
+  /** A backup whose large files are on the disk. */
+  record Unpacked(Contents contents, Map<String, Path> files) {
+    Path snapshot() {
+      return requireNonNull(files.get(Contents.SNAPSHOT));
+    }
+  }
+
+  @Override
+  public void close() {
+    ScratchFile.remove(folder);
+  }
+}

@@ -1,0 +1,138 @@
+package io.clusterrecovery.backup;
+
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.OwnerOnly;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.backup.internal.archive.Contents;
+import io.clusterrecovery.backup.internal.archive.Envelope;
+import io.clusterrecovery.backup.internal.archive.Manifest;
+import io.clusterrecovery.backup.internal.archive.ScratchFile;
+import io.clusterrecovery.backup.internal.setup.EmptyHosts;
+import io.clusterrecovery.backup.internal.setup.FirstMasters;
+import io.clusterrecovery.etcd.SnapshotSource;
+import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.site.ClusterRestore;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A backup that was read to its end, and may be restored. The masters' files are in memory. The
+ * snapshot is decrypted anew for each plan and step, into a private folder that goes at the step's
+ * end.
+ *
+ * <pre>{@code
+ * OpenedBackup backup = ClusterBackups.of(cluster).opener(name).key(key).open();
+ * backup.restore().lost("master-0", "master-1", "master-2").masters(first, second, third)
+ *     .build().runbook(Path.of("journal")).build().run().orThrow();
+ * }</pre>
+ *
+ * <p>Thread-safe. Usable until the cluster's description is closed.
+ */
+public final class OpenedBackup implements SnapshotSource {
+  private static final String PROTECTED = ".zst.age";
+
+  private final ClusterBackups backups;
+  private final FetchedBackup fetched;
+  private final Contents contents;
+
+  OpenedBackup(ClusterBackups backups, FetchedBackup fetched, Contents contents) {
+    this.backups = backups;
+    this.fetched = fetched;
+    this.contents = contents;
+  }
+
+  /**
+   * {@return a restore of the cluster from this backup} If all masters are lost, the first new
+   * master gets the cluster's keys and manifests from the backup; that works with kubeadm and under
+   * systemd.
+   */
+  public ClusterRestore restore() {
+    return restoring(ClusterRestore.of(backups.cluster()));
+  }
+
+  /** {@return that restore, with this backup as its source} */
+  public ClusterRestore restoring(ClusterRestore restore) {
+    return restore
+        .restoring(restorer -> restorer.from(this))
+        .whenNoneIsLeft(
+            (masters, hosts) ->
+                FirstMasters.of(
+                    new EmptyHosts(backups.cluster(), contents, fetched.sha256(), masters, hosts)));
+  }
+
+  @Override
+  public Path open(RunContext run, Plan.Builder plan) {
+    Manifest manifest = contents.manifest();
+    plan.fact(
+        "backup",
+        "%s, taken at %s from %s".formatted(fetched.name(), manifest.time(), manifest.member()));
+    if (fetched.stored().backup().problem().isPresent()) {
+      plan.forced("acceptUnsignedBackup()");
+    } else {
+      plan.fact("signed by", fetched.stored().signed().orElseThrow().signer());
+    }
+    if (manifest.stale()) {
+      plan.warn(
+          "The backup is possibly stale: %s had no quorum when it was taken."
+              .formatted(manifest.member()));
+    }
+    plan.note(
+        "Safety snapshots are encrypted to the backup's key, and their names end with "
+            + PROTECTED
+            + ".");
+    PrivateFolder folder = ScratchFile.folder();
+    run.atEnd(() -> ScratchFile.remove(folder));
+    return fetched.unpack(folder, run).snapshot();
+  }
+
+  /** Encrypts the snapshot to the key that has opened this backup, and to the site's recipients. */
+  @Override
+  public Path protect(Path safetySnapshot) {
+    Path kept = Path.of(safetySnapshot + PROTECTED);
+    List<String> recipients =
+        Stream.concat(fetched.key().recipients().stream(), backups.settings().recipients().stream())
+            .distinct()
+            .toList();
+    try {
+      try (FileChannel file =
+              FileChannel.open(
+                  kept, Set.of(CREATE, WRITE, TRUNCATE_EXISTING, SYNC), OwnerOnly.file(kept));
+          OutputStream sealed =
+              Envelope.sealing(
+                  new BufferedOutputStream(Channels.newOutputStream(file), 1 << 20), recipients)) {
+        Files.copy(safetySnapshot, sealed);
+      }
+      Files.delete(safetySnapshot);
+      return kept;
+    } catch (IOException e) {
+      throw refused(
+          Code.FILE_UNWRITABLE,
+          "The safety snapshot %s could not be encrypted: %s."
+              .formatted(safetySnapshot, FailureText.of(e, kept)),
+          "Free some space there, then run the step again.",
+          e);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line("the backup " + fetched.name());
+  }
+}

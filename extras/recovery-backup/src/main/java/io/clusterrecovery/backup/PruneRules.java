@@ -1,0 +1,56 @@
+package io.clusterrecovery.backup;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Which backups stay: pure functions of what is in the store.
+ *
+ * @param count how many of the newest signed backups stay; 0 if only the age counts
+ * @param within backups stay that are younger than this
+ */
+record PruneRules(int count, Duration within) {
+  /** Nobody writes to an upload of this age any more. */
+  static final Duration ABANDONED = Duration.ofDays(1);
+
+  /**
+   * {@return why each backup stays; those without a reason go}
+   *
+   * @param own the backups whose names fit the cluster, the newest first
+   * @param good the newest one that was read and found unchanged, and is not stale
+   */
+  Map<Backup, Optional<String>> decide(List<Backup> own, Backup good, Instant now) {
+    Map<Backup, Optional<String>> reasons = new LinkedHashMap<>();
+    int counted = 0;
+    boolean newer = true;
+    for (Backup backup : own) {
+      newer &= !backup.equals(good);
+      // Stale or damaged backups must not push the good ones out.
+      if (backup.problem().isEmpty() && !backup.stale() && !newer) {
+        counted++;
+      }
+      reasons.put(backup, reason(backup, backup.equals(good), newer, counted, now));
+    }
+    return reasons;
+  }
+
+  private Optional<String> reason(
+      Backup backup, boolean good, boolean newer, int counted, Instant now) {
+    if (backup.problem().isPresent()) {
+      return Optional.of(backup.state() + ", so it is not the SDK's to delete");
+    }
+    if (good || newer) {
+      return Optional.of(good ? "the newest good backup" : "newer than the newest good backup");
+    }
+    if (backup.stale() ? counted < count : counted <= count) {
+      return Optional.of("among the newest " + count);
+    }
+    return backup.time().plus(within).isAfter(now)
+        ? Optional.of("younger than " + Sizes.words(within))
+        : Optional.empty();
+  }
+}

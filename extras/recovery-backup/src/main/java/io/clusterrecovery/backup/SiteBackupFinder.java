@@ -1,0 +1,57 @@
+package io.clusterrecovery.backup;
+
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.backup.internal.setup.FirstMasters;
+import io.clusterrecovery.site.BackupFinder;
+import io.clusterrecovery.site.ClusterDescription;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Names the newest signed backup in a diagnosis. Found through {@code META-INF/services}; not for
+ * callers.
+ */
+public final class SiteBackupFinder implements BackupFinder {
+  /** For the service loader. */
+  public SiteBackupFinder() {}
+
+  @Override
+  public Optional<Found> newest(ClusterDescription cluster) {
+    ClusterBackups backups = ClusterBackups.of(cluster);
+    if (!backups.hasStore()) {
+      return Optional.empty();
+    }
+    Catalog catalog = backups.catalog();
+    Backup newest =
+        catalog
+            .own()
+            .map(StoredBackup::backup)
+            .filter(backup -> backup.problem().isEmpty())
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    catalog
+                        .own()
+                        .findFirst()
+                        .flatMap(stored -> stored.backup().problem())
+                        .map(why -> new RefusedException(why, null))
+                        .orElseGet(catalog::empty));
+    return Optional.of(
+        new Found(
+            newest.name(),
+            newest.time(),
+            "The newest backup in %s is %s, %s old%s."
+                .formatted(
+                    catalog.store(),
+                    newest.name(),
+                    Sizes.words(Duration.between(newest.time(), Instant.now())),
+                    newest.stale() ? ", and possibly stale" : ""),
+            FirstMasters.supports(cluster)));
+  }
+
+  @Override
+  public String toString() {
+    return "finder of a site's newest backup";
+  }
+}

@@ -1,0 +1,114 @@
+package io.clusterrecovery.backup;
+
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.backup.internal.archive.AsciiText;
+import io.clusterrecovery.backup.internal.archive.BackupName;
+import io.clusterrecovery.backup.internal.archive.SignatureFile;
+import io.clusterrecovery.internal.shared.Sha256;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/**
+ * A backup's file with what its signature file says. Decrypts nothing.
+ *
+ * @param signed empty if the signature file is missing or unreadable
+ */
+record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> signed) {
+  private static final int BUFFER = 256 << 10;
+
+  /**
+   * {@return a backup in a store, judged by its signature file} Reads that file, if it is among
+   * these.
+   */
+  static StoredBackup of(
+      BackupStore store, BackupStore.Entry file, boolean hasSignature, Trust trust) {
+    String name = file.name();
+    Trust.Judged judged =
+        trust.judge(
+            name,
+            file.length(),
+            hasSignature ? Optional.of(signatureFile(store, name)) : Optional.empty());
+    Optional<BackupName> parts = judged.signed().map(SignatureFile::name);
+    Optional<BackupName> named = BackupName.parse(name);
+    // An old backup under a new name must not pass for a young one.
+    Optional<Refusal> problem =
+        judged
+            .problem()
+            .or(
+                () ->
+                    judged
+                        .signed()
+                        .filter(any -> named.isPresent() && !named.equals(parts))
+                        .map(signed -> Trust.misnamed(name, signed)));
+    BackupName shown = named.or(() -> parts).orElse(new BackupName("", Instant.EPOCH, 0));
+    return new StoredBackup(
+        store,
+        new Backup(
+            name,
+            shown.time(),
+            shown.revision(),
+            file.length(),
+            judged.signed().filter(SignatureFile::stale).isPresent(),
+            problem),
+        judged.signed());
+  }
+
+  private static byte[] signatureFile(BackupStore store, String name) {
+    try (InputStream in = store.read(name + BackupName.SIGNATURE)) {
+      return in.readNBytes(AsciiText.LIMIT);
+    } catch (IOException e) {
+      throw unreadable(store, name + BackupName.SIGNATURE, e);
+    }
+  }
+
+  /**
+   * Reads the whole file, and compares it with the signed length and digest, if there are any.
+   *
+   * @return its SHA-256
+   * @throws RefusedException if it differs, or cannot be read
+   */
+  String copyTo(OutputStream out, RunContext run) {
+    MessageDigest digest = Sha256.newDigest();
+    Meter meter = new Meter(run, "the backup", "this machine", backup.length());
+    byte[] buffer = new byte[BUFFER];
+    long length = 0;
+    try (InputStream in = store.read(backup.name())) {
+      for (int count; length <= backup.length() && (count = in.read(buffer)) >= 0; ) {
+        digest.update(buffer, 0, count);
+        out.write(buffer, 0, count);
+        length += count;
+        meter.accept(length);
+      }
+    } catch (IOException e) {
+      throw unreadable(store, backup.name(), e);
+    }
+    String sha256 = HexFormat.of().formatHex(digest.digest());
+    long read = length;
+    signed
+        .flatMap(file -> Trust.otherBytes(backup.name(), read, sha256, file))
+        .ifPresent(
+            why -> {
+              throw new RefusedException(why, null);
+            });
+    return sha256;
+  }
+
+  private static RefusedException unreadable(BackupStore store, String name, IOException e) {
+    return refused(
+        Code.FILE_UNREADABLE,
+        "%s in %s cannot be read: %s.".formatted(name, store, FailureText.of(e)),
+        "Check the store, then try again.",
+        e);
+  }
+}

@@ -1,0 +1,64 @@
+package io.clusterrecovery.backup.internal.setup;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Secret;
+import io.clusterrecovery.backup.internal.archive.Contents;
+import io.clusterrecovery.backup.internal.archive.Manifest;
+import io.clusterrecovery.backup.internal.archive.MasterFile;
+import io.clusterrecovery.etcd.EtcdSetup;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.SiteSection;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What a recovery on empty hosts is made of.
+ *
+ * @param sha256 tells the backup from any other
+ * @param masters the new masters; etcd is restored on the first one
+ */
+public record EmptyHosts(
+    ClusterDescription cluster,
+    Contents contents,
+    String sha256,
+    List<Master> masters,
+    Function<Master, RemoteHost> hosts) {
+  Master first() {
+    return masters.get(0);
+  }
+
+  List<Master> others() {
+    return masters.subList(1, masters.size());
+  }
+
+  EmptyHost host(Master master) {
+    return new EmptyHost(hosts.apply(master));
+  }
+
+  /** {@return the site's section for its platform} */
+  SiteSection platformSettings() {
+    return cluster.settings().section(cluster.platform().name());
+  }
+
+  /** {@return how the old master's etcd and API server were set up, with the new member's name} */
+  static EtcdSetup setup(Manifest.Host old, String member) {
+    return new EtcdSetup(
+        Optional.of(member),
+        Optional.empty(),
+        Optional.of(old.clientUrl()).filter(url -> !url.isEmpty()).map(URI::create),
+        old.etcdClient(),
+        List.of(),
+        old.apiServer() ? Optional.of(Map.of()) : Optional.empty());
+  }
+
+  /** {@return a file of the old master, until the first host has credentials of its own} */
+  Optional<Secret> credentials(Manifest.Host old, String path) {
+    return host(first()).setUpBy(sha256).isPresent()
+        ? Optional.empty()
+        : contents.file(old.name(), path).map(MasterFile::content);
+  }
+}

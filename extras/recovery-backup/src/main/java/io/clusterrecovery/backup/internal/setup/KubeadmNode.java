@@ -1,0 +1,172 @@
+package io.clusterrecovery.backup.internal.setup;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Secret;
+import io.clusterrecovery.Wait;
+import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The phases of {@code kubeadm init} that need the API. The snapshot has the results of {@code
+ * upload-config} and {@code addon}.
+ */
+record KubeadmNode(KubeadmFirstMaster first) implements MarkedStep.Planning {
+  /**
+   * A load balancer's health checks take minutes, and a person may have to correct the endpoint.
+   */
+  private static final Duration LIMIT = Duration.ofMinutes(10);
+
+  /** The ConfigMaps that name the endpoint, with their namespaces. */
+  private static final List<List<String>> NAMING_THE_ENDPOINT =
+      List.of(
+          List.of("kube-public", "cluster-info"),
+          List.of("kube-system", "kube-proxy"),
+          List.of("kube-system", "kubeadm-config"));
+
+  private static final Pattern SOCKET = Pattern.compile("--container-runtime-endpoint=([^\\s\"]+)");
+
+  @Override
+  public List<Work> plan(Optional<String> markedBy, RunContext run, Plan.Builder plan) {
+    if (markedBy.isPresent()) {
+      return List.of();
+    }
+    List<Work> works = new ArrayList<>();
+    if (first.endpointMoves()) {
+      works.add(
+          Work.of(
+              "endpoint",
+              "store the new endpoint in cluster-info, kube-proxy and kubeadm-config",
+              master(),
+              acting -> moveEndpoint()));
+    }
+    works.add(Work.of("node", "mark the node as a master", master(), this::mark));
+    return works;
+  }
+
+  private void moveEndpoint() {
+    for (List<String> map : NAMING_THE_ENDPOINT) {
+      String was =
+          runChecked(
+                  host(),
+                  "reading the ConfigMap " + map.get(1),
+                  kubectl(
+                      "get",
+                      "configmap",
+                      "--ignore-not-found",
+                      "-o=json",
+                      "-n",
+                      map.get(0),
+                      map.get(1)))
+              .out();
+      String now = KubeadmFiles.readdressed(was, first.files().endpointHost(), master().address());
+      if (!now.equals(was)) {
+        runChecked(
+            host(),
+            "changing the ConfigMap " + map.get(1),
+            kubectl("replace", "-f", "-").stdin(Secret.of(now)));
+      }
+    }
+  }
+
+  /**
+   * A joining master finds etcd by an annotation of its mirror pod (kubeadm, {@code
+   * app/util/etcd}). An old pod of that name has the old address.
+   */
+  private void mark(RunContext run) {
+    String name = master().name();
+    run.at("Kubernetes")
+        .await(
+            Wait.named("the kubelet of %s at the cluster's endpoint".formatted(name), LIMIT)
+                .every(Duration.ofSeconds(1)),
+            () -> {
+              CommandResult pod =
+                  host()
+                      .run(
+                          kubectl(
+                              "get",
+                              "pod",
+                              "--ignore-not-found",
+                              "-o=jsonpath={.metadata.annotations}",
+                              "-n",
+                              "kube-system",
+                              "etcd-" + name));
+              if (!pod.succeeded()) {
+                return Poll.notYet(
+                    "the API does not answer at %s. Let that lead to %s"
+                        .formatted(
+                            first.endpointMoves()
+                                ? master().address()
+                                : first.files().endpointHost(),
+                            master().address()));
+              }
+              return KubeadmFiles.readdressed(pod.out(), master().address(), "").equals(pod.out())
+                  ? Poll.notYet("the API has no pod of its etcd yet")
+                  : Poll.done(true);
+            });
+    runChecked(host(), "kubeadm init phase mark-control-plane", phase("mark-control-plane"));
+    // Up to 1.33, 'kubeadm upgrade' reads the socket from the node; kubeadm then has it in this
+    // file too.
+    host()
+        .read("/var/lib/kubelet/kubeadm-flags.env")
+        .map(bytes -> SOCKET.matcher(new String(bytes, UTF_8)))
+        .filter(Matcher::find)
+        .ifPresent(
+            socket ->
+                runChecked(
+                    host(),
+                    "annotating the node",
+                    kubectl(
+                        "annotate",
+                        "--overwrite",
+                        "node",
+                        name,
+                        "kubeadm.alpha.kubernetes.io/cri-socket=" + socket.group(1))));
+    runChecked(host(), "kubeadm init phase kubelet-finalize", phase("kubelet-finalize", "all"));
+  }
+
+  /** {@return the command for a phase of {@code kubeadm init}} */
+  static Command phase(String... words) {
+    return EmptyHost.command(
+        Stream.of(
+                new String[] {"kubeadm", "init", "phase"},
+                words,
+                new String[] {"--config", KubeadmFirstMaster.CONFIGURATION})
+            .flatMap(Stream::of)
+            .toArray(String[]::new));
+  }
+
+  private static Command kubectl(String... words) {
+    return EmptyHost.command(
+        Stream.concat(
+                Stream.of(
+                    "kubectl",
+                    "--kubeconfig=/etc/kubernetes/admin.conf",
+                    "--cache-dir=",
+                    "--request-timeout=10s"),
+                Stream.of(words))
+            .toArray(String[]::new));
+  }
+
+  private Master master() {
+    return first.site().first();
+  }
+
+  private RemoteHost host() {
+    return first.site().hosts().apply(master());
+  }
+}

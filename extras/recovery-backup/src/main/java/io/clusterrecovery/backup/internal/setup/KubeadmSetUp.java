@@ -1,0 +1,250 @@
+package io.clusterrecovery.backup.internal.setup;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Secret;
+import io.clusterrecovery.backup.internal.archive.MasterFile;
+import io.clusterrecovery.backup.internal.collect.StaticPod;
+import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.site.SiteSection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/**
+ * Gives the first host keys, certificates, manifests and a kubelet, and the others the files that
+ * {@code kubeadm join} does not copy.
+ *
+ * <p>The manifests of etcd and the API server go to the run's folder, where a restore keeps them
+ * while etcd is stopped. So not even a reboot starts an etcd without data: that would found an
+ * empty cluster, and workers would end all pods.
+ */
+record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
+  private static final String CLEAR = HostScripts.load(KubeadmSetUp.class, "clear-kubeadm.sh");
+  private static final String PULL = HostScripts.load(KubeadmSetUp.class, "pull-image.sh");
+  private static final List<String> PARKED = StaticPod.CONTROL_PLANE.subList(0, 2);
+
+  @Override
+  public List<Work> plan(Optional<String> markedBy, RunContext run, Plan.Builder plan) {
+    EmptyHosts site = first.site();
+    KubeadmFiles files = first.files();
+    HostLook look =
+        host()
+            .look(
+                files.dataDirectory(),
+                Stream.concat(
+                    KubeadmHostRules.questions(), Stream.of("resolve:" + files.endpointHost())));
+    if (MarkedStep.isReady(markedBy, look, run)) {
+      return List.of();
+    }
+    KubeadmHostRules rules =
+        new KubeadmHostRules(
+            site.first(),
+            look,
+            files.configuration().path("kubernetesVersion").asText(),
+            site.platformSettings().path("etcdutl").isPresent());
+    rules.refusals().forEach(plan::refuse);
+    look.refusals(site.first(), site.contents().manifest()).forEach(plan::refuse);
+    List<MasterFile> identity = identity(plan);
+    tell(look, plan);
+    List<Work> works =
+        new ArrayList<>(
+            List.of(
+                Work.of(
+                    "check",
+                    "run kubeadm's checks, and pull the images",
+                    site.first(),
+                    acting -> check(rules, acting)),
+                Work.of(
+                    "keys",
+                    "install the cluster's keys",
+                    site.first(),
+                    acting -> installKeys(identity)),
+                Work.of(
+                    "certificates",
+                    "let kubeadm make certificates and kubeconfigs",
+                    site.first(),
+                    acting -> {
+                      phase("certs", "all");
+                      phase("kubeconfig", "all");
+                    }),
+                Work.of(
+                    "manifests",
+                    "write the manifests of " + files.old().name() + ", and start the kubelet",
+                    site.first(),
+                    this::writeManifests)));
+    site.others()
+        .forEach(
+            master ->
+                works.add(
+                    Work.of(
+                        "files",
+                        "install the files that its join needs",
+                        master,
+                        acting -> prepareJoin(master))));
+    return works;
+  }
+
+  /**
+   * Without a key, kubeadm would make a new one and succeed. An external CA's key may be on the
+   * host.
+   */
+  private List<MasterFile> identity(Plan.Builder plan) {
+    List<MasterFile> found = new ArrayList<>();
+    for (String path : first.files().identityPaths()) {
+      first.site().contents().files().stream()
+          .filter(file -> file.path().equals(path))
+          .min(Comparator.comparing(file -> !file.host().equals(first.files().old().name())))
+          .or(
+              () ->
+                  host()
+                      .remote()
+                      .read(path)
+                      .map(bytes -> new MasterFile("", path, 0600, "root:root", Secret.of(bytes))))
+          .ifPresentOrElse(
+              found::add,
+              () ->
+                  plan.refuse(
+                      Code.BACKUP_UNFIT,
+                      "The backup lacks %s, as with an external CA.".formatted(path),
+                      "Put that file on %s, at that path. Then plan again."
+                          .formatted(first.site().first().name())));
+    }
+    return found;
+  }
+
+  private void tell(HostLook look, Plan.Builder plan) {
+    EmptyHosts site = first.site();
+    KubeadmFiles files = first.files();
+    SiteSection aws = site.cluster().settings().section("aws");
+    String endpoint = files.endpointHost();
+    new EndpointRules(
+            endpoint,
+            look.all("resolved"),
+            first.oldAddresses(),
+            site.masters(),
+            aws.optional("zone").isPresent(),
+            !aws.texts("targetGroups").isEmpty(),
+            files.furtherPods().stream()
+                .filter(
+                    pod ->
+                        !KubeadmFiles.readdressed(pod.file().text(), endpoint, "")
+                            .equals(pod.file().text()))
+                .map(StaticPod::name)
+                .findFirst())
+        .tell(plan);
+    if (!files.hasEndpoint() && !site.others().isEmpty()) {
+      plan.refuse(
+          Code.ENDPOINT_UNREACHABLE,
+          "The cluster has no controlPlaneEndpoint, so kubeadm lets no further master join.",
+          "Give one new master.");
+    }
+    site.contents().manifest().gaps().forEach(plan::warn);
+    plan.fact(
+        "manifests",
+        "those of %s with its changes by hand, for the new name and address"
+            .formatted(files.old().name()));
+    files.shared().forEach(file -> plan.fact("file for each master", file.path()));
+    if (first.hasOwnPatches() && !site.others().isEmpty()) {
+      plan.warn(
+          "The site's join has patches of its own, so the further masters do not get changes that were made by hand in the old manifests.");
+    }
+    if (!files.furtherPods().isEmpty() && !site.others().isEmpty()) {
+      plan.remains(
+          "Copy the static pods %s from %s to the other masters, and correct the addresses in them."
+              .formatted(
+                  files.furtherPods().stream()
+                      .map(StaticPod::name)
+                      .collect(Collectors.joining(", ")),
+                  site.first().name()));
+    }
+    if (files.hasServingRequests()) {
+      plan.remains(
+          "Approve the request for the serving certificate of %s: see 'kubectl get csr'."
+              .formatted(site.first().name()));
+    }
+    plan.remains("Put the new masters into the site file, and take a new backup.");
+  }
+
+  /** After an earlier attempt, the checks would fail at what that attempt has started. */
+  private void check(KubeadmHostRules rules, RunContext run) {
+    JsonNode join = first.join(rules.master());
+    host()
+        .write(
+            KubeadmFirstMaster.CONFIGURATION,
+            first.files().initConfiguration(rules.master(), join, first.endpointMoves()));
+    boolean skipped =
+        StreamSupport.stream(join.path("skipPhases").spliterator(), false)
+            .anyMatch(phase -> phase.asText().equals("preflight"));
+    if (!rules.isBegun() && !skipped) {
+      // A disk of its own has lost+found in the data directory.
+      phase(
+          "preflight",
+          "--ignore-preflight-errors=DirAvailable-"
+              + first.files().dataDirectory().replace('/', '-'));
+    }
+    if (rules.needsImage()) {
+      runChecked(
+          host().remote(),
+          "pulling etcd's image",
+          HostScripts.sh(PULL, first.files().pod("etcd").image()).asRoot().limit(EmptyHost.LIMIT));
+    }
+    host().begin(first.site().sha256(), run.runId());
+  }
+
+  private void installKeys(List<MasterFile> identity) {
+    runScript(
+        host().remote(),
+        "moving old certificates aside",
+        CLEAR,
+        first.files().certificates(),
+        EmptyHost.REPLACED);
+    identity.forEach(host()::install);
+    first.files().shared().forEach(host()::install);
+  }
+
+  private void writeManifests(RunContext run) {
+    KubeadmFiles files = first.files();
+    host()
+        .makeDataDirectory(
+            files.dataDirectory(),
+            files.old().dataOwner().isEmpty() ? "root:root" : files.old().dataOwner());
+    for (StaticPod pod : files.pods()) {
+      String folder =
+          PARKED.contains(pod.name())
+              ? "/var/lib/cluster-recovery/" + run.runId() + "/manifests/"
+              : StaticPod.FOLDER;
+      host().write(folder + pod.file().name(), files.manifest(pod, first.site().first()).text());
+    }
+    phase("kubelet-start");
+    host().run("enabling the kubelet", "systemctl", "enable", "kubelet");
+  }
+
+  private void prepareJoin(Master master) {
+    EmptyHost host = first.site().host(master);
+    first.files().shared().forEach(host::install);
+    first
+        .files()
+        .patches(master)
+        .forEach((name, text) -> host.write(KubeadmFirstMaster.PATCHES + "/" + name, text));
+  }
+
+  private void phase(String... words) {
+    runChecked(host().remote(), "kubeadm init phase " + words[0], KubeadmNode.phase(words));
+  }
+
+  private EmptyHost host() {
+    return first.site().host(first.site().first());
+  }
+}

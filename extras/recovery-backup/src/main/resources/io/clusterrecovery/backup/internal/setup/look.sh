@@ -1,0 +1,27 @@
+# shellcheck shell=sh
+# Prints what an empty host has, as lines KEY=VALUE. Changes nothing.
+# Arguments: etcd's data directory; then questions, each as KIND:VALUE.
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/opt/bin"
+data=$1
+shift
+[ ! -e "$data/member" ] || echo "data=$data/member"
+for folder in "$data" /var/lib/cluster-recovery; do
+  while [ ! -e "$folder" ]; do folder=$(dirname "$folder"); done
+  df -Pk -- "$folder" | awk 'NR == 2 { print "free=" $4 }'
+done
+ip -o addr 2> /dev/null | awk '{ sub("/.*", "", $4); print "address=" $4 }'
+for question in "$@"; do
+  value=${question#*:}
+  case $question in
+    file:*) [ ! -e "$value" ] || echo "file=$value" ;;
+    program:*) ! command -v "$value" > /dev/null || echo "program=$value" ;;
+    user:*) ! getent passwd "$value" > /dev/null || echo "user=$value" ;;
+    group:*) ! getent group "$value" > /dev/null || echo "group=$value" ;;
+    unit:*) ! systemctl cat -- "$value.service" > /dev/null 2>&1 || echo "unit=$value" ;;
+    active:*) case $(systemctl is-active -- "$value.service") in activ* | reloading) echo "active=$value" ;; esac ;;
+    resolve:*) timeout 5 getent ahosts "$value" | awk '{ print "resolved=" $1 }' ;;
+    version:kubeadm) echo "kubeadm=$(kubeadm version -o short 2> /dev/null)" ;;
+    version:*) echo "$value=$("$value" --version 2> /dev/null | head -n 1)" ;;
+  esac
+done
+true

@@ -1,0 +1,47 @@
+package io.clusterrecovery.cli;
+
+import io.clusterrecovery.backup.AgeKey;
+import io.clusterrecovery.backup.BackupOpener;
+import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterRestore;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that open a backup, where one is given as {@code --snapshot}. */
+final class BackupOptions {
+  static final String KEY = "The file with the private key that decrypts the backup.";
+
+  @Option(names = "--age-key", paramLabel = "FILE", description = KEY)
+  @Nullable Path key;
+
+  @Option(
+      names = "--accept-unsigned-backup",
+      description = "Restore a backup whose origin no pinned signature proves.")
+  boolean unsigned;
+
+  /**
+   * {@return the restore, with a snapshot or a backup as its source}
+   *
+   * @throws IllegalArgumentException if the options do not fit the file
+   */
+  ClusterRestore from(Optional<Path> file, ClusterRestore restore, ClusterDescription cluster) {
+    if (file.filter(ClusterBackups::isBackup).isEmpty()) {
+      if (key != null || unsigned) {
+        throw new IllegalArgumentException(
+            "--age-key and --accept-unsigned-backup are for a --snapshot whose name ends with .tar.zst.age");
+      }
+      return restore.restoring(restorer -> file.ifPresent(restorer::fromSnapshot));
+    }
+    if (key == null) {
+      throw new IllegalArgumentException(
+          "a backup is encrypted: give the private key with --age-key FILE");
+    }
+    BackupOpener opener =
+        ClusterBackups.of(cluster).opener(file.get().toString()).key(AgeKey.read(key));
+    RestoreOptions.when(unsigned, opener::acceptUnsignedBackup);
+    return opener.open().restoring(restore);
+  }
+}

@@ -1,0 +1,44 @@
+package io.clusterrecovery.cli;
+
+import io.clusterrecovery.Outcome;
+import io.clusterrecovery.backup.Backup;
+import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.backup.TakenBackup;
+import io.clusterrecovery.site.ClusterReader;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+    name = "take",
+    sortOptions = false,
+    description = {
+      "Take a backup: etcd's snapshot with the cluster's keys and manifests, encrypted and signed.",
+      "Works while a member is down, and says what the backup cannot hold."
+    })
+final class BackupTakeCommand extends BackupSubcommand {
+  @Mixin SshOptions ssh = new SshOptions();
+
+  @Override
+  ClusterReader reader() {
+    return ssh.reader();
+  }
+
+  @Override
+  int call(ClusterBackups backups) {
+    TakenBackup taken = run().carryOut(backups.taker());
+    Backup backup = taken.backup();
+    output.print(
+        new Facts()
+            .field("outcome", Outcome.DONE)
+            .add("backup", "backup", Json.of(backup), backup.name())
+            .add("state", "state", backup.state(), backup.state() + ", " + size(backup))
+            .add(
+                "member",
+                "snapshot",
+                taken.member(),
+                "from %s, revision %s".formatted(taken.member(), backup.revision()))
+            .add("files", "masters' files", taken.files())
+            .addAll("gaps", "gaps", taken.gaps()));
+    return 0;
+  }
+}
