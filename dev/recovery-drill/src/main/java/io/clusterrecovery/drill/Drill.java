@@ -75,6 +75,9 @@ public final class Drill {
               : Exit.CHECK_FAILED)
           .status();
     }
+    if (typed.totalLoss().isPresent()) {
+      return typed.totalLoss().get().run(typed, out).status();
+    }
     String stop = options.stop();
     return (stop == null ? new Drill(options, out).wanted() : stop(stop, out)).status();
   }

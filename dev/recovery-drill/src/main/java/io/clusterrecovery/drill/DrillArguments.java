@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
       "       bin/drill [...] --kill-at all [--shard I/N] [--per-drill N]",
       "       bin/drill [--platform NAME] [--from SOURCE] --list-points",
       "       bin/drill --outage NAME,...|all [--report DIR]",
+      "       bin/drill [--platform NAME] --lose all [--kill-at POINT|all]",
       "       bin/drill --stop ID|all",
       "       bin/drill --processes [--etcd VERSION] [--report DIR] [--quiet]",
       "       bin/drill --clusters N [--labs M] [--kills K] [--seed S]",
@@ -58,7 +59,8 @@ public final class DrillArguments {
           "--per-drill",
           "--continue",
           "--list-points",
-          "--outage");
+          "--outage",
+          "--lose");
   private static final List<String> OF_MANY =
       List.of("--clusters", "--labs", "--kills", "--seed", "--simulated");
   private static final String EXIT_STATUS =
@@ -155,6 +157,13 @@ public final class DrillArguments {
           "break a lab in this way, run 'recover diagnose', type what it prints, and check the result; see below")
   List<String> outages = new ArrayList<>();
 
+  @Option(
+      names = "--lose",
+      paramLabel = "all",
+      description =
+          "take a backup, destroy all three masters, and recover on empty hosts with 'recover'")
+  @Nullable String lose;
+
   @Option(names = "--keep", description = "leave the lab up, and print lab=ID")
   boolean keep;
 
@@ -239,6 +248,9 @@ public final class DrillArguments {
         && !List.of("--outage", "--report", "--download").containsAll(arguments.given)) {
       throw new IllegalArgumentException("--outage takes only --report and --download");
     }
+    if (arguments.lose != null) {
+      TotalLossOptions.of(arguments, arguments.given);
+    }
     Optional<String> ofALab = arguments.labOption();
     if (ofALab.isPresent() && (arguments.processes || arguments.many())) {
       throw new IllegalArgumentException(ofALab.get() + " needs a lab, not plain processes");
@@ -259,6 +271,11 @@ public final class DrillArguments {
     text.append("\nOutages:\n")
         .append(String.join(" ", OutageDrill.names()).replaceAll("(.{1,76})( |$)", "  $1\n"));
     return text.append(EXIT_STATUS).toString();
+  }
+
+  /** {@return the loss of all masters, if that is asked for} */
+  Optional<TotalLossOptions> totalLoss() {
+    return Optional.ofNullable(lose).map(any -> TotalLossOptions.of(this, given));
   }
 
   /** {@return the first option that plain processes cannot follow} */

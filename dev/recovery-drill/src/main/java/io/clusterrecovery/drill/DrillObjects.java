@@ -29,7 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** The objects that a drill writes through the API, and their digests as etcd stores them. */
-final class DrillObjects {
+public final class DrillObjects {
   static final String NAMESPACE = "cluster-recovery-drill";
   static final String CONFIGMAPS = "/registry/configmaps/";
   private static final String PREFIX = CONFIGMAPS + NAMESPACE + "/";
@@ -38,11 +38,11 @@ final class DrillObjects {
 
   private final CoreV1Api api;
 
-  DrillObjects(ApiClient client) {
+  public DrillObjects(ApiClient client) {
     this.api = new CoreV1Api(client);
   }
 
-  void makeNamespace() {
+  public void makeNamespace() {
     call(
         () ->
             api.createNamespace(new V1Namespace().metadata(new V1ObjectMeta().name(NAMESPACE)))
@@ -50,7 +50,7 @@ final class DrillObjects {
   }
 
   /** Writes objects NAME-00001 and so on, with content that only their name decides. */
-  void write(String name, int count) {
+  public void write(String name, int count) {
     ExecutorService writers = Executors.newFixedThreadPool(WRITERS);
     try {
       List<Future<?>> pending = new ArrayList<>();
@@ -107,14 +107,14 @@ final class DrillObjects {
   }
 
   /** The content of an object of that name. */
-  static String content(String object) {
+  public static String content(String object) {
     byte[] bytes = new byte[CONTENT_BYTES];
     new Random(object.hashCode()).nextBytes(bytes);
     return Base64.getEncoder().encodeToString(bytes);
   }
 
   /** The digest of every object's value, as the given etcd stores it, by its key. */
-  static Map<String, String> digests(Tool etcdctl, String name) {
+  public static Map<String, String> digests(Tool etcdctl, String name) {
     String json = etcdctl.run("get", "--prefix", PREFIX + name + "-", "--write-out=json");
     Map<String, String> digests = new TreeMap<>();
     for (JsonNode kv : parse(json).path("kvs")) {

@@ -60,7 +60,7 @@ public record DrillOptions(
     Source source = source(given.from);
     Path scripts = given.scripts == null ? null : given.scripts.toAbsolutePath();
     requireFitting(platform, etcd, source, scripts);
-    KillOptions kill = KillOptions.of(given);
+    KillOptions kill = given.lose == null ? KillOptions.of(given) : KillOptions.NOWHERE;
     kill.requireFitting(given.report, given.keep);
     if (given.begunBy != null && !kill.kills()) {
       throw new IllegalArgumentException("--begun-by needs --kill-at: another process goes on");

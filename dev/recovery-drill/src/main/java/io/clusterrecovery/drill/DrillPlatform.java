@@ -2,6 +2,7 @@ package io.clusterrecovery.drill;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.drill.outages.Outage;
+import io.clusterrecovery.drill.outages.TotalLoss;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;
@@ -65,6 +66,14 @@ interface DrillPlatform {
   /** {@return whether members of etcd reach each other by names in DNS, which then change} */
   default boolean namesMembers() {
     return true;
+  }
+
+  /**
+   * {@return how it loses all masters, for {@code --lose all}; empty if the SDK cannot recover
+   * that}
+   */
+  default Optional<TotalLoss> totalLoss() {
+    return Optional.empty();
   }
 
   /** {@return its outages for {@code --outage}} */

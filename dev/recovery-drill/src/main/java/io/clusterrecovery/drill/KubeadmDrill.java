@@ -2,11 +2,14 @@ package io.clusterrecovery.drill;
 
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.drill.outages.KubeadmOutages;
+import io.clusterrecovery.drill.outages.KubeadmTotalLoss;
 import io.clusterrecovery.drill.outages.Outage;
+import io.clusterrecovery.drill.outages.TotalLoss;
 import io.clusterrecovery.site.KubeadmPlatform;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.testkit.LabBuilder;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** etcd and the control plane as static pods that kubeadm has made. */
@@ -38,5 +41,10 @@ final class KubeadmDrill implements DrillPlatform {
   @Override
   public List<Outage> outages() {
     return KubeadmOutages.all();
+  }
+
+  @Override
+  public Optional<TotalLoss> totalLoss() {
+    return Optional.of(new KubeadmTotalLoss());
   }
 }

@@ -2,10 +2,13 @@ package io.clusterrecovery.drill;
 
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.SystemdOutages;
+import io.clusterrecovery.drill.outages.SystemdTotalLoss;
+import io.clusterrecovery.drill.outages.TotalLoss;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.site.SitePlatform;
 import io.clusterrecovery.testkit.LabBuilder;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** etcd and the control plane as units of systemd that were set up by hand. */
@@ -35,5 +38,10 @@ final class SystemdDrill implements DrillPlatform {
   @Override
   public List<Outage> outages() {
     return SystemdOutages.all();
+  }
+
+  @Override
+  public Optional<TotalLoss> totalLoss() {
+    return Optional.of(new SystemdTotalLoss());
   }
 }

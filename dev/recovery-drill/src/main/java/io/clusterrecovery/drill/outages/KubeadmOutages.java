@@ -9,8 +9,7 @@ import java.util.List;
 
 /** The outages of a control plane that kubeadm has made. */
 public final class KubeadmOutages {
-  private static final Outage.Kind THREE_MASTERS =
-      new Outage.Kind(3, lab -> lab.kubeadm(true), true, true);
+  static final Outage.Kind THREE_MASTERS = new Outage.Kind(3, lab -> lab.kubeadm(true), true, true);
   private static final Outage.Kind ONE_MASTER =
       new Outage.Kind(1, lab -> lab.kubeadm(true).aws(false), true, true);
   private static final String MANIFESTS = "/etc/kubernetes/manifests";
@@ -47,7 +46,7 @@ public final class KubeadmOutages {
       """;
 
   /** What a host of the lab needs to join that ordinary ones do not. */
-  private static final String JOIN =
+  static final String JOIN =
       "kubeadm: {join: {skipPhases: [preflight], nodeRegistration: {kubeletExtraArgs: [{name: node-ip, value: \\\"{address}\\\"}]}}}";
 
   private KubeadmOutages() {}

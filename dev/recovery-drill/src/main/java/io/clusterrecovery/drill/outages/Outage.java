@@ -30,7 +30,7 @@ public record Outage(
    *
    * @param backUp saves a snapshot in the lab's folder, and gives its name
    */
-  record Kind(
+  public record Kind(
       int hosts,
       UnaryOperator<LabBuilder> setUp,
       boolean hasKubernetes,

@@ -166,13 +166,7 @@ public final class OutageDrill {
   private static void check(Outage outage, OutageLab lab) {
     for (String host : lab.members()) {
       Tool etcdctl = lab.etcdctl(host);
-      List<String> voters =
-          ask(lab, etcdctl, "member", "list")
-              .lines()
-              .map(line -> line.split(", ", -1))
-              .map(row -> row[1].equals("started") && row[5].equals("false") ? row[2] : "no voter")
-              .sorted()
-              .toList();
+      List<String> voters = voters(lab, etcdctl);
       String late = ask(lab, etcdctl, "get", "/outage/late", "--print-value-only").strip();
       require(voters.equals(lab.members()), host + " lists " + voters);
       require(
@@ -189,6 +183,16 @@ public final class OutageDrill {
         lab.kubectl(host, "wait", "--for=condition=Ready", "--timeout=2m", "node/" + host);
       }
     }
+  }
+
+  /** {@return the names of the members that an etcd lists, sorted} */
+  static List<String> voters(OutageLab lab, Tool etcdctl) {
+    return ask(lab, etcdctl, "member", "list")
+        .lines()
+        .map(line -> line.split(", ", -1))
+        .map(row -> row[1].equals("started") && row[5].equals("false") ? row[2] : "no voter")
+        .sorted()
+        .toList();
   }
 
   /**

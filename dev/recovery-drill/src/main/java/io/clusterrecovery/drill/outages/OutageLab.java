@@ -1,5 +1,7 @@
 package io.clusterrecovery.drill.outages;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RunContext;
@@ -15,17 +17,20 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** A lab of outages, and a shell on the operator's machine in which {@code recover} is found. */
-final class OutageLab implements AutoCloseable {
+public final class OutageLab implements AutoCloseable {
   static final String SNAPSHOT = "snapshot.db";
 
   private static final Duration COMMAND_LIMIT = Duration.ofMinutes(15);
+  private static final Duration PACE = Duration.ofMillis(100);
   private static final Duration LIMIT = Duration.ofMinutes(4);
 
   /** Ends all pods as a power cut would. */
@@ -49,6 +54,7 @@ final class OutageLab implements AutoCloseable {
     this.out = out;
     this.lab = kind.boot();
     this.folder = Files.createDirectories(reports.resolve(lab.id()));
+    Files.createDirectories(temporary());
     lab.hosts().stream().map(LabHost::name).sorted().forEach(members::add);
     if (kind.hasKubernetes() && !kind.hasPods()) {
       byte[] kubeconfig = Files.readAllBytes(lab.kubeconfig());
@@ -62,6 +68,11 @@ final class OutageLab implements AutoCloseable {
 
   Path folder() {
     return folder;
+  }
+
+  /** {@return the temporary folder of {@code recover}} */
+  Path temporary() {
+    return folder.resolve("tmp");
   }
 
   /** {@return the hosts that must be voters in the end} An outage may change the list. */
@@ -155,6 +166,11 @@ final class OutageLab implements AutoCloseable {
 
   /** Types a line into a shell, and "yes" to each question. */
   Typed type(String line) {
+    return type(line, screen -> false);
+  }
+
+  /** Likewise, and kills the command by SIGKILL as soon as its screen fits. */
+  Typed type(String line, Predicate<String> killAt) {
     out.println("$ " + line);
     Path screen = folder.resolve("screen");
     ProcessBuilder shell =
@@ -169,15 +185,25 @@ final class OutageLab implements AutoCloseable {
             Launch.ROOT.resolve("extras/recovery-cli/target/cluster-recovery/bin").toString(),
             (path, own) -> own + ":" + path);
     shell.environment().put("XDG_STATE_HOME", folder.resolve("state").toString());
-    shell.environment().put("JAVA_TOOL_OPTIONS", "-Drecover.terminal=true -XX:TieredStopAtLevel=1");
+    shell
+        .environment()
+        .put(
+            "JAVA_TOOL_OPTIONS",
+            "-Drecover.terminal=true -XX:TieredStopAtLevel=1 -Djava.io.tmpdir=" + temporary());
+    shell.environment().putAll(Map.of("AWS_ACCESS_KEY_ID", "lab", "AWS_SECRET_ACCESS_KEY", "lab"));
     try {
       Process process = shell.start();
-      if (!process.waitFor(COMMAND_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        throw new IllegalStateException("the command did not end within " + COMMAND_LIMIT);
+      Instant end = Instant.now().plus(COMMAND_LIMIT);
+      while (!process.waitFor(PACE.toMillis(), TimeUnit.MILLISECONDS)) {
+        boolean late = Instant.now().isAfter(end);
+        if (late || killAt.test(printed(screen))) {
+          process.descendants().forEach(ProcessHandle::destroyForcibly);
+        }
+        if (late) {
+          throw new IllegalStateException("the command did not end within " + COMMAND_LIMIT);
+        }
       }
-      String printed =
-          Files.readString(screen).replaceAll("(?md)^Picked up JAVA.*\\n|^.*\u001b\\[K", "");
+      String printed = printed(screen);
       out.println(printed);
       return new Typed(process.exitValue(), printed);
     } catch (IOException e) {
@@ -186,6 +212,11 @@ final class OutageLab implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);
     }
+  }
+
+  private static String printed(Path screen) throws IOException {
+    return new String(Files.readAllBytes(screen), UTF_8)
+        .replaceAll("(?md)^Picked up JAVA.*\\n|^.*\u001b\\[K", "");
   }
 
   @Override

@@ -57,7 +57,7 @@ public record RehearsalLook(
 
   /**
    * Argument: the scratch directory. A program that runs in a container is had by its process,
-   * whatever its path means there.
+   * whatever its path means there. etcd's images have etcdutl beside it.
    */
   private static final String SCRIPT =
       ToolFolders.IN_PATH
@@ -75,6 +75,10 @@ public record RehearsalLook(
             case $(readlink "$exe") in */etcd | */etcd' (deleted)') etcd=$exe ;; esac
           done
           echo "etcd=$etcd"
+          case $etcd in /proc/*)
+            beside=${etcd%/exe}/root$(dirname "$(readlink "$etcd")")/etcdutl
+            [ ! -x "$beside" ] || echo "beside=$beside" ;;
+          esac
           """;
 
   public static RehearsalLook at(RemoteHost host) {
@@ -97,7 +101,9 @@ public record RehearsalLook(
         Folder.valueOf(folder),
         seen.getOrDefault("left", ""),
         etcd,
-        facts.tool(),
+        facts.tool().path().isEmpty()
+            ? new RestoreTool(seen.getOrDefault("beside", ""), false)
+            : facts.tool(),
         facts.obstacles(),
         facts.freeBytesOfRunFolder(),
         DatabaseQuota.of(host));
