@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import java.nio.file.Path;
 

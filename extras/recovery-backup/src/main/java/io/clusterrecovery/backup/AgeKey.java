@@ -3,6 +3,7 @@ package io.clusterrecovery.backup;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.AsciiText;
 import io.clusterrecovery.backup.internal.archive.Envelope;

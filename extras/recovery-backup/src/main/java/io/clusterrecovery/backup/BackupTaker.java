@@ -12,6 +12,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.backup.internal.archive.ArchiveWriter;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.backup.internal.archive.Contents;

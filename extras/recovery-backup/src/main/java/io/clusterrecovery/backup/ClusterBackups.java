@@ -4,8 +4,10 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.InvalidSiteException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

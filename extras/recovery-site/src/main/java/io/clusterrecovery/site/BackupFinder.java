@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.RecoveryException;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -3,6 +3,7 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdSetup;
