@@ -1,5 +1,6 @@
 import io.clusterrecovery.*;
 import io.clusterrecovery.aws.*;
+import io.clusterrecovery.backup.*;
 import io.clusterrecovery.etcd.*;
 import io.clusterrecovery.k8s.*;
 import io.clusterrecovery.site.*;

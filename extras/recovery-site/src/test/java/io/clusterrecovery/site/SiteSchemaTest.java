@@ -36,6 +36,7 @@ class SiteSchemaTest {
     assertKeys(sections.path("etcd"), SiteDocument.ETCD);
     assertKeys(sections.path("kubernetes"), SiteDocument.KUBERNETES);
     assertKeys(sections.path("aws"), SiteDocument.AWS);
+    assertKeys(sections.path("backup"), SiteDocument.BACKUP);
     assertKeys(
         sections.path("masters").path("additionalProperties").path("anyOf").path(1),
         SiteDocument.MASTER);

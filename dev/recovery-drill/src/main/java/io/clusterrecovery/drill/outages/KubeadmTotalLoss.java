@@ -195,10 +195,10 @@ public final class KubeadmTotalLoss implements TotalLoss {
         "install the cluster's keys",
         "let kubeadm make certificates",
         "write the manifests",
-        "install the files that its join needs",
         "restore the snapshot aside",
         "start etcd",
         "mark the node as a master",
+        "install the files that its join needs",
         "grow etcd: master-5");
   }
 }

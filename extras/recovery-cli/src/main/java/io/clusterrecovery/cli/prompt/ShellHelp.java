@@ -1,6 +1,7 @@
 package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.aws.AwsClients;
+import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.cli.OptionValues;
 import io.clusterrecovery.cli.SiteArgument;
 import io.clusterrecovery.etcd.Snapshot;
@@ -17,6 +18,7 @@ public final class ShellHelp {
       Look first. None of these changes anything:
         cluster.diagnose()              says what is wrong, and the ways out
         inspect("snapshot.db")          says whether it is whole, and whose it is
+        backups(cluster).list()         names the backups; docs/backup.md has more
       Then say what has happened:
         cluster = cluster.lost("m1", "m2").masters(new Master("m3", "10.0.0.13"))
       These give builders, with their connections made:
@@ -49,6 +51,11 @@ public final class ShellHelp {
    */
   public static ClusterOperations open(String site) {
     return ClusterOperations.of(SiteArgument.open(site));
+  }
+
+  /** {@return the backups in the store that the cluster's site file names} */
+  public static ClusterBackups backups(ClusterOperations cluster) {
+    return ClusterBackups.of(cluster.description());
   }
 
   /** {@return clients of AWS, with the same settings as the AWS command line} */

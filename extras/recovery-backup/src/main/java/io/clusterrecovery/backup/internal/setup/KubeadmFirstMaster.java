@@ -134,7 +134,7 @@ record KubeadmFirstMaster(EmptyHosts site, KubeadmFiles files) implements FirstM
         "set up %s from the backup".formatted(site.first().name()),
         site,
         EmptyHost.Mark.READY,
-        site.masters().stream().map(site.hosts()).toList(),
+        List.of(site.hosts().apply(site.first())),
         new KubeadmSetUp(this));
   }
 
@@ -153,12 +153,15 @@ record KubeadmFirstMaster(EmptyHosts site, KubeadmFiles files) implements FirstM
                     name,
                     site,
                     EmptyHost.Mark.FINISHED,
-                    List.of(site.hosts().apply(site.first())),
+                    site.masters().stream().map(site.hosts()).toList(),
                     new KubeadmNode(this)))
         .describe(
             name,
             (endpointMoves() ? "store the new endpoint in the cluster, " : "")
-                + "wait until its kubelet registers, and mark it as a master");
+                + "wait until its kubelet registers, and mark it as a master"
+                + (site.others().isEmpty()
+                    ? ""
+                    : "; give the other new masters the files that their join needs"));
   }
 
   @Override

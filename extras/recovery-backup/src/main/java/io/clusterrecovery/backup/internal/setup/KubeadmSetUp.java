@@ -5,7 +5,6 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
@@ -23,8 +22,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Gives the first host keys, certificates, manifests and a kubelet, and the others the files that
- * {@code kubeadm join} does not copy.
+ * Gives the first host keys, certificates, manifests and a kubelet.
  *
  * <p>The manifests of etcd and the API server go to the run's folder, where a restore keeps them
  * while etcd is stopped. So not even a reboot starts an etcd without data: that would found an
@@ -58,42 +56,27 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
     look.refusals(site.first(), site.contents().manifest()).forEach(plan::refuse);
     List<MasterFile> identity = identity(plan);
     tell(look, plan);
-    List<Work> works =
-        new ArrayList<>(
-            List.of(
-                Work.of(
-                    "check",
-                    "run kubeadm's checks, and pull the images",
-                    site.first(),
-                    acting -> check(rules, acting)),
-                Work.of(
-                    "keys",
-                    "install the cluster's keys",
-                    site.first(),
-                    acting -> installKeys(identity)),
-                Work.of(
-                    "certificates",
-                    "let kubeadm make certificates and kubeconfigs",
-                    site.first(),
-                    acting -> {
-                      phase("certs", "all");
-                      phase("kubeconfig", "all");
-                    }),
-                Work.of(
-                    "manifests",
-                    "write the manifests of " + files.old().name() + ", and start the kubelet",
-                    site.first(),
-                    this::writeManifests)));
-    site.others()
-        .forEach(
-            master ->
-                works.add(
-                    Work.of(
-                        "files",
-                        "install the files that its join needs",
-                        master,
-                        acting -> prepareJoin(master))));
-    return works;
+    return List.of(
+        Work.of(
+            "check",
+            "run kubeadm's checks, and pull the images",
+            site.first(),
+            acting -> check(rules, acting)),
+        Work.of(
+            "keys", "install the cluster's keys", site.first(), acting -> installKeys(identity)),
+        Work.of(
+            "certificates",
+            "let kubeadm make certificates and kubeconfigs",
+            site.first(),
+            acting -> {
+              phase("certs", "all");
+              phase("kubeconfig", "all");
+            }),
+        Work.of(
+            "manifests",
+            "write the manifests of " + files.old().name() + ", and start the kubelet",
+            site.first(),
+            this::writeManifests));
   }
 
   /**
@@ -229,15 +212,6 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
     }
     phase("kubelet-start");
     host().run("enabling the kubelet", "systemctl", "enable", "kubelet");
-  }
-
-  private void prepareJoin(Master master) {
-    EmptyHost host = first.site().host(master);
-    first.files().shared().forEach(host::install);
-    first
-        .files()
-        .patches(master)
-        .forEach((name, text) -> host.write(KubeadmFirstMaster.PATCHES + "/" + name, text));
   }
 
   private void phase(String... words) {
