@@ -32,6 +32,7 @@ class ManualProgramsTest {
       """
       import io.clusterrecovery.*;
       import io.clusterrecovery.aws.*;
+      import io.clusterrecovery.backup.*;
       import io.clusterrecovery.etcd.*;
       import io.clusterrecovery.k8s.*;
       import io.clusterrecovery.site.*;
@@ -39,7 +40,8 @@ class ManualProgramsTest {
       import io.kubernetes.client.openapi.ApiClient;
       import java.net.URI;
       import java.nio.file.Path;
-      import java.time.Instant;
+      import java.time.*;
+      import java.util.List;
 
       class Statements {
         SshHost survivor, newHost;
@@ -84,7 +86,7 @@ class ManualProgramsTest {
   @ValueSource(
       strings = {
         "README.md",
-        "docs/cleaning.md",
+        "docs/backup.md", "docs/backup-restore.md", "docs/cleaning.md",
         "docs/connections.md",
         "docs/control-plane.md",
         "docs/whole-recovery.md"
@@ -92,7 +94,7 @@ class ManualProgramsTest {
   void page_statements_compile(String file, @TempDir Path folder) throws IOException {
     String program = AROUND_STATEMENTS.formatted(firstJava(Files.readString(Checkout.file(file))));
 
-    assertThat(errors(program, List.of("ssh", "etcd", "k8s", "aws", "site"), folder)).isEmpty();
+    assertThat(errors(program, List.of("ssh", "etcd", "k8s", "aws", "site", "backup"), folder)).isEmpty();
   }
 
   private static String firstJava(String page) {

@@ -52,7 +52,7 @@ class PackagesTest {
                       .anyMatch(type::isAssignableTo));
 
   @ParameterizedTest
-  @ValueSource(strings = {"", ".ssh", ".etcd", ".k8s", ".aws", ".testkit"})
+  @ValueSource(strings = {"", ".ssh", ".etcd", ".k8s", ".aws", ".backup", ".testkit"})
   void internalPackages_ofAModule_haveNoCircles(String module) {
     slices().matching(BASE + module + ".internal.(**)").should().beFreeOfCycles().check(CLASSES);
   }
@@ -78,14 +78,18 @@ class PackagesTest {
   void core_knowsNoAddOn() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(BASE + ".site..", BASE + ".otel..")
+        .resideOutsideOfPackages(BASE + ".site..", BASE + ".otel..", BASE + ".backup..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(BASE + ".site..", BASE + ".otel..")
         .check(CLASSES);
   }
 
-  @Test
+  @Test void backup_isKnownToNoOtherLibraryModule() {
+noClasses().that().resideOutsideOfPackage(BASE + ".backup..").should().dependOnClassesThat().resideInAPackage(BASE + ".backup..").check(CLASSES);
+}
+
+@Test
   void otherModules_useOnlyTheSharedInternalsOfTheApi() {
     noClasses()
         .that()

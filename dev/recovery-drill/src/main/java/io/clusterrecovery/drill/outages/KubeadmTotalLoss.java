@@ -26,7 +26,7 @@ public final class KubeadmTotalLoss implements TotalLoss {
    * Encryption as kubernetes.io describes it: by hand, in the manifest, and unknown to kubeadm.
    * Argument: the key.
    */
-  private static final String ENCRYPT =
+  static final String ENCRYPT =
       """
       set -e
       mkdir -p /etc/kubernetes/enc
@@ -44,7 +44,7 @@ public final class KubeadmTotalLoss implements TotalLoss {
       mv .new kube-apiserver.yaml
       """;
 
-  private static final String ENCRYPTS =
+  static final String ENCRYPTS =
       "pgrep -f 'encryption-provider-confi[g]' && curl -skf https://127.0.0.1:6443/readyz";
 
   private String token = "";
@@ -64,13 +64,7 @@ public final class KubeadmTotalLoss implements TotalLoss {
 
   @Override
   public void prepare(OutageLab lab) {
-    LabHost worker = lab.lab().create(WORKER);
-    String join =
-        lab.lab()
-            .joinConfiguration(worker, lab.lab().host("master-0"))
-            .replaceFirst("(?m)^controlPlane:\\n(  .*\\n)+", "");
-    worker.write("/run/join.yaml", join.getBytes(UTF_8), "0600");
-    worker.run(Duration.ofMinutes(5), "kubeadm", "join", "--config", "/run/join.yaml").orThrow();
+    joinWorker(lab);
     byte[] key = new byte[32];
     new SecureRandom().nextBytes(key);
     lab.on(ENCRYPT.formatted(Base64.getEncoder().encodeToString(key)), 0, 1, 2);
@@ -89,8 +83,23 @@ public final class KubeadmTotalLoss implements TotalLoss {
       lab.lab().host(name).powerOff();
       lab.lab().host(name).wipe();
     }
-    List<LabHost> masters =
-        Stream.of("master-3", "master-4", "master-5").map(lab.lab()::create).toList();
+    return create(lab, "master-3", "master-4", "master-5");
+  }
+
+  static LabHost joinWorker(OutageLab lab) {
+    LabHost worker = lab.lab().create(WORKER);
+    String join =
+        lab.lab()
+            .joinConfiguration(worker, lab.lab().host("master-0"))
+            .replaceFirst("(?m)^controlPlane:\\n(  .*\\n)+", "");
+    worker.write("/run/join.yaml", join.getBytes(UTF_8), "0600");
+    worker.run(Duration.ofMinutes(5), "kubeadm", "join", "--config", "/run/join.yaml").orThrow();
+    return worker;
+  }
+
+  /** {@return empty hosts} They make their images, because a lab has no registry. */
+  static List<LabHost> create(OutageLab lab, String... names) {
+    List<LabHost> masters = Stream.of(names).map(lab.lab()::create).toList();
     masters.forEach(
         host -> host.run(Duration.ofMinutes(10), "systemctl", "start", "images.service").orThrow());
     return masters;
@@ -168,7 +177,7 @@ public final class KubeadmTotalLoss implements TotalLoss {
    * The snapshot calls the worker Ready, so only a new heartbeat shows that its kubelet is
    * accepted.
    */
-  private static Check worker(OutageLab lab, String master) {
+  static Check worker(OutageLab lab, String master) {
     Instant now = Instant.now();
     lab.await(
         "a heartbeat of the worker",

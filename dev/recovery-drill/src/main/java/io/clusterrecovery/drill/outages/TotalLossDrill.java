@@ -1,6 +1,5 @@
 package io.clusterrecovery.drill.outages;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.drill.Check;
@@ -12,7 +11,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +22,7 @@ import java.util.stream.Stream;
  * the new hosts by other means than the SDK.
  */
 public final class TotalLossDrill {
-  private static final String BACKUP =
-      "backup:\n  store: backups\n  recipients: [%s]\n  signingKey: signing.pem\n  signers: [%s]\n  clusterUid: %s\n";
+
   private static final String AWS =
       "aws:\n  endpoint: %s\n  region: us-east-1\n  targetGroups: ['%s', '%s']\n";
 
@@ -67,7 +64,12 @@ public final class TotalLossDrill {
     writer.makeNamespace();
     writer.write("early", objects);
     Map<String, String> digests = DrillObjects.digests(lab.etcdctl("master-0"), "early");
-    describeSite();
+    Lab hosts = lab.lab();
+    BackupSite.write(
+        lab,
+        BackupSite.uid(lab),
+        AWS.formatted(hosts.awsEndpoint(), hosts.internalTargetGroup(), hosts.externalTargetGroup())
+            + platform.siteLines(hosts));
     lab.recover("backup take site.yaml");
     lab.recover("backup verify site.yaml --age-key key.txt");
     List<LabHost> masters = platform.lose(lab);
@@ -108,33 +110,12 @@ public final class TotalLossDrill {
                             .count()
                         + " masters are Ready")));
     checks.addAll(platform.checks(lab, masters));
-    checks.add(Check.equal("secrets left here", List.of(), unencrypted()));
+    checks.add(
+        Check.equal(
+            "secrets left here",
+            List.of(),
+            BackupSite.unencrypted(lab, DrillObjects.content("early-00001"))));
     return checks;
-  }
-
-  private void describeSite() throws IOException {
-    Lab hosts = lab.lab();
-    lab.recover("init master-0 -o site.yaml");
-    String recipient = typed("age-keygen -o key.txt 2> /dev/null && age-keygen -y key.txt");
-    String signer =
-        typed(
-            "openssl genpkey -algorithm ed25519 -out signing.pem && openssl pkey -in signing.pem -pubout | sed -n 2p");
-    String uid =
-        lab.kubectl("master-0", "get", "namespace", "kube-system", "-o=jsonpath={.metadata.uid}");
-    Files.writeString(
-        lab.folder().resolve("site.yaml"),
-        "\n"
-            + BACKUP.formatted(recipient, signer, uid)
-            + AWS.formatted(
-                hosts.awsEndpoint(), hosts.internalTargetGroup(), hosts.externalTargetGroup())
-            + platform.siteLines(hosts),
-        StandardOpenOption.APPEND);
-  }
-
-  private String typed(String line) {
-    OutageLab.Typed typed = lab.type(line);
-    OutageLab.require(typed);
-    return typed.screen().strip();
   }
 
   private void recover(List<LabHost> masters, List<String> killAt) throws IOException {
@@ -155,7 +136,7 @@ public final class TotalLossDrill {
     for (String point : killAt) {
       if (lab.type(
                   command,
-                  Pattern.compile("(?m)^ *[0-9.:]+ ?s? +" + Pattern.quote(point)).asPredicate())
+                  Pattern.compile("(?m)[0-9] (s|min) +" + Pattern.quote(point)).asPredicate())
               .status()
           != KILLED) {
         throw new IllegalStateException(
@@ -166,31 +147,5 @@ public final class TotalLossDrill {
       }
     }
     OutageLab.require(lab.type(command));
-  }
-
-  /**
-   * {@return the files on the operator's machine that have an object or a key of the cluster in the
-   * clear}
-   */
-  private List<String> unencrypted() throws IOException {
-    List<String> found = new ArrayList<>();
-    String key =
-        Files.readAllLines(lab.folder().resolve("key.txt")).stream()
-            .filter(line -> !line.startsWith("#"))
-            .findFirst()
-            .orElseThrow();
-    for (Path folder :
-        List.of(lab.folder().resolve("state"), lab.folder().resolve("backups"), lab.temporary())) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          String text = new String(Files.readAllBytes(file), ISO_8859_1);
-          if (Stream.of(DrillObjects.content("early-00001"), "PRIVATE KEY-----\nMII", key)
-              .anyMatch(text::contains)) {
-            found.add(file.toString());
-          }
-        }
-      }
-    }
-    return found;
   }
 }

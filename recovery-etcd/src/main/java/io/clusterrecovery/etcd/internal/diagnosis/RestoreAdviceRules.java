@@ -51,7 +51,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
       return List.of(
           Advices.of(
               Action.SWITCH_ON,
-              "The SDK can restore etcd only on a host that was a voter, and has etcd set up. Bring one back.",
+              "A snapshot alone can be restored only on a host that was a voter, and has etcd set up. Bring one back.",
               List.of(),
               Need.HOST));
     }

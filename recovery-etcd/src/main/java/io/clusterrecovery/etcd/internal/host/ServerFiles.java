@@ -14,10 +14,17 @@ import java.util.stream.Stream;
 public record ServerFiles(Optional<String> root, Optional<PodManifest> manifest) {
 
   public static ServerFiles on(RemoteHost host, Optional<String> root) {
+    return on(host, root, Optional.empty());
+  }
+
+  /** {@return the same, if a run keeps the manifest in its folder} */
+  public static ServerFiles on(RemoteHost host, Optional<String> root, Optional<String> runFolder) {
     return new ServerFiles(
         root,
         Optional.ofNullable(
-            StaticPodFiles.of(host, "/nonexistent").manifests().get("kube-apiserver.yaml")));
+            StaticPodFiles.of(host, runFolder.orElse("/nonexistent"))
+                .manifests()
+                .get("kube-apiserver.yaml")));
   }
 
   /** {@return where on the host a file may be, the surest place first} */

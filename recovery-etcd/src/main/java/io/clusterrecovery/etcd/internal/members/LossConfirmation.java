@@ -43,8 +43,10 @@ public final class LossConfirmation {
    * Says in a plan what keeps each lost member off.
    *
    * @param fenced the members that the SDK keeps from starting, by what callers call them
+   * @param reused the members in whose place the empty host answers that is restored on
    */
-  public static void tell(List<MemberEvidence> members, Set<String> fenced, Plan.Builder plan) {
+  public static void tell(
+      List<MemberEvidence> members, Set<String> fenced, Set<String> reused, Plan.Builder plan) {
     List<MemberEvidence> unconfirmed = unconfirmed(members);
     if (!unconfirmed.isEmpty()) {
       plan.warn(sentence(unconfirmed));
@@ -58,7 +60,7 @@ public final class LossConfirmation {
     for (MemberEvidence member : byName) {
       String name = MemberName.given(member.member());
       member.testimonies().forEach(said -> tell(name, said, plan));
-      if (member.host().etcd() == EtcdOnHost.Etcd.NOT_THERE) {
+      if (member.host().etcd() == EtcdOnHost.Etcd.NOT_THERE && !reused.contains(name)) {
         plan.warn(
             "A host answers in place of %s, and the SDK leaves it untouched: %s."
                 .formatted(name, member.host().why()));

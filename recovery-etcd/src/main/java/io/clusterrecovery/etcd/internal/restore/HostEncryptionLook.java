@@ -18,7 +18,8 @@ import java.util.Set;
 final class HostEncryptionLook {
   /**
    * Prints {@code server} if there is an API server, {@code file=…} for its flag, and {@code
-   * root=…} for the file system that a running one sees.
+   * root=…} for the file system that a running one sees, and {@code run=…} for the folder of a run
+   * that has its manifest.
    */
   private static final String LOOK =
       """
@@ -30,7 +31,10 @@ final class HostEncryptionLook {
         echo "root=$process/root"
         printf '%s\\n' "$words" | sed -n "s/^$flag=/file=/p"
       done
-      for file in /etc/kubernetes/manifests/kube-apiserver*.yaml \
+      aside=$(ls -dt /var/lib/cluster-recovery/*/manifests/kube-apiserver.yaml 2>/dev/null | head -n 1)
+      [ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || aside=
+      [ -z "$aside" ] || echo "run=${aside%/manifests/*}"
+      for file in /etc/kubernetes/manifests/kube-apiserver*.yaml "$aside" \
         /etc/systemd/system/kube-apiserver.service /etc/systemd/system/kube-apiserver.service.d/* \
         /lib/systemd/system/kube-apiserver.service; do
         [ -f "$file" ] || continue
@@ -69,7 +73,7 @@ final class HostEncryptionLook {
     if (file.isEmpty()) {
       return seen.contains("server") ? new HostEncryption.None() : new HostEncryption.NoApiServer();
     }
-    ServerFiles files = ServerFiles.on(host, first("root=", seen));
+    ServerFiles files = ServerFiles.on(host, first("root=", seen), first("run=", seen));
     Optional<byte[]> content =
         files.places(file.get()).stream().flatMap(place -> host.read(place).stream()).findFirst();
     if (content.isEmpty()) {

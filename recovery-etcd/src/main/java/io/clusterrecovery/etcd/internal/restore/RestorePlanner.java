@@ -135,7 +135,13 @@ public final class RestorePlanner {
             () -> seen,
             observer::survivorStatus);
     LossConfirmation.tell(
-        seen.members(), MemberFence.addAll(settings, seen, gate, run, plan), plan);
+        seen.members(),
+        MemberFence.addAll(settings, seen, gate, run, plan),
+        settings.reused(),
+        plan);
+    if (settings.lastKnownRevision() == 0) {
+      plan.warn(RestoreRevisions.BLIND);
+    }
     new RestoreRefusals(settings, MemberData.none(settings), run)
         .onEmptyHost(seen, own, gate)
         .forEach(plan::refuse);
@@ -240,9 +246,13 @@ public final class RestorePlanner {
         restart(new Restart(settings.survivor(), restoration.raisesRevisions(), waiting), looked);
     if (!restoration.inPlace() && gate.isOpen() && !settings.rewind()) {
       data.tell(source, seen, own, plan);
-      LossConfirmation.tell(seen.members(), fenced, plan);
+      LossConfirmation.tell(seen.members(), fenced, settings.reused(), plan);
       if (kubernetes) {
-        settings.apiHosts().forEach(host -> EtcdServerList.judge(host, seen.lost(), plan));
+        List<EtcdMember> gone =
+            seen.lost().stream()
+                .filter(member -> !member.peerUrls().contains(settings.peerUrl()))
+                .toList();
+        settings.apiHosts().forEach(host -> EtcdServerList.judge(host, gone, plan));
       }
     }
     new RestoreRefusals(settings, data, run)

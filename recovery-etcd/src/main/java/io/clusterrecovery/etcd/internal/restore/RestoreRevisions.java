@@ -24,6 +24,9 @@ import java.util.List;
  */
 record RestoreRevisions(
     RevisionBump revisionBump, boolean ownData, boolean blind, boolean kubernetes) {
+  static final String BLIND =
+      "No member tells etcd's last revision. If the cluster was restored after this snapshot on a"
+          + " host that is lost, revisions go back: then set lastKnownResourceVersion(…).";
 
   /** A resumed run may no longer see what the first attempt saw, so the run keeps the figures. */
   static RestoreRevisions of(
@@ -100,9 +103,7 @@ record RestoreRevisions(
               + ", so watchers may keep objects that are gone.");
       plan.remains(restartWatchers(kubernetes));
     } else if (blind) {
-      plan.warn(
-          "No member tells etcd's last revision. If the cluster was restored after this snapshot on a"
-              + " host that is lost, revisions go back: then set lastKnownResourceVersion(…).");
+      plan.warn(BLIND);
     }
   }
 

@@ -117,6 +117,14 @@ public record RestoreSettings(
         .toList();
   }
 
+  /** {@return the lost members whose address the empty host has} */
+  Set<String> reused() {
+    return lostHosts.entrySet().stream()
+        .filter(lost -> kind.emptyHost() && lost.getValue().host().name().equals(survivor.name()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
   boolean rewind() {
     return kind.rewind();
   }

@@ -95,7 +95,7 @@ class LossConfirmationTest {
             silent("fenced", Standing.UNMENTIONED, Etcd.RUNS, ""));
     Plan.Builder plan = Plan.of("restore", "a");
 
-    LossConfirmation.tell(members, Set.of("fenced"), plan);
+    LossConfirmation.tell(members, Set.of("fenced"), Set.of(), plan);
 
     assertThat(plan.build().facts())
         .extracting(Object::toString)

@@ -46,6 +46,7 @@ public record Manifest(
    *
    * @param etcdClient the files of authority, certificate and key by which a client reaches etcd
    * @param dataOwner user and group of etcd's data directory
+   * @param lacking the files that its control plane names, and that are outside the backup's places
    */
   public record Host(
       String name,
@@ -56,7 +57,8 @@ public record Manifest(
       boolean apiServer,
       String dataDirectory,
       String dataOwner,
-      List<Unit> units) {}
+      List<Unit> units,
+      List<String> lacking) {}
 
   /**
    * A unit of systemd.

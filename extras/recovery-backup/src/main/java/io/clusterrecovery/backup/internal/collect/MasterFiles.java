@@ -17,6 +17,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
    */
   public static MasterFiles read(
       ClusterHost master, RemoteHost host, RestoreMethod method, Places places, int masters) {
-    CompletableFuture<Manifest.Host> described =
+    CompletableFuture<Function<List<String>, Manifest.Host>> described =
         Concurrently.start(() -> describe(master, host, method, places));
     List<MasterFile> files = new ArrayList<>();
     List<String> tooLarge = new ArrayList<>();
@@ -80,17 +81,18 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
           "The backup lacks %s files of %s that are over its limits, such as %s."
               .formatted(tooLarge.size(), master.name(), tooLarge.get(0)));
     }
-    lines(
+    List<String> lacking =
+        lines(
             host,
             "looking for the files that the control plane names",
             PLAIN_FILES,
-            outside(files, places))
-        .forEach(
-            path ->
-                gaps.add(
-                    "The backup lacks %s, which the control plane uses. Add it to 'files' in the site file's section 'backup'."
-                        .formatted(path)));
-    return new MasterFiles(Concurrently.join(described), files, gaps);
+            outside(files, places));
+    lacking.forEach(
+        path ->
+            gaps.add(
+                "The backup lacks %s, which the control plane uses. Add it to 'files' in the site file's section 'backup'."
+                    .formatted(path)));
+    return new MasterFiles(Concurrently.join(described).apply(lacking), files, gaps);
   }
 
   /** stat prints UNKNOWN for an id without a name. */
@@ -124,7 +126,8 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
         .toList();
   }
 
-  private static Manifest.Host describe(
+  /** {@return the master's description, once the files that the backup lacks are known} */
+  private static Function<List<String>, Manifest.Host> describe(
       ClusterHost master, RemoteHost host, RestoreMethod method, Places places) {
     EtcdSetup setup = EtcdSetup.on(host, method);
     String data = setup.member().flatMap(any -> method.dataDirectory(host)).orElse("");
@@ -137,16 +140,18 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
             .map(line -> line.split("\t", -1))
             .map(row -> new Manifest.Unit(row[0], row[3], row[4], row[2], row[1].equals("enabled")))
             .toList();
-    return new Manifest.Host(
-        master.name(),
-        master.master().address(),
-        setup.member().orElse(""),
-        setup.clientUrl().map(URI::toString).orElse(""),
-        setup.tls(),
-        setup.apiServer().isPresent(),
-        data,
-        owner,
-        units);
+    return lacking ->
+        new Manifest.Host(
+            master.name(),
+            master.master().address(),
+            setup.member().orElse(""),
+            setup.clientUrl().map(URI::toString).orElse(""),
+            setup.tls(),
+            setup.apiServer().isPresent(),
+            data,
+            owner,
+            units,
+            lacking);
   }
 
   private static List<String> lines(

@@ -5,6 +5,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
@@ -55,6 +56,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
     rules.refusals().forEach(plan::refuse);
     look.refusals(site.first(), site.contents().manifest()).forEach(plan::refuse);
     List<MasterFile> identity = identity(plan);
+    requireLacking(plan);
     tell(look, plan);
     return List.of(
         Work.of(
@@ -105,6 +107,27 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
                           .formatted(first.site().first().name())));
     }
     return found;
+  }
+
+  /** Without such a file, an API server does not start, or cannot read Secrets. */
+  private void requireLacking(Plan.Builder plan) {
+    List<String> lacking = first.files().old().lacking();
+    for (Master master : lacking.isEmpty() ? List.<Master>of() : first.site().masters()) {
+      HostLook look =
+          first
+              .site()
+              .host(master)
+              .look(first.files().dataDirectory(), lacking.stream().map(path -> "file:" + path));
+      lacking.stream()
+          .filter(path -> !look.has("file", path))
+          .forEach(
+              path ->
+                  plan.refuse(
+                      Code.BACKUP_UNFIT,
+                      "The control plane uses %s, which neither the backup nor %s has."
+                          .formatted(path, master.name()),
+                      "Put that file on each new master. Then plan again."));
+    }
   }
 
   private void tell(HostLook look, Plan.Builder plan) {

@@ -38,9 +38,7 @@ record MarkedStep(
   record Work(Change change, Consumer<RunContext> act) {
     static Work of(String id, String what, Master on, Consumer<RunContext> act) {
       return new Work(
-          Change.of("set-up/" + id + "@" + on.name(), what, on.name(), "not done", "done")
-              .withoutUndo(),
-          act);
+          Change.of("set-up/" + id + "@" + on.name(), what, on.name(), "", "").withoutUndo(), act);
     }
   }
 

@@ -79,9 +79,7 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
     look.refusals(site.first(), backup).forEach(plan::refuse);
     plan.warn(
         "Your installer must provide on %s: %s."
-            .formatted(
-                old.name(),
-                rules.needs().stream().map(Object::toString).collect(Collectors.joining(", "))));
+            .formatted(old.name(), SystemdHostRules.words(rules.needs())));
     if (!site.others().isEmpty()) {
       plan.warn(
           "Your installer must set up the other new masters as for any replacement, with certificates from the cluster's old authorities. The SDK gives them nothing from the backup.");

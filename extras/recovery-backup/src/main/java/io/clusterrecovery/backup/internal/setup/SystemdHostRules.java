@@ -6,7 +6,9 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,14 +27,9 @@ record SystemdHostRules(
     String etcdVersion,
     boolean hasTool) {
   /** Something that a backup does not hold, with the kind of question that finds it. */
-  record Need(String kind, String value) {
-    @Override
-    public String toString() {
-      return "the " + kind + " " + value;
-    }
-  }
+  record Need(String kind, String value) {}
 
-  /** {@return the programs, users, groups, and the units of packages} */
+  /** {@return programs, files outside the places, the units of packages, users and groups} */
   List<Need> needs() {
     List<String> owners =
         Stream.concat(files.stream().map(MasterFile::owner), Stream.of(old.dataOwner()))
@@ -40,6 +37,7 @@ record SystemdHostRules(
             .toList();
     return Stream.of(
             old.units().stream().map(unit -> new Need("program", unit.program())),
+            old.lacking().stream().map(path -> new Need("file", path)),
             old.units().stream()
                 .filter(unit -> files.stream().noneMatch(file -> file.path().equals(unit.file())))
                 .map(unit -> new Need("unit", unit.name())),
@@ -53,6 +51,26 @@ record SystemdHostRules(
         .filter(need -> !need.value().isEmpty() && !need.value().equals("root"))
         .distinct()
         .toList();
+  }
+
+  /** {@return needs in words, such as "the user etcd; the programs /a, /b"} */
+  static String words(List<Need> needs) {
+    return needs.stream()
+        .collect(
+            Collectors.groupingBy(
+                Need::kind,
+                LinkedHashMap::new,
+                Collectors.mapping(Need::value, Collectors.toList())))
+        .entrySet()
+        .stream()
+        .map(
+            kind ->
+                "the %s%s %s"
+                    .formatted(
+                        kind.getKey(),
+                        kind.getValue().size() > 1 ? "s" : "",
+                        String.join(", ", kind.getValue())))
+        .collect(Collectors.joining("; "));
   }
 
   /** {@return the questions for {@code look.sh}} */
@@ -76,24 +94,22 @@ record SystemdHostRules(
               "stop and disable the unit %s, and move %s/member aside"
                   .formatted(etcdUnit, old.dataDirectory())));
     }
-    List<String> missing =
+    List<Need> missing =
         new ArrayList<>(
-            needs().stream()
-                .filter(need -> !look.has(need.kind(), need.value()))
-                .map(Need::toString)
-                .toList());
+            needs().stream().filter(need -> !look.has(need.kind(), need.value())).toList());
+
     // etcd 3.6 has moved the restore from etcdctl to etcdutl (etcd's CHANGELOG-3.6).
     boolean byEtcdctl =
         look.has("program", "etcdctl")
             && HostLook.ahead(etcdVersion, "3.6.0").filter(by -> by < 0).isPresent();
     if (!hasTool && !look.has("program", "etcdutl") && !byEtcdctl) {
-      missing.add("the program etcdutl");
+      missing.add(new Need("program", "etcdutl"));
     }
     if (!missing.isEmpty()) {
       refusals.add(
           new Refusal(
               Code.TOOL_MISSING,
-              "%s lacks %s.".formatted(master.name(), String.join(", ", missing)),
+              "%s lacks %s.".formatted(master.name(), words(missing)),
               "Let your installer provide that, with etcd %s, and without starting etcd. Then plan again."
                   .formatted(etcdVersion)));
     }

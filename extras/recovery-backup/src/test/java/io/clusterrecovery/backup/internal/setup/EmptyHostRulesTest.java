@@ -98,7 +98,8 @@ class EmptyHostRulesTest {
             "etcd:etcd",
             List.of(
                 new Manifest.Unit(
-                    "etcd", "/lib/systemd/system/etcd.service", "/usr/bin/etcd", "etcd", true)));
+                    "etcd", "/lib/systemd/system/etcd.service", "/usr/bin/etcd", "etcd", true)),
+            List.of());
     SystemdHostRules rules = new SystemdHostRules(old, List.of(), "etcd", "3.5.16", false);
     String provided =
         "program=/usr/bin/etcd unit=etcd user=etcd group=etcd program=etcdctl /usr/bin/etcd=";
@@ -106,7 +107,7 @@ class EmptyHostRulesTest {
     assertThat(rules.refusals(FIRST, look("")))
         .extracting(Refusal::found)
         .containsExactly(
-            "m3 lacks the program /usr/bin/etcd, the unit etcd, the user etcd, the group etcd, the program etcdutl.");
+            "m3 lacks the programs /usr/bin/etcd, etcdutl; the unit etcd; the user etcd; the group etcd.");
     assertThat(rules.refusals(FIRST, look(provided + "3.5.21"))).isEmpty();
     assertThat(rules.refusals(FIRST, look(provided + "3.6.1")))
         .extracting(Refusal::code)
