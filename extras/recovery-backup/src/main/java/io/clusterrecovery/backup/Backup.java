@@ -36,8 +36,13 @@ public record Backup(
         .orElse(stale ? "possibly stale" : "signed");
   }
 
+  /** {@return its length in words, such as "120 MiB"} */
+  public String size() {
+    return Sizes.words(length);
+  }
+
   @Override
   public String toString() {
-    return Printable.line("%s (%s, %s)".formatted(name, Sizes.words(length), state()));
+    return Printable.line("%s (%s, %s)".formatted(name, size(), state()));
   }
 }

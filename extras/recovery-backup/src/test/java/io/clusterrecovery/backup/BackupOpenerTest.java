@@ -70,7 +70,7 @@ class BackupOpenerTest {
       Plan plan = planOf(backup);
 
       assertThat(plan.details())
-          .contains("2026-12-26T20:06:32Z", "signed by", "uid " + UID)
+          .contains("2026-12-26T20:17:47Z", "signed by", "uid " + UID)
           .doesNotContain("PRIVATE KEY");
       assertThat(plan.forced()).isEmpty();
       assertThat(planOf(backup).fingerprint()).isEqualTo(plan.fingerprint());
@@ -160,7 +160,7 @@ class BackupOpenerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "revision: 1205,revision: 1206",
+    "revision: 686,revision: 9999",
     "stale: true,stale: false",
     "time: 2026,time: 2027",
     "backup: 1,backup: 2",
@@ -175,14 +175,14 @@ class BackupOpenerTest {
 
   @Test
   void open_ofAnotherCluster_isRefusedWithAndWithoutItsSignature() throws IOException {
-    Path file = site.add(site.contents("24bbb7a8-other", 1, false, List.of()), site.signing);
+    Path file = site.add(site.contents("032af8da-other", 1, false, List.of()), site.signing);
 
-    assertRefused(opener(file), Code.SNAPSHOT_OF_OTHER_CLUSTER, "is of the cluster 24bbb7a8-other");
+    assertRefused(opener(file), Code.SNAPSHOT_OF_OTHER_CLUSTER, "is of the cluster 032af8da-other");
     Files.delete(signature(file));
     assertRefused(
         opener(file).acceptUnsignedBackup(),
         Code.SNAPSHOT_OF_OTHER_CLUSTER,
-        "is of the cluster 24bbb7a8-other");
+        "is of the cluster 032af8da-other");
   }
 
   @Test
@@ -211,7 +211,7 @@ class BackupOpenerTest {
   @Test
   void open_oldBackupUnderANewName_isRefused() throws IOException {
     Path old = site.add(100);
-    Path young = site.store.resolve(BackupName.of(UID, site.clock.now(), 1205).toString());
+    Path young = site.store.resolve(BackupName.of(UID, site.clock.now(), 686).toString());
     Files.copy(old, young);
     Files.copy(signature(old), signature(young));
 

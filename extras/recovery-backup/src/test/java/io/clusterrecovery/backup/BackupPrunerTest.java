@@ -84,7 +84,7 @@ class BackupPrunerTest {
   void prune_mixedStore_deletesOnlyThisClustersOldBackups() throws Exception {
     Path newest = site.add(1);
     Path old = site.add(50);
-    Path foreign = site.add(site.contents("24bbb7a8-other", 60, false, List.of()), site.signing);
+    Path foreign = site.add(site.contents("032af8da-other", 60, false, List.of()), site.signing);
     Path planted =
         site.add(
             site.contents(UID, 70, false, List.of()),

@@ -36,10 +36,10 @@ import java.util.Map;
  * name. No host is reached.
  */
 public final class TestSite implements AutoCloseable {
-  static final String UID = "24bbb7a8-49f9-4a51-954a-4e80e8524c60";
+  static final String UID = "032af8da-2e85-4e15-9f7f-631d386a98d4";
   static final Path FORMAT_1 =
       Checkout.module("backup").resolve("src/test/resources/io/clusterrecovery/backup/format-1");
-  static final String STORED = "24bbb7a8-20261226T200632Z-r1205.tar.zst.age";
+  static final String STORED = "032af8da-20261226T201747Z-r686.tar.zst.age";
   static final AgeKey KEY = AgeKey.read(FORMAT_1.resolve("key.txt"));
 
   private static final Path SNAPSHOT =
@@ -97,7 +97,7 @@ public final class TestSite implements AutoCloseable {
         ClusterDescription.read(
             Files.writeString(
                 folder.resolve("site.yaml"),
-                "platform: kubeadm\nmasters: {master-0: 10.0.47.10}\nbackup: " + section)));
+                "platform: kubeadm\nmasters: {master-0: 10.0.102.10}\nbackup: " + section)));
     return opened.get(opened.size() - 1);
   }
 

@@ -24,7 +24,7 @@ final class BackupListCommand extends BackupSubcommand {
               + all.stream().mapToInt(backup -> backup.name().length()).max().orElseThrow()
               + "s %11s  %s%n";
       output.out().printf(row, "backup", "size", "state");
-      all.forEach(backup -> output.out().printf(row, backup.name(), size(backup), backup.state()));
+      all.forEach(backup -> output.out().printf(row, backup.name(), backup.size(), backup.state()));
     }
     return 0;
   }

@@ -22,14 +22,17 @@ final class BackupOptions {
       description = "Restore a backup whose origin no pinned signature proves.")
   boolean unsigned;
 
+  /** A rollback reads no source, so it must not need the store or the key. */
+  boolean unread;
+
   /**
    * {@return the restore, with a snapshot or a backup as its source}
    *
    * @throws IllegalArgumentException if the options do not fit the file
    */
   ClusterRestore from(Optional<Path> file, ClusterRestore restore, ClusterDescription cluster) {
-    if (file.filter(ClusterBackups::isBackup).isEmpty()) {
-      if (key != null || unsigned) {
+    if (unread || file.filter(ClusterBackups::isBackup).isEmpty()) {
+      if (!unread && (key != null || unsigned)) {
         throw new IllegalArgumentException(
             "--age-key and --accept-unsigned-backup are for a --snapshot whose name ends with .tar.zst.age");
       }

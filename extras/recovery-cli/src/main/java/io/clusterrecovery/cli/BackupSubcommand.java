@@ -8,7 +8,6 @@ import io.clusterrecovery.cli.platform.CliPlatforms;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -63,9 +62,5 @@ abstract class BackupSubcommand implements Callable<Integer> {
           backup.state(),
           backup.problem().orElse(null));
     }
-  }
-
-  static String size(Backup backup) {
-    return String.format(Locale.ROOT, "%,.1f MiB", backup.length() / (double) (1 << 20));
   }
 }

@@ -31,7 +31,7 @@ final class BackupTakeCommand extends BackupSubcommand {
         new Facts()
             .field("outcome", Outcome.DONE)
             .add("backup", "backup", Json.of(backup), backup.name())
-            .add("state", "state", backup.state(), backup.state() + ", " + size(backup))
+            .add("state", "state", backup.state(), backup.state() + ", " + backup.size())
             .add(
                 "member",
                 "snapshot",

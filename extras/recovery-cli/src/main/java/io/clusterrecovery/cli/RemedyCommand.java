@@ -52,6 +52,16 @@ abstract class RemedyCommand implements Callable<Integer> {
     }
   }
 
+  /** {@return the options of its restore; empty if it restores nothing} */
+  Optional<RestoreOptions> restoreOptions() {
+    return Optional.empty();
+  }
+
+  /** {@return the masters that it calls lost} */
+  List<String> lost() {
+    return List.of();
+  }
+
   /** Makes the command do what it did in the release that began a stored run. */
   void resumeAs(StoredRun stored) throws IOException {}
 

@@ -57,4 +57,9 @@ final class RewindCommand extends RemedyCommand {
   boolean holdsControllers() {
     return options.hold;
   }
+
+  @Override
+  Optional<RestoreOptions> restoreOptions() {
+    return Optional.of(options);
+  }
 }

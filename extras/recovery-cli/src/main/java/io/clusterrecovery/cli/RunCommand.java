@@ -52,4 +52,14 @@ final class RunCommand extends RemedyCommand {
   void resumeAs(StoredRun stored) throws IOException {
     rejoining = stored.letsMastersRejoin();
   }
+
+  @Override
+  Optional<RestoreOptions> restoreOptions() {
+    return Optional.of(options.restore);
+  }
+
+  @Override
+  List<String> lost() {
+    return options.lost;
+  }
 }

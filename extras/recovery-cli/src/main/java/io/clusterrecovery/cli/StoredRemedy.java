@@ -8,6 +8,7 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.cli.StoredRun.Asked;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.site.Remedy;
 import java.io.IOException;
@@ -56,12 +57,24 @@ final class StoredRemedy implements AutoCloseable {
   /** {@return the remedy, to be rolled back} A mistake in a new master must not prevent that. */
   static StoredRemedy openForRollback(StoredRun run, SshOptions ssh) throws IOException {
     RemedyCommand command = asked(run, ssh);
-    if (!(command instanceof RunCommand || command instanceof RewindCommand)) {
+    if (command.restoreOptions().isEmpty()) {
       throw refused(
           Code.NOTHING_TO_ROLL_BACK,
           "Run %s has restored nothing.".formatted(run.name()),
           "Resume it, or run 'recover diagnose' to see what is left to do.");
     }
+    try (ClusterDescription cluster = describe(run, command, ssh)) {
+      if (cluster.hosts().stream()
+          .filter(host -> host.runs(ClusterHost.Role.ETCD))
+          .allMatch(host -> command.lost().contains(host.name()))) {
+        throw refused(
+            Code.NOTHING_TO_ROLL_BACK,
+            "The host of run %s was empty before the restore, so it has no earlier state."
+                .formatted(run.name()),
+            "Resume the run. To begin again, install the host anew.");
+      }
+    }
+    command.restoreOptions().get().backup.unread = true;
     command.correctNewMasters(List.of());
     return open(run, command, ssh);
   }

@@ -110,10 +110,14 @@ class BackupIT {
     recover.expect(1, "backup verify site.yaml", "BACKUP_STALE");
     lab.on("rm -rf /var/lib/etcd/member", 1, 2);
 
+    String done =
+        recover.expect(
+            0,
+            "run site.yaml --survivor master-0 --age-key key.txt --snapshot " + name,
+            "The backup is possibly stale");
+    BackupSite.typed(lab, "rm backups/" + name);
     recover.expect(
-        0,
-        "run site.yaml --survivor master-0 --age-key key.txt --snapshot " + name,
-        "The backup is possibly stale");
+        4, "rollback " + BackupCommands.find(done, "Run (\\d+-\\d+)\\. "), "ROLLBACK_WOULD_LOSE");
 
     assertThat(state("master-2")).isEqualTo(VALUE);
     assertThat(

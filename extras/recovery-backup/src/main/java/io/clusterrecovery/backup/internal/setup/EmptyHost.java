@@ -113,7 +113,8 @@ record EmptyHost(RemoteHost remote) {
     mark(Mark.BEGUN, sha256, run);
   }
 
+  /** A file named "begun" would make the folder pass for that of a restore. */
   static String path(Mark mark) {
-    return FOLDER + "/" + mark.name().toLowerCase(Locale.ROOT);
+    return FOLDER + "/set-up-" + mark.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -16,9 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The files are those that kubeadm 1.34 wrote, with an encryption flag that was added by hand. */
 class KubeadmFilesTest {
   private static final Contents BACKUP = TestSite.CONTENTS;
-  private static final Master NEW = new Master("new-0", "10.0.47.101");
+  private static final Master NEW = new Master("new-0", "10.0.102.101");
 
-  private final KubeadmFiles files = files(BACKUP.of("master-1"), "10.0.47.11:6443");
+  private final KubeadmFiles files = files(BACKUP.of("master-1"), "10.0.102.11:6443");
 
   @Test
   void manifest_ofAMasterThatHadJoined_hasOnlyTheNewNameAndAddress() {
@@ -27,12 +27,12 @@ class KubeadmFilesTest {
     assertThat(etcd.flags())
         .contains(
             "--name=new-0",
-            "--initial-cluster=new-0=https://10.0.47.101:2380",
-            "--listen-client-urls=https://127.0.0.1:2379,https://10.0.47.101:2379");
-    assertThat(etcd.file().text()).doesNotContain("master-", "10.0.47.11");
+            "--initial-cluster=new-0=https://10.0.102.101:2380",
+            "--listen-client-urls=https://127.0.0.1:2379,https://10.0.102.101:2379");
+    assertThat(etcd.file().text()).doesNotContain("master-", "10.0.102.11");
     assertThat(files.manifest(files.pod("kube-apiserver"), NEW).text())
-        .contains("--advertise-address=10.0.47.101", "--encryption-provider-config=")
-        .doesNotContain("10.0.47.11");
+        .contains("--advertise-address=10.0.102.101", "--encryption-provider-config=")
+        .doesNotContain("10.0.102.11");
   }
 
   @Test
@@ -58,7 +58,7 @@ class KubeadmFilesTest {
             "lb:6443");
 
     assertThat(edited.patches(NEW).get("kube-apiserver+merge.json"))
-        .contains("--encryption-provider-config=", "10.0.47.101");
+        .contains("--encryption-provider-config=", "10.0.102.101");
     assertThat(edited.patches(NEW).get("etcd+json.json"))
         .containsOnlyOnce("\"add\"")
         .contains("--quota-backend-bytes=8589934592");
@@ -70,8 +70,8 @@ class KubeadmFilesTest {
 
     assertThat(files.initConfiguration(NEW, join, true))
         .contains(
-            "\"controlPlaneEndpoint\":\"10.0.47.101:6443\"",
-            "\"certSANs\":[\"10.0.47.11\"]",
+            "\"controlPlaneEndpoint\":\"10.0.102.101:6443\"",
+            "\"certSANs\":[\"10.0.102.11\"]",
             "\"criSocket\":\"unix:///x\",\"name\":\"new-0\"",
             "KubeletConfiguration");
   }
@@ -82,7 +82,7 @@ class KubeadmFilesTest {
     "lb, lb",
     "'[fd00::1]:6443', fd00::1",
     "fd00::1, fd00::1",
-    "'', 10.0.47.11"
+    "'', 10.0.102.11"
   })
   void endpointHost_table(String endpoint, String host) {
     assertThat(files(List.of(), endpoint).endpointHost()).isEqualTo(host);

@@ -1,9 +1,0 @@
-cluster-recovery-backup: 1
-cluster: 24bbb7a8-49f9-4a51-954a-4e80e8524c60
-time: 2026-12-26T20:06:32Z
-revision: 1205
-stale: false
-length: 313819
-sha256: 938b567c6b73efb076eb2a477e03074ee0835760c62d49d2c9fe1ce91391beec
-signer: MCowBQYDK2VwAyEA5eb/yQJvQQHluw0geBM9euMbkixDBHrl8sv+ZhhE0EM=
-signature: zZzhq36K/hi32qdkBzol0wqkg1a1mwwR+QlWurCEwP3YN0ol1j8WWYjCRBhdklWMKIBMO45acMwWPb9GqNxcBg==
