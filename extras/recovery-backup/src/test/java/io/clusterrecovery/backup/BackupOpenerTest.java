@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
@@ -19,11 +20,14 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.ArchiveWriter;
 import io.clusterrecovery.backup.internal.archive.BackupName;
+import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Envelope;
+import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterRestore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,6 +38,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -312,6 +318,56 @@ class BackupOpenerTest {
         "no backup of that name in " + site.store);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "openshift4, kubeadm, PLATFORM_UNSUPPORTED, cannot recover the platform 'openshift4' on empty hosts",
+    "systemd, kubeadm, BACKUP_UNFIT, is of the platform 'kubeadm'",
+    "kubeadm, kubeadm, BACKUP_UNFIT, four manifests of the control plane from no master",
+    "systemd, systemd, BACKUP_UNFIT, It has those of: master-0 at 10.0.102.10"
+  })
+  void restore_backupDoesNotFitEmptyHosts_isRefusedWithoutReachingThem(
+      String platform, String ofBackup, Code code, String cause) throws IOException {
+    Manifest was = CONTENTS.manifest();
+    Path file =
+        site.add(
+            new Contents(
+                new Manifest(
+                    1,
+                    UID,
+                    was.time(),
+                    1,
+                    false,
+                    ofBackup,
+                    "master-0",
+                    Map.of(),
+                    List.of(),
+                    was.hosts(),
+                    List.of()),
+                List.of(),
+                Optional.empty()),
+            site.signing);
+    Path yaml =
+        Files.writeString(
+            folder.resolve("other.yaml"),
+            "{platform: %s, masters: {master-0: 10.0.0.10}}".formatted(platform));
+
+    try (ClusterDescription cluster = ClusterDescription.read(yaml)) {
+      ClusterRestore restore =
+          ClusterBackups.of(cluster)
+              .opener(file.toString())
+              .key(KEY)
+              .acceptUnsignedBackup()
+              .open()
+              .restore()
+              .lost("master-0")
+              .masters(Master.of("master-3", "10.0.0.13"));
+
+      RefusedException refused = catchThrowableOfType(RefusedException.class, restore::build);
+      assertThat(refused.found()).contains(cause);
+      assertThat(refused.code()).isEqualTo(code);
+    }
+  }
+
   @Test
   void keys_wrongOnes_areNamedAndNeverQuoted() throws IOException {
     String secret = new String(KEY.keys().get(0).reveal(), UTF_8);
@@ -319,7 +375,7 @@ class BackupOpenerTest {
 
     assertThat(KEY.toString()).doesNotContain(secret.substring(16));
     assertThatThrownBy(() -> AgeKey.read(mistyped))
-        .hasMessageContaining("mistyped or incomplete")
+        .hasMessageContaining("has a key that is mistyped or incomplete")
         .hasMessageNotContaining(secret.substring(16, 40));
     assertThatThrownBy(() -> AgeKey.read(folder.resolve("none")))
         .hasMessageContaining("Correct the path or its permissions");

@@ -23,7 +23,7 @@ class OptionWordsTest {
           "recovery-etcd",
           "recovery-k8s",
           "recovery-aws",
-          "extras/recovery-site");
+          "extras/recovery-site", "extras/recovery-backup");
   private static final Pattern LITERAL = Pattern.compile("\"((?:\\\\.|[^\"\\\\\\n])*+)\"");
   private static final Pattern JAVA =
       Pattern.compile(
