@@ -20,11 +20,20 @@ record Catalog(BackupStore store, Trust trust, List<BackupStore.Entry> entries) 
   }
 
   /**
-   * {@return the backups whose names fit this cluster, the newest first} Without a pinned UID,
-   * those are all.
+   * {@return the backups that may be of this cluster, the newest first} Without a pinned UID, those
+   * are all. Two UIDs can begin alike.
    */
   Stream<StoredBackup> own() {
-    return backups().filter(file -> isOwn(file.name())).map(this::judge);
+    return backups()
+        .filter(file -> isOwn(file.name()))
+        .map(this::judge)
+        .filter(
+            stored ->
+                stored
+                    .backup()
+                    .problem()
+                    .filter(why -> why.code() == Code.SNAPSHOT_OF_OTHER_CLUSTER)
+                    .isEmpty());
   }
 
   /**

@@ -8,6 +8,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.InvalidSiteException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,7 +97,7 @@ public final class ClusterBackups {
 
   /** {@return a file on this machine, or else the one of that name in the store} */
   StoredBackup find(String backup) {
-    Path file = Path.of(backup).toAbsolutePath();
+    Path file = real(Path.of(backup));
     String name = String.valueOf(file.getFileName());
     boolean here = Files.isRegularFile(file);
     Optional<BackupStore> place =
@@ -116,6 +117,15 @@ public final class ClusterBackups {
                                 .map(found -> ", and no backup of that name in " + found)
                                 .orElse("")),
                     "Give the path of a backup, or a name that 'recover backup list' shows."));
+  }
+
+  /** A link such as "latest" leads to the file that has the signature beside it. */
+  private static Path real(Path file) {
+    try {
+      return file.toRealPath();
+    } catch (IOException notHere) {
+      return file.toAbsolutePath();
+    }
   }
 
   Catalog catalog() {

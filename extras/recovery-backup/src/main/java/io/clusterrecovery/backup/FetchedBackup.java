@@ -59,10 +59,13 @@ record FetchedBackup(
    * @param targets new files for the large entries that are wanted
    */
   Contents read(Map<String, Path> targets, RunContext run) {
-    Meter meter = new Meter(run, "the snapshot", "a private folder", stored.backup().length());
+    long length = stored.backup().length();
+    Meter meter =
+        targets.isEmpty()
+            ? new Meter(run, "the masters' files", "memory", length)
+            : new Meter(run, "the snapshot", "a private folder", length);
     Contents contents =
-        new ArchiveReader(name(), settings.places(), targets)
-            .read(file, key.keys(), targets.isEmpty() ? read -> {} : meter);
+        new ArchiveReader(name(), settings.places(), targets).read(file, key.keys(), meter);
     Manifest manifest = contents.manifest();
     settings
         .trust()

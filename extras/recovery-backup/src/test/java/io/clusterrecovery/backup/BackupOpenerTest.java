@@ -311,6 +311,13 @@ class BackupOpenerTest {
   }
 
   @Test
+  void open_linkToABackup_findsItsSignature() throws IOException {
+    Path link = Files.createSymbolicLink(folder.resolve("latest.tar.zst.age"), site.add(1));
+
+    assertThat(planOf(site.backups().opener(link.toString()).key(KEY).open()).forced()).isEmpty();
+  }
+
+  @Test
   void open_noSuchBackup_namesBothPlaces() throws IOException {
     assertRefused(
         site.backups().opener("none.tar.zst.age").key(KEY),

@@ -64,6 +64,7 @@ class BackupVerifierTest {
     site.add(25);
     Path newest = site.add(1);
     site.add(site.contents("ffffffff", 0, false, List.of()), site.signing);
+    site.add(site.contents(UID + "-2", 0, false, List.of()), site.signing);
 
     BackupVerdict verdict = verify();
 
@@ -80,7 +81,7 @@ class BackupVerifierTest {
                 + site.clock.now().minusSeconds(3600).getEpochSecond());
     assertThat(site.backups().list())
         .extracting(Backup::state)
-        .containsExactly("other cluster", "signed", "signed");
+        .containsExactly("other cluster", "other cluster", "signed", "signed");
   }
 
   @Test

@@ -1,5 +1,8 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.ConsoleProgress;
+import io.clusterrecovery.EventListener;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.AgeKey;
 import io.clusterrecovery.backup.BackupOpener;
 import io.clusterrecovery.backup.ClusterBackups;
@@ -45,6 +48,8 @@ final class BackupOptions {
     BackupOpener opener =
         ClusterBackups.of(cluster).opener(file.get().toString()).key(AgeKey.read(key));
     RestoreOptions.when(unsigned, opener::acceptUnsignedBackup);
-    return opener.open().restoring(restore);
+    EventListener progress =
+        Terminal.isThere() ? ConsoleProgress.terminal(System.err) : EventListener.NONE;
+    return opener.open(RunContext.builder().listener(progress).build()).restoring(restore);
   }
 }

@@ -23,7 +23,8 @@ class OptionWordsTest {
           "recovery-etcd",
           "recovery-k8s",
           "recovery-aws",
-          "extras/recovery-site", "extras/recovery-backup");
+          "extras/recovery-site",
+          "extras/recovery-backup");
   private static final Pattern LITERAL = Pattern.compile("\"((?:\\\\.|[^\"\\\\\\n])*+)\"");
   private static final Pattern JAVA =
       Pattern.compile(
@@ -89,6 +90,10 @@ class OptionWordsTest {
         .allMatch(
             option ->
                 commands.values().stream()
+                    .flatMap(
+                        command ->
+                            Stream.concat(
+                                Stream.of(command), command.getSubcommands().values().stream()))
                     .anyMatch(command -> command.getCommandSpec().findOption(option) != null));
     assertThat(found("'recover ([a-z]+)", words + sentences()))
         .isNotEmpty()
