@@ -205,9 +205,10 @@ public final class KubeadmTotalLoss implements TotalLoss {
         "let kubeadm make certificates",
         "write the manifests",
         "restore the snapshot aside",
-        "start etcd",
+        "move the restored data into place",
+        "start kubelet with etcd alone",
         "mark the node as a master",
         "install the files that its join needs",
-        "grow etcd: master-5");
+        "start etcd on master-5");
   }
 }
