@@ -95,7 +95,7 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
               reason
                   .or(() -> lock(store, files))
                   .ifPresentOrElse(
-                      why -> plan.fact("stays", backup.name() + ": " + why),
+                      why -> plan.fact("stays (%s)".formatted(why), backup.name()),
                       () -> {
                         going.put(deletion("delete " + backup.name(), backup.name(), store), files);
                         names.add(backup.name());

@@ -2,6 +2,7 @@ package io.clusterrecovery.cli;
 
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Plan;
@@ -11,7 +12,10 @@ import io.clusterrecovery.backup.BackupPruner;
 import io.clusterrecovery.backup.ClusterBackups;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -58,7 +62,7 @@ final class BackupPruneCommand extends BackupSubcommand {
       return 0;
     }
     PrintWriter screen = output.json ? output.err() : output.out();
-    screen.println(plan.details());
+    show(plan, screen);
     if (planOnly || plan.satisfied()) {
       return planOnly ? 0 : done(List.of());
     }
@@ -73,6 +77,24 @@ final class BackupPruneCommand extends BackupSubcommand {
           "Run the command again to see a new plan.");
     }
     return done(run().carryOut(pruner, plan));
+  }
+
+  /** The plan's own table has no room for a name and its reason in 80 columns. */
+  private static void show(Plan plan, PrintWriter screen) {
+    screen.println(Facts.wrapped("Backups of this cluster in ", plan.target() + ":", "  "));
+    Map<String, List<String>> groups = new LinkedHashMap<>();
+    plan.facts()
+        .forEach(
+            fact ->
+                groups.computeIfAbsent(fact.name(), any -> new ArrayList<>()).add(fact.value()));
+    groups.put(
+        "to do",
+        plan.satisfied() ? List.of("nothing") : plan.changes().stream().map(Change::what).toList());
+    groups.forEach(
+        (title, lines) -> {
+          screen.println(Facts.wrapped("", title + ":", "  "));
+          lines.forEach(line -> screen.println(Facts.wrapped("  ", line, "    ")));
+        });
   }
 
   private int done(List<String> deleted) {

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "verify",
     sortOptions = false,
     description = {
-      "Prove the newest backup, and say to which level:",
+      "Prove that the newest backup is good, and name the level of the proof.",
       "  STORED  without a key: there, young, signed and unchanged",
       "  WHOLE   with a key: each file is there, and of this cluster",
       "  SERVED  with a key: a scratch etcd on a host has served it",
