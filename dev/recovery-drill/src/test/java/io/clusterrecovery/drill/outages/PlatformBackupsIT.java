@@ -34,7 +34,7 @@ class PlatformBackupsIT {
   /** The encryption configuration is outside the usual places, until the site file adds it. */
   @Test
   void run_onlyMasterIsInstalledAnew_keepsItsNodeAndReadsItsSecrets() throws IOException {
-    try (OutageLab lab = new OutageLab(KubeadmOutages.ONE_MASTER, reports, System.out)) {
+    try (OutageLab lab = boot(KubeadmOutages.ONE_MASTER)) {
       BackupCommands recover = new BackupCommands(lab);
       lab.on(
           KubeadmTotalLoss.ENCRYPT
@@ -69,7 +69,7 @@ class PlatformBackupsIT {
   @Test
   @Tag("full")
   void run_endpointWasTheLostMastersAddress_movesItAndTellsHowWorkersFollow() throws IOException {
-    try (OutageLab lab = new OutageLab(KubeadmOutages.ONE_MASTER, reports, System.out)) {
+    try (OutageLab lab = boot(KubeadmOutages.ONE_MASTER)) {
       BackupCommands recover = new BackupCommands(lab);
       LabHost old = lab.lab().host("master-0");
       LabHost worker = KubeadmTotalLoss.joinWorker(lab);
@@ -101,7 +101,7 @@ class PlatformBackupsIT {
   @Tag("full")
   void run_backupOfOpenShift_restoresThePairOfItsScript() throws IOException {
     Outage.Kind kind = OpenShift4Outages.all(OpenShift4Layout.FROM_4_18).get(0).kind();
-    try (OutageLab lab = new OutageLab(kind, reports, System.out)) {
+    try (OutageLab lab = boot(kind)) {
       BackupCommands recover = new BackupCommands(lab);
       BackupSite.write(lab, BackupSite.uid(lab), "");
       lab.kubectl("master-0", "create", "configmap", "early");
@@ -141,5 +141,9 @@ class PlatformBackupsIT {
                     reports.toString()),
                 System.out))
         .isZero();
+  }
+
+  private OutageLab boot(Outage.Kind kind) throws IOException {
+    return new OutageLab(kind, reports, System.out);
   }
 }
