@@ -57,7 +57,8 @@ public record RehearsalLook(
 
   /**
    * Argument: the scratch directory. A program that runs in a container is had by its process,
-   * whatever its path means there. etcd's images have etcdutl beside it.
+   * whatever its path means there. The image of etcd has etcdutl in /usr/local/bin, and OpenShift's
+   * in /usr/bin.
    */
   private static final String SCRIPT =
       ToolFolders.IN_PATH
@@ -76,8 +77,9 @@ public record RehearsalLook(
           done
           echo "etcd=$etcd"
           case $etcd in /proc/*)
-            beside=${etcd%/exe}/root$(dirname "$(readlink "$etcd")")/etcdutl
-            [ ! -x "$beside" ] || echo "beside=$beside" ;;
+            for tool in "${etcd%/exe}"/root/usr/local/bin/etcdutl "${etcd%/exe}"/root/usr/bin/etcdutl; do
+              [ ! -x "$tool" ] || { echo "contained=$tool" && break; }
+            done ;;
           esac
           """;
 
@@ -102,7 +104,7 @@ public record RehearsalLook(
         seen.getOrDefault("left", ""),
         etcd,
         facts.tool().path().isEmpty()
-            ? new RestoreTool(seen.getOrDefault("beside", ""), false)
+            ? new RestoreTool(seen.getOrDefault("contained", ""), false)
             : facts.tool(),
         facts.obstacles(),
         facts.freeBytesOfRunFolder(),
