@@ -44,6 +44,12 @@ public final class AgeKey {
    * @throws RefusedException if the file cannot be read, or has no key
    */
   public static AgeKey read(Path file) {
+    if (file.toString().toUpperCase(Locale.ROOT).contains(PREFIX)) {
+      throw refused(
+          Code.FILE_UNREADABLE,
+          "A private key was given in place of its file.",
+          "Give the path of the file. Remove the key from the shell's history and from logs.");
+    }
     return new AgeKey("The key file " + file, AsciiText.read("The key file", file));
   }
 

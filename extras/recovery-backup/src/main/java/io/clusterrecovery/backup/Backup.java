@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param revision its snapshot has at least this revision
  * @param length its bytes in the store
  * @param stale whether it comes from a member that could not prove that its data was current
+ * @param gaps how many things a recovery needs that it does not hold
  * @param problem why it is not known to be a backup of this cluster; empty if a pinned signer has
  *     signed it, and it has the signed length
  */
@@ -21,6 +22,7 @@ public record Backup(
     long revision,
     long length,
     boolean stale,
+    int gaps,
     Optional<Refusal> problem) {
   /** {@return its state in a word or two, such as "signed" or "other cluster"} */
   public String state() {
@@ -33,7 +35,7 @@ public record Backup(
                   case SNAPSHOT_OF_OTHER_CLUSTER -> "other cluster";
                   default -> "damaged";
                 })
-        .orElse(stale ? "possibly stale" : "signed");
+        .orElse(stale ? "possibly stale" : gaps > 0 ? "signed, gaps" : "signed");
   }
 
   /** {@return its length in words, such as "120 MiB"} */

@@ -2,6 +2,8 @@ package io.clusterrecovery.backup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.backup.internal.archive.Contents;
@@ -28,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /**
  * What the masters offer to a backup. Changes nothing.
@@ -42,21 +45,32 @@ record BackupLook(
     List<String> silent) {
   private static final String KUBEADM = "kubeadm";
 
-  /** Asks all members, and reads the files of all masters, at the same time. */
+  /**
+   * Asks all members, and reads the files of all masters, at the same time. A silent host is waited
+   * for once.
+   */
   static BackupLook at(ClusterDescription cluster, BackupSettings settings) {
     List<String> silent = new CopyOnWriteArrayList<>();
+    Map<String, CompletableFuture<CommandResult>> logins =
+        cluster.hosts().stream()
+            .collect(
+                Collectors.toMap(
+                    ClusterHost::name,
+                    host ->
+                        Concurrently.start(
+                            () -> cluster.connect(host.name()).run(Command.of("true")))));
     CompletableFuture<List<Optional<MasterFiles>>> files =
         Concurrently.start(
             () ->
                 Concurrently.map(
                     isOpenShift(cluster) ? List.<ClusterHost>of() : cluster.hosts(),
-                    host -> read(cluster, host, settings.places(), silent)));
+                    host -> read(cluster, host, logins, settings.places(), silent)));
     Map<String, SnapshotSender> senders = new ConcurrentHashMap<>();
     SenderRules rules =
         new SenderRules(
             Concurrently.map(
                 cluster.hosts().stream().filter(host -> host.runs(ClusterHost.Role.ETCD)).toList(),
-                host -> ask(cluster, host.name(), senders)),
+                host -> ask(cluster, host.name(), logins, senders)),
             settings.trust().clusterUid());
     List<MasterFiles> masters =
         Concurrently.join(files).stream()
@@ -72,8 +86,12 @@ record BackupLook(
   }
 
   private static SenderRules.Answer ask(
-      ClusterDescription cluster, String host, Map<String, SnapshotSender> senders) {
+      ClusterDescription cluster,
+      String host,
+      Map<String, CompletableFuture<CommandResult>> logins,
+      Map<String, SnapshotSender> senders) {
     try {
+      Concurrently.join(requireNonNull(logins.get(host)));
       SnapshotSender sender = SnapshotSender.at(cluster.etcd(host));
       senders.put(host, sender);
       return new SenderRules.Answer(
@@ -93,8 +111,13 @@ record BackupLook(
   }
 
   private static Optional<MasterFiles> read(
-      ClusterDescription cluster, ClusterHost host, Places places, List<String> silent) {
+      ClusterDescription cluster,
+      ClusterHost host,
+      Map<String, CompletableFuture<CommandResult>> logins,
+      Places places,
+      List<String> silent) {
     try {
+      Concurrently.join(requireNonNull(logins.get(host.name())));
       RestoreMethod method =
           cluster.platform().method(cluster.settings().section(cluster.platform().name()));
       return Optional.of(

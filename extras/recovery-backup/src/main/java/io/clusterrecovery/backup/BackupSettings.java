@@ -68,7 +68,7 @@ record BackupSettings(SiteSection section, List<String> recipients, Trust trust,
                     section.wrong(
                         "store",
                         "backups need a site file with a section 'backup', and there a 'store': a folder, or s3://BUCKET/PREFIX"));
-    if (!place.matches("(?i)[a-z][a-z0-9]+://.*")) {
+    if (!place.matches("(?i)[a-z][a-z0-9]+:/.*")) {
       return FolderStore.at(section.path("store").orElseThrow());
     }
     Optional<URI> endpoint = section.url("endpoint");

@@ -16,6 +16,7 @@ import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.backup.internal.archive.ArchiveWriter;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.backup.internal.archive.Contents;
+import io.clusterrecovery.backup.internal.archive.Envelope;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
@@ -83,6 +84,7 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
 
   @Override
   public Prepared<TakenBackup> prepare(RunContext run) {
+    Envelope.requireZstd();
     Optional<SigningKey> key = settings.section().path("signingKey").map(SigningKey::read);
     BackupLook look = BackupLook.at(cluster, settings);
     List<Refusal> refusals =

@@ -104,14 +104,12 @@ public record BackupVerdict(
                   found.time().getEpochSecond());
               gauge(text, "size_bytes", "The length of the encrypted backup.", found.length());
               gauge(text, "revision", "The revision of etcd in the backup.", found.revision());
+              gauge(
+                  text,
+                  "gaps",
+                  "How many things a recovery needs that the backup does not hold.",
+                  found.gaps());
             });
-    if (proven.compareTo(Level.WHOLE) >= 0) {
-      gauge(
-          text,
-          "gaps",
-          "How many things a recovery needs that the backup does not hold.",
-          gaps.size());
-    }
     return text.toString();
   }
 

@@ -95,6 +95,7 @@ record Catalog(BackupStore store, Trust trust, List<BackupStore.Entry> entries) 
         parts.revision(),
         file.length(),
         false,
+        0,
         trust.otherCluster(file.name(), parts.cluster() + "…"));
   }
 

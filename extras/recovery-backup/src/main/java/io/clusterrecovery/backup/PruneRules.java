@@ -27,13 +27,20 @@ record PruneRules(int count, Duration within) {
     Map<Backup, Optional<String>> reasons = new LinkedHashMap<>();
     int counted = 0;
     boolean newer = true;
+    int fewestGaps = good.gaps();
     for (Backup backup : own) {
       newer &= !backup.equals(good);
       // Stale or damaged backups must not push the good ones out.
       if (backup.problem().isEmpty() && !backup.stale() && !newer) {
         counted++;
       }
-      reasons.put(backup, reason(backup, backup.equals(good), newer, counted, now));
+      boolean fuller =
+          !newer && backup.problem().isEmpty() && !backup.stale() && backup.gaps() < fewestGaps;
+      fewestGaps = fuller ? backup.gaps() : fewestGaps;
+      reasons.put(
+          backup,
+          reason(backup, backup.equals(good), newer, counted, now)
+              .or(() -> Optional.of("fewer gaps than all newer ones").filter(any -> fuller)));
     }
     return reasons;
   }

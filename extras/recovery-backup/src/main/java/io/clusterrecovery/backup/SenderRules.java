@@ -69,7 +69,7 @@ record SenderRules(List<Answer> asked, Optional<String> pinned) {
                 "The site file does not pin the cluster.",
                 chosen()
                     .flatMap(Answer::uid)
-                    .map("Add this line to its section 'backup': clusterUid: %s"::formatted)
+                    .map("Add 'clusterUid' to its section 'backup', with this value: %s"::formatted)
                     .orElse(
                         "etcd has no readable namespace kube-system. Add its UID, or a name of your choice, as 'clusterUid' to the section 'backup'.")));
   }

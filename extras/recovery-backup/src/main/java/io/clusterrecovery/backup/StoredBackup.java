@@ -60,6 +60,7 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
             shown.revision(),
             file.length(),
             judged.signed().filter(SignatureFile::stale).isPresent(),
+            judged.signed().map(SignatureFile::gaps).orElse(0),
             problem),
         judged.signed());
   }

@@ -386,11 +386,16 @@ class BackupOpenerTest {
         .hasMessageNotContaining(secret.substring(16, 40));
     assertThatThrownBy(() -> AgeKey.read(folder.resolve("none")))
         .hasMessageContaining("Correct the path or its permissions");
+    assertThatThrownBy(() -> AgeKey.read(Path.of(secret)))
+        .hasMessageContaining("in place of its file")
+        .hasMessageNotContaining(secret.substring(16));
     assertThatThrownBy(() -> SigningKey.read(mistyped))
         .hasMessageContaining("holds no Ed25519 private key");
     assertThatThrownBy(() -> site.backups("{recipients: %s}".formatted(secret)))
         .hasMessageContaining("line 3: a recipient is a public key")
         .hasMessageNotContaining(secret.substring(16));
+    assertThatThrownBy(() -> site.backups("{store: 's3:/bucket'}").list())
+        .hasMessageContaining("s3://bucket/prefix");
     assertThatThrownBy(() -> site.backups("{signers: abc}"))
         .hasMessageContaining("a signer is an Ed25519 public key");
   }

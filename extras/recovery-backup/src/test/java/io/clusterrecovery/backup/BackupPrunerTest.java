@@ -44,15 +44,23 @@ class BackupPrunerTest {
   }
 
   /**
-   * Backups are a day apart, the newest first: good, stale, or unsigned. The first good one has
-   * been read.
+   * Backups are a day apart, the newest first: good, partial (with a gap), stale, or unsigned. The
+   * first good one has been read.
    */
   @ParameterizedTest
   @CsvSource({
-    "ggggg, 2, 0, ++---", "ggggg, 0, 3, +++--", "ggggg, 4, 2, ++++-", "ggggg, 1, 4, ++++-",
-        "g, 0, 0, +",
-    "sssgg, 1, 0, ++++-", "gssgs, 2, 0, ++++-", "gsg, 1, 0, +--", "ugugg, 2, 0, ++++-",
-        "gggu, 1, 0, +--+"
+    "ggggg, 2, 0, ++---",
+    "ggggg, 0, 3, +++--",
+    "ggggg, 4, 2, ++++-",
+    "ggggg, 1, 4, ++++-",
+    "g, 0, 0, +",
+    "sssgg, 1, 0, ++++-",
+    "gssgs, 2, 0, ++++-",
+    "gsg, 1, 0, +--",
+    "ugugg, 2, 0, ++++-",
+    "gggu, 1, 0, +--+",
+    "ppgg, 1, 0, +-+-",
+    "gpg, 1, 0, +--"
   })
   void decide_table(String kinds, int count, int days, String stay) {
     Instant now = site.clock.now();
@@ -67,11 +75,13 @@ class BackupPrunerTest {
                         1,
                         1,
                         kinds.charAt(i) == 's',
+                        kinds.charAt(i) == 'p' ? 1 : 0,
                         kinds.charAt(i) == 'u' ? unsigned : Optional.empty()))
             .toList();
 
     Map<Backup, Optional<String>> reasons =
-        new PruneRules(count, Duration.ofDays(days)).decide(own, own.get(kinds.indexOf('g')), now);
+        new PruneRules(count, Duration.ofDays(days))
+            .decide(own, own.get(kinds.replace('p', 'g').indexOf('g')), now);
 
     assertThat(
             reasons.values().stream()

@@ -43,7 +43,7 @@ class SenderRulesTest {
         .containsExactly(Code.HOST_UNREACHABLE, Code.SNAPSHOT_OF_OTHER_CLUSTER);
     assertThat(rules("c5b", Optional.empty()).refusals())
         .extracting(Refusal::next)
-        .containsExactly("Add this line to its section 'backup': clusterUid: b");
+        .containsExactly("Add 'clusterUid' to its section 'backup', with this value: b");
     assertThat(rules("c5b", Optional.of("b")).refusals()).isEmpty();
   }
 

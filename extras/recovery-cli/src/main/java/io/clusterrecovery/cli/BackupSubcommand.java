@@ -1,5 +1,7 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.Event;
+import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.Backup;
@@ -33,14 +35,39 @@ abstract class BackupSubcommand implements Callable<Integer> {
 
   @Override
   public final Integer call() {
-    try (ClusterDescription cluster = reader().read(site)) {
-      return call(ClusterBackups.of(cluster));
+    if (ClusterBackups.isBackup(site)) {
+      throw new IllegalArgumentException(
+          "give the site file first, and the backup after it. If the site file is lost, see docs/backup-restore.md");
     }
+    return Interruption.cleaningUp(
+        this::tellInterrupted,
+        () -> {
+          try (ClusterDescription cluster = reader().read(site)) {
+            return call(ClusterBackups.of(cluster));
+          }
+        });
   }
 
-  /** {@return a run that shows its progress} */
+  private void tellInterrupted() {
+    output.err().println("Interrupted. 'recover backup list' shows what the store has.");
+    output.printFailure(Failure.INTERRUPTED);
+  }
+
+  /**
+   * {@return a run that shows its progress} Refusals are left to the end of the command, which
+   * prints them.
+   */
   RunContext run() {
-    return RunContext.builder().listener(output.progress()).build();
+    EventListener progress = output.progress();
+    return RunContext.builder()
+        .listener(
+            event -> {
+              if (!(event instanceof Event.Planned planned)
+                  || planned.plan().refusals().isEmpty()) {
+                progress.on(event);
+              }
+            })
+        .build();
   }
 
   /** A backup in JSON. */
@@ -50,6 +77,7 @@ abstract class BackupSubcommand implements Callable<Integer> {
       long revision,
       long bytes,
       boolean stale,
+      int gaps,
       String state,
       @Nullable Refusal problem) {
     static Json of(Backup backup) {
@@ -59,6 +87,7 @@ abstract class BackupSubcommand implements Callable<Integer> {
           backup.revision(),
           backup.length(),
           backup.stale(),
+          backup.gaps(),
           backup.state(),
           backup.problem().orElse(null));
     }

@@ -121,6 +121,17 @@ final class BackupVerifyCommand extends BackupSubcommand {
         .ifPresent(found -> facts.add("backup", "backup", Json.of(found), found.name()));
     if (!verdict.gaps().isEmpty()) {
       facts.addAll("gaps", "gaps", verdict.gaps());
+    } else {
+      verdict
+          .backup()
+          .filter(found -> found.gaps() > 0)
+          .ifPresent(
+              found ->
+                  facts.add(
+                      "gaps",
+                      "gaps",
+                      List.of(),
+                      found.gaps() + "; a check with --age-key names them"));
     }
     verdict
         .problem()
@@ -133,11 +144,15 @@ final class BackupVerifyCommand extends BackupSubcommand {
     return facts;
   }
 
-  /** node_exporter reads only files that end with .prom, so it never sees half a file. */
+  /**
+   * node_exporter reads only files that end with .prom, so it never sees half a file. It runs as
+   * another user.
+   */
   private static void write(Path file, String text) {
     Path part = Path.of(file + ".part");
     try {
       Files.writeString(part, text);
+      part.toFile().setReadable(true, false);
       Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw refused(

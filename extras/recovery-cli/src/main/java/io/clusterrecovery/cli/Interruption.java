@@ -2,12 +2,19 @@ package io.clusterrecovery.cli;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** What the command says last if a signal, such as that of Ctrl-C, ends its process. */
 final class Interruption {
   private static final AtomicReference<Runnable> WORDS = new AtomicReference<>(() -> {});
+
+  private static final Duration CLEANING_UP = Duration.ofSeconds(10);
+  private static final int INTERRUPTED = 130;
 
   private Interruption() {}
 
@@ -24,6 +31,35 @@ final class Interruption {
       return work.get();
     } finally {
       WORDS.set(outer);
+    }
+  }
+
+  /**
+   * Does some work that cleans up after itself. A signal interrupts the work, waits a moment for
+   * its end, and then says the words.
+   *
+   * @return the work's exit status
+   */
+  static int cleaningUp(Runnable words, Supplier<Integer> work) {
+    Thread worker = Thread.currentThread();
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    AtomicBoolean signalled = new AtomicBoolean();
+    Runnable stop =
+        () -> {
+          signalled.set(true);
+          worker.interrupt();
+          ended.completeOnTimeout(false, CLEANING_UP.toSeconds(), TimeUnit.SECONDS).join();
+          words.run();
+        };
+    try {
+      return telling(stop, work);
+    } catch (RuntimeException e) {
+      if (signalled.get()) {
+        return INTERRUPTED;
+      }
+      throw e;
+    } finally {
+      ended.complete(true);
     }
   }
 }

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.OwnerOnly;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.RunId;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -92,6 +94,11 @@ record StoredRun(Path folder) {
         return new StoredRun(folder);
       }
     }
+    // Locks and reports name a run by the id in its journal.
+    Optional<StoredRun> byId = all(runs).stream().filter(run -> run.hasId(name)).findFirst();
+    if (byId.isPresent()) {
+      return byId.get();
+    }
     List<String> names = all(runs).stream().map(StoredRun::name).toList();
     throw new IllegalArgumentException(
         "there is no run '%s' in %s%s"
@@ -110,6 +117,14 @@ record StoredRun(Path folder) {
           .map(StoredRun::new)
           .sorted((one, other) -> other.name().compareTo(one.name()))
           .toList();
+    }
+  }
+
+  private boolean hasId(String id) {
+    try {
+      return RunHistory.read(journal()).run().map(RunId::value).equals(Optional.of(id));
+    } catch (RefusedException unreadable) {
+      return false;
     }
   }
 

@@ -3,6 +3,12 @@ package io.clusterrecovery.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.Runbook;
 import io.clusterrecovery.cli.StoredRun.Asked;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +40,25 @@ class StoredRunTest {
         .isEqualTo("rwx------");
     assertThat(run.report(Recording.Part.RECOVERY, "txt")).isEmpty();
     assertThat(StoredRun.all(runs)).containsExactly(run);
+    Runbook.named("empty")
+        .journal(run.journal())
+        .step(
+            "look",
+            new RecoveryStep<Boolean>() {
+              @Override
+              public String operation() {
+                return "look";
+              }
+
+              @Override
+              public Prepared<Boolean> prepare(RunContext context) {
+                return new Prepared<>(Plan.of("look", "").build(), acting -> true);
+              }
+            })
+        .build()
+        .run();
+    assertThat(StoredRun.find(runs, RunHistory.read(run.journal()).run().orElseThrow().value()))
+        .isEqualTo(run);
     assertThatThrownBy(() -> StoredRun.find(runs, "other"))
         .hasMessageContaining("there is no run 'other'")
         .hasMessageEndingWith("Its runs: 20261123-010203");

@@ -34,6 +34,10 @@ final class NewSiteFile {
 
       # Where snapshots of the time before and after a restore are kept.
       #backups: ~/cluster-recovery
+
+      # The store and the keys of 'recover backup': see docs/backup.md
+      #backup:
+      #  store: s3://BUCKET/PREFIX
       """;
 
   private final String user;

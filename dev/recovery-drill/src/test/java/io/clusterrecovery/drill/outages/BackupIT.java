@@ -68,7 +68,7 @@ class BackupIT {
         rm -rf opened && mkdir opened && age -d -i key.txt backups/%1$s | zstd -d | tar -x -C opened &&
         %2$s/etcdutl snapshot status opened/snapshot_backup.db && grep -c "$(sha256sum < opened/snapshot_backup.db | cut -c 1-64)" opened/manifest.json &&
         ls opened/hosts/*/etc/systemd/system/etcd.service && openssl pkey -in signing.pem -pubout > signer.pem &&
-        head -n 8 backups/%1$s.sig > signed && sed -n 's/^signature: //p' backups/%1$s.sig | base64 -d > signature &&
+        head -n 9 backups/%1$s.sig > signed && sed -n 's/^signature: //p' backups/%1$s.sig | base64 -d > signature &&
         openssl pkeyutl -verify -rawin -pubin -inkey signer.pem -in signed -sigfile signature
         """
                 .formatted(name, lab.lab().bin()));
@@ -101,6 +101,30 @@ class BackupIT {
         "Add this to 'signers' in its section 'backup': "
             + BackupCommands.find(site, "signers: \\[(.*)]"),
         "does not pin the cluster");
+  }
+
+  @Test
+  void take_temporaryFolderIsNoexecOrCtrlCComes_leavesNothingInTheStore() throws IOException {
+    Files.writeString(
+        lab.folder().resolve("other.yaml"),
+        Files.readString(lab.folder().resolve("site.yaml"))
+            .replace("store: backups", "store: other"));
+    String take = "recover backup take other.yaml --ssh-config " + lab.lab().sshConfig();
+
+    OutageLab.Typed refused =
+        lab.type("unshare -m sh -c 'mount -t tmpfs -o noexec tmpfs tmp && %s'".formatted(take));
+    // A shell's background job ignores SIGINT, and the JVM treats SIGTERM alike.
+    OutageLab.Typed ended =
+        lab.type(
+            "%s & until ls other/.*.part 2> /dev/null; do :; done; kill $!; wait $!"
+                .formatted(take));
+
+    assertThat(refused.screen())
+        .contains("TOOL_MISSING", "java.io.tmpdir=FOLDER")
+        .doesNotContain("Exception");
+    assertThat(ended.screen()).contains("Interrupted.");
+    assertThat(lab.folder().resolve("other").toFile().list())
+        .noneMatch(name -> name.endsWith(".part"));
   }
 
   @Test
@@ -146,13 +170,16 @@ class BackupIT {
     recover.expect(4, run, "QUORUM_IS_THERE", "lacks the program /usr/local/bin/etcd");
     assertThat(lab.lab().host("master-0").run("test", "-e", "/etc/etcd").ok()).isFalse();
     lab.stop(1, 2);
-    lab.on("rm -rf /var/lib/etcd/member", 1, 2);
+    lab.on("rm -rf /var/lib/etcd/member; systemctl disable etcd", 1, 2);
     lab.on("mv /root/etcd /usr/local/bin", 0);
     String done =
         recover.expect(
-            0, run, "Your installer must provide on master-0: the program /usr/local/bin/etcd");
+            0,
+            run,
+            "Your installer must provide on master-0, and the SDK has looked for: the program /usr/local/bin/etcd");
 
     assertThat(state("master-1")).isEqualTo(VALUE);
+    lab.on("systemctl is-enabled etcd", 0, 1, 2);
     recover.expect(
         4,
         "rollback " + BackupCommands.find(done, "Run (\\d+-\\d+)\\. "),

@@ -3,7 +3,8 @@ cluster: 032af8da-2e85-4e15-9f7f-631d386a98d4
 time: 2026-12-26T20:17:47Z
 revision: 686
 stale: false
+gaps: 0
 length: 158520
 sha256: 37b0a71f871cd700b47afe65bcf2c593494435a53c8a834ccb1b75569b1ee1a9
 signer: MCowBQYDK2VwAyEAoqmEyOxis0aREAT2/cAZw/lUqChJjFVCxNJTtjo5Qr0=
-signature: cbnFp+i9mEiSF7JwXi4K7QJEcuBKZapRgRalftqC88EDDtc+Q9FzTWBK9OCK/n+NiXN0BiSBquTteA66DzifCg==
+signature: P7U+FwCSzxE8/U2QKHGuwC2mUjI50mSGPJ75N1B+5sy3o4q9+lzwVm5exnqh5hZCVGpYTdvd02zL/ZNHYgbjCA==

@@ -1,5 +1,6 @@
 package io.clusterrecovery.backup.internal.archive;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.exceptionfactory.jagged.RecipientStanzaReader;
@@ -11,6 +12,8 @@ import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
+import com.github.luben.zstd.util.Native;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Secret;
 import java.io.IOException;
@@ -33,10 +36,28 @@ public final class Envelope {
   private Envelope() {}
 
   /**
+   * Refuses if zstd cannot work. Its library is unpacked into the temporary folder, and loaded from
+   * there.
+   */
+  public static void requireZstd() {
+    try {
+      Native.load();
+    } catch (LinkageError e) {
+      throw refused(
+          Code.TOOL_MISSING,
+          "zstd's library cannot be loaded from the temporary folder %s, which may be full or mounted with noexec."
+              .formatted(System.getProperty("java.io.tmpdir")),
+          ScratchFile.ELSEWHERE,
+          e);
+    }
+  }
+
+  /**
    * {@return a stream that compresses and encrypts} Closing it seals a valid file whatever has
    * failed before, so publish the result only after success.
    */
   public static OutputStream sealing(OutputStream to, List<String> recipients) throws IOException {
+    requireZstd();
     try {
       List<RecipientStanzaWriter> writers = new ArrayList<>();
       for (String recipient : recipients) {
@@ -58,6 +79,7 @@ public final class Envelope {
   /** {@return a stream that decrypts and decompresses} Damage shows only when it is reached. */
   static InputStream opening(ReadableByteChannel from, List<Secret> keys)
       throws IOException, GeneralSecurityException {
+    requireZstd();
     List<RecipientStanzaReader> readers = new ArrayList<>();
     for (Secret key : keys) {
       readers.add(

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * is not taken for a damaged backup.
  */
 public final class ScratchFile extends FilterOutputStream {
+  static final String ELSEWHERE =
+      "Correct that, or name another folder with the variable JDK_JAVA_OPTIONS=-Djava.io.tmpdir=FOLDER.";
+
   private ScratchFile(OutputStream out) {
     super(out);
   }
@@ -84,7 +87,7 @@ public final class ScratchFile extends FilterOutputStream {
             Code.FILE_UNWRITABLE,
             "The temporary folder %s cannot take the backup: %s."
                 .formatted(System.getProperty("java.io.tmpdir"), FailureText.of(e)),
-            "Free some space there, or name another folder: JDK_JAVA_OPTIONS=-Djava.io.tmpdir=FOLDER.",
+            ELSEWHERE,
             e);
   }
 }

@@ -13,6 +13,7 @@ import java.util.function.Function;
  * The small file beside a backup, which says who made the backup and what its bytes are.
  *
  * @param stale whether the member could not prove that its data was current
+ * @param gaps how many things a recovery needs that the backup does not hold
  * @param length of the encrypted file
  * @param sha256 of the encrypted file
  * @param signature of all lines before it, in base64
@@ -22,6 +23,7 @@ public record SignatureFile(
     Instant time,
     long revision,
     boolean stale,
+    int gaps,
     long length,
     String sha256,
     String signer,
@@ -37,6 +39,7 @@ public record SignatureFile(
                 Instant.parse(backup.time()),
                 backup.revision(),
                 backup.stale(),
+                backup.gaps().size(),
                 length,
                 sha256,
                 key.signer(),
@@ -71,6 +74,7 @@ public record SignatureFile(
           Instant.parse(value.apply("time")),
           Long.parseLong(value.apply("revision")),
           !value.apply("stale").equals("false"),
+          Integer.parseInt(value.apply("gaps")),
           Long.parseLong(value.apply("length")),
           value.apply("sha256"),
           value.apply("signer"),
@@ -90,7 +94,8 @@ public record SignatureFile(
     return cluster.equals(manifest.cluster())
         && time.toString().equals(manifest.time())
         && revision == manifest.revision()
-        && stale == manifest.stale();
+        && stale == manifest.stale()
+        && gaps == manifest.gaps().size();
   }
 
   /** {@return the name that the backup was given} */
@@ -111,6 +116,7 @@ public record SignatureFile(
         "time: " + time,
         "revision: " + revision,
         "stale: " + stale,
+        "gaps: " + gaps,
         "length: " + length,
         "sha256: " + sha256,
         "signer: " + signer,

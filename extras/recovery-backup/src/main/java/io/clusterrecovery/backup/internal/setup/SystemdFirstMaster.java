@@ -78,7 +78,7 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
     rules.refusals(site.first(), look).forEach(plan::refuse);
     look.refusals(site.first(), backup).forEach(plan::refuse);
     plan.warn(
-        "Your installer must provide on %s: %s."
+        "Your installer must provide on %s, and the SDK has looked for: %s."
             .formatted(old.name(), SystemdHostRules.words(rules.needs())));
     if (!site.others().isEmpty()) {
       plan.warn(
@@ -142,6 +142,41 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
                     EmptyHost.Mark.FINISHED,
                     (markedBy, run, plan) -> markedBy.isPresent() ? List.of() : List.of(enabling)))
         .describe(name, intent);
+    if (!site.others().isEmpty()) {
+      String others = "enable etcd on the other new masters";
+      recovery
+          .after(
+              RecoveryPart.GROWTH,
+              others,
+              found ->
+                  step(others, EmptyHost.Mark.FINISHED, (markedBy, run, plan) -> enablingOthers()))
+          .describe(
+              others,
+              "enable the unit %s where the installer has left it disabled".formatted(etcdUnit()));
+    }
+  }
+
+  /** A member that does not start after a reboot would cost the cluster its quorum. */
+  private List<Work> enablingOthers() {
+    String unit = etcdUnit() + ".service";
+    return site.others().stream()
+        .filter(
+            master ->
+                site.host(master)
+                    .remote()
+                    .run(EmptyHost.command("systemctl", "is-enabled", "--", unit))
+                    .text()
+                    .equals("disabled"))
+        .map(
+            master ->
+                Work.of(
+                    "units",
+                    "enable " + etcdUnit(),
+                    master,
+                    acting ->
+                        site.host(master)
+                            .run("enabling " + unit, "systemctl", "enable", "--", unit)))
+        .toList();
   }
 
   @Override
