@@ -40,23 +40,21 @@ class StoredRunTest {
         .isEqualTo("rwx------");
     assertThat(run.report(Recording.Part.RECOVERY, "txt")).isEmpty();
     assertThat(StoredRun.all(runs)).containsExactly(run);
-    Runbook.named("empty")
-        .journal(run.journal())
-        .step(
-            "look",
-            new RecoveryStep<Boolean>() {
-              @Override
-              public String operation() {
-                return "look";
-              }
+    Runbook.Builder book = Runbook.named("empty").journal(run.journal());
+    book.step(
+        "look",
+        new RecoveryStep<Boolean>() {
+          @Override
+          public String operation() {
+            return "look";
+          }
 
-              @Override
-              public Prepared<Boolean> prepare(RunContext context) {
-                return new Prepared<>(Plan.of("look", "").build(), acting -> true);
-              }
-            })
-        .build()
-        .run();
+          @Override
+          public Prepared<Boolean> prepare(RunContext context) {
+            return new Prepared<>(Plan.of("look", "").build(), acting -> true);
+          }
+        });
+    book.build().run();
     assertThat(StoredRun.find(runs, RunHistory.read(run.journal()).run().orElseThrow().value()))
         .isEqualTo(run);
     assertThatThrownBy(() -> StoredRun.find(runs, "other"))
