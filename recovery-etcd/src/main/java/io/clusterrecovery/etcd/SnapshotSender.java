@@ -33,7 +33,7 @@ public final class SnapshotSender {
      * them.
      *
      * @param length how many bytes the stream has
- * @throws IOException if the receiver cannot store it
+     * @throws IOException if the receiver cannot store it
      */
     void receive(InputStream snapshot, long length) throws IOException;
   }

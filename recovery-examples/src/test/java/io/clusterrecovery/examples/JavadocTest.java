@@ -25,7 +25,18 @@ class JavadocTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"api", "ssh", "etcd", "k8s", "aws", "site", "backup", "otel", "testkit", "testkit-memory"})
+      strings = {
+        "api",
+        "ssh",
+        "etcd",
+        "k8s",
+        "aws",
+        "site",
+        "backup",
+        "otel",
+        "testkit",
+        "testkit-memory"
+      })
   void module_whatIsPublic_hasACommentAndItsExceptions(String module, @TempDir Path classes)
       throws IOException {
     assertThat(missing(Checkout.module(module).resolve("src/main/java"), classes)).isEmpty();

@@ -86,7 +86,9 @@ class ManualProgramsTest {
   @ValueSource(
       strings = {
         "README.md",
-        "docs/backup.md", "docs/backup-restore.md", "docs/cleaning.md",
+        "docs/backup.md",
+        "docs/backup-restore.md",
+        "docs/cleaning.md",
         "docs/connections.md",
         "docs/control-plane.md",
         "docs/whole-recovery.md"
@@ -94,7 +96,8 @@ class ManualProgramsTest {
   void page_statements_compile(String file, @TempDir Path folder) throws IOException {
     String program = AROUND_STATEMENTS.formatted(firstJava(Files.readString(Checkout.file(file))));
 
-    assertThat(errors(program, List.of("ssh", "etcd", "k8s", "aws", "site", "backup"), folder)).isEmpty();
+    assertThat(errors(program, List.of("ssh", "etcd", "k8s", "aws", "site", "backup"), folder))
+        .isEmpty();
   }
 
   private static String firstJava(String page) {

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keeps {@link HostPrograms} true to the scripts that run on hosts, and the manual true to it. */
 class HostProgramsTest {
-  private static final List<String> MODULES = List.of("api", "ssh", "etcd", "k8s", "site", "backup");
+  private static final List<String> MODULES =
+      List.of("api", "ssh", "etcd", "k8s", "site", "backup");
   private static final String LITERAL = "\"(?:\\\\.|[^\"\\\\\\n])*+\"";
   private static final String LITERALS = "(" + LITERAL + "(?:\\s*\\+\\s*" + LITERAL + ")*)";
   private static final Pattern TEXT_BLOCK = Pattern.compile("(?s)\"\"\"\\n(.*?)\"\"\"");

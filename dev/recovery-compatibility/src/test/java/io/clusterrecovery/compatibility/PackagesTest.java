@@ -85,11 +85,18 @@ class PackagesTest {
         .check(CLASSES);
   }
 
-  @Test void backup_isKnownToNoOtherLibraryModule() {
-noClasses().that().resideOutsideOfPackage(BASE + ".backup..").should().dependOnClassesThat().resideInAPackage(BASE + ".backup..").check(CLASSES);
-}
+  @Test
+  void backup_isKnownToNoOtherLibraryModule() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(BASE + ".backup..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(BASE + ".backup..")
+        .check(CLASSES);
+  }
 
-@Test
+  @Test
   void otherModules_useOnlyTheSharedInternalsOfTheApi() {
     noClasses()
         .that()

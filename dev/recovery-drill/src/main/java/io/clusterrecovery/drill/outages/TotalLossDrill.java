@@ -1,6 +1,5 @@
 package io.clusterrecovery.drill.outages;
 
-
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.DrillObjects;
