@@ -1,5 +1,7 @@
 package io.clusterrecovery.ssh.internal.connection;
 
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+
 import com.jcraft.jsch.ChannelDirectTCPIP;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
@@ -20,6 +22,15 @@ import org.jspecify.annotations.Nullable;
 public final class TunnelStream {
   private static final int PROHIBITED = 1;
   private static final int CONNECT_FAILED = 2;
+
+  /**
+   * The host may send so much in one round trip. Window and packet are OpenSSH's (CHAN_TCP_* in its
+   * {@code channels.h}); the library's own are 128 KiB and 16 KiB. The window takes no heap, since
+   * each packet is passed on before the next one is read.
+   */
+  private static final int WINDOW = 2 << 20;
+
+  private static final int PACKET = 32 << 10;
 
   private final Socket socket;
   private final ChannelDirectTCPIP channel;
@@ -60,6 +71,8 @@ public final class TunnelStream {
                 sinks.add(new TunnelSink(socket, c));
                 c.setHost(host);
                 c.setPort(port);
+                c.setLocalWindowSizeMax(WINDOW);
+                c.setLocalPacketSize(PACKET);
                 c.setOutputStream(sinks.getLast());
               });
       TunnelSink sink = sinks.getLast();
