@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.internal.shared.Sha256;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +37,9 @@ public final class ArchiveWriter implements AutoCloseable {
   public ArchiveWriter(OutputStream to, List<String> recipients, Contents contents)
       throws IOException {
     this.contents = contents;
-    this.sealed = Envelope.sealing(to, recipients);
+    // tar writes 512 bytes at a time whatever its block size, and each write to zstd is a native
+    // call.
+    this.sealed = new BufferedOutputStream(Envelope.sealing(to, recipients), BLOCK);
     this.tar = new TarArchiveOutputStream(sealed, BLOCK, UTF_8.name());
     tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
     tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);

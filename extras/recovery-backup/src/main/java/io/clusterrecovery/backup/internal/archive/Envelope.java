@@ -16,6 +16,7 @@ import com.github.luben.zstd.util.Native;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Secret;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,6 +33,9 @@ import javax.crypto.spec.SecretKeySpec;
 public final class Envelope {
   /** Each of zstd's threads takes some MiB outside the heap. */
   private static final int MOST_THREADS = 4;
+
+  /** Without a buffer, the JDK's channel writes 8 KiB at a time. */
+  private static final int WRITE = 256 << 10;
 
   private Envelope() {}
 
@@ -66,7 +70,8 @@ public final class Envelope {
       OutputStream encrypting =
           Channels.newOutputStream(
               new StandardEncryptingChannelFactory()
-                  .newEncryptingChannel(Channels.newChannel(to), writers));
+                  .newEncryptingChannel(
+                      Channels.newChannel(new BufferedOutputStream(to, WRITE)), writers));
       // With threads of its own, zstd compresses while the caller encrypts.
       return new ZstdOutputStreamNoFinalizer(encrypting)
           .setChecksum(true)
