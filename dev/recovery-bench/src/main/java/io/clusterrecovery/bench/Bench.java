@@ -16,14 +16,24 @@ public final class Bench {
   static final Map<String, Benchmark> ALL =
       new TreeMap<>(
           Map.of(
-              "csr", new CsrBench(),
-              "expand", new ExpandBench(),
-              "inspect", new InspectBench(),
-              "many", new ManyBench(),
-              "recover", new RecoverBench(),
-              "restore", new RestoreBench(),
-              "startup", new StartupBench(),
-              "upload", new UploadBench()));
+              "backup",
+              new BackupBench(),
+              "csr",
+              new CsrBench(),
+              "expand",
+              new ExpandBench(),
+              "inspect",
+              new InspectBench(),
+              "many",
+              new ManyBench(),
+              "recover",
+              new RecoverBench(),
+              "restore",
+              new RestoreBench(),
+              "startup",
+              new StartupBench(),
+              "upload",
+              new UploadBench()));
 
   private Bench() {}
 

@@ -22,6 +22,8 @@ import picocli.CommandLine.Parameters;
         Measures both sides in turn in one run, and compares the median of the rounds'
         ratios with a goal. A ratio is the SDK's time divided by the other side's time.
 
+          backup   a backup into a folder, against etcdctl snapshot save, zstd and age;
+                   and the heap for taking and for verifying one
           csr      six certificate requests of ours among 2,000, against kubectl
           expand   one member more, from its add to its vote, against etcdctl and a
                    start by hand

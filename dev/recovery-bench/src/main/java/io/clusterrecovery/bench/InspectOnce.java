@@ -20,7 +20,7 @@ public final class InspectOnce {
   }
 
   /** The bytes of all heap pools at their fullest. */
-  private static long peakHeap() {
+  static long peakHeap() {
     return ManagementFactory.getMemoryPoolMXBeans().stream()
         .filter(pool -> pool.getType() == MemoryType.HEAP)
         .map(MemoryPoolMXBean::getPeakUsage)

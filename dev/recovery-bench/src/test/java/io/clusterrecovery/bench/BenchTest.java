@@ -83,6 +83,13 @@ class BenchTest {
     assertThat(options.wants("upload, second")).isFalse();
   }
 
+  @Test
+  void usage_eachFigure_hasALine() {
+    assertThat(Bench.ALL.keySet())
+        .contains("backup")
+        .allSatisfy(figure -> assertThat(BenchArguments.usage()).contains("\n  " + figure + " "));
+  }
+
   private Exit run(List<Measurement> results, String... arguments) {
     return Bench.run(List.of(arguments), Map.of("some", (options, tell) -> results), out());
   }
