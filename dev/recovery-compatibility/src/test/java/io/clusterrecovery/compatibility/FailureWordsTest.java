@@ -32,6 +32,7 @@ class FailureWordsTest {
       Set.of(
           FailureText.class.getName(),
           BASE + ".aws.internal.calls.AwsFailures",
+          BASE + ".backup.internal.store.S3Failures",
           BASE + ".etcd.internal.client.EtcdCallException",
           BASE + ".ssh.internal.connection.Connection");
 

@@ -18,7 +18,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code OptionWordsTest} shows that the words of {@code recover} leave no Java call. */
 class ManyWordsTest {
   /** Only other commands of {@code recover} meet the advice that names these. */
-  private static final List<String> UNREACHABLE = List.of("--etcd", "--etcdutl");
+  private static final List<String> UNREACHABLE =
+      List.of(
+          "--etcd",
+          "--etcdutl",
+          "--max-age",
+          "--served-on",
+          "--without-scratch-etcd",
+          "--keep",
+          "--keep-within");
 
   @Test
   void of_eachAdviceOfRecover_namesOnlyOptionsThatAWorkerTakes() throws IOException {
