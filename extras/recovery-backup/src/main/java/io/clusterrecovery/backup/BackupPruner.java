@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -152,7 +151,7 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
 
   /** An unfinished upload, or a signature file whose backup was never published or is deleted. */
   private static boolean isLeftOver(BackupStore.Entry file, Catalog catalog, Instant now) {
-    String backup = file.name().replaceFirst(Pattern.quote(BackupName.SIGNATURE) + "$", "");
+    String backup = BackupName.withoutSignature(file.name());
     return catalog.isOwn(backup)
         && BackupName.parse(backup).orElseThrow().time().plus(PruneRules.ABANDONED).isBefore(now)
         && (file.unfinished() || catalog.finished(backup).isEmpty());

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +97,7 @@ public final class ClusterBackups {
 
   /** {@return a file on this machine, or else the one of that name in the store} */
   StoredBackup find(String backup) {
-    Path file = real(Path.of(backup.replaceFirst(Pattern.quote(BackupName.SIGNATURE) + "$", "")));
+    Path file = real(Path.of(BackupName.withoutSignature(backup)));
     String name = String.valueOf(file.getFileName());
     boolean here = Files.isRegularFile(file);
     Optional<BackupStore> place =

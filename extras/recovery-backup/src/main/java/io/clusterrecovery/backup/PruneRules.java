@@ -31,11 +31,11 @@ record PruneRules(int count, Duration within) {
     for (Backup backup : own) {
       newer &= !backup.equals(good);
       // Stale or damaged backups must not push the good ones out.
-      if (backup.problem().isEmpty() && !backup.stale() && !newer) {
+      boolean counts = backup.problem().isEmpty() && !backup.stale() && !newer;
+      if (counts) {
         counted++;
       }
-      boolean fuller =
-          !newer && backup.problem().isEmpty() && !backup.stale() && backup.gaps() < fewestGaps;
+      boolean fuller = counts && backup.gaps() < fewestGaps;
       fewestGaps = fuller ? backup.gaps() : fewestGaps;
       reasons.put(
           backup,

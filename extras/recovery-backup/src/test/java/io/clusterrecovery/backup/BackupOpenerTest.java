@@ -43,29 +43,13 @@ import java.util.Optional;
 import java.util.Random;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup that must not be restored is refused when it is opened, which reaches no host. */
-class BackupOpenerTest {
-  @TempDir Path folder;
-  private TestSite site;
-
-  @BeforeEach
-  void makeSite() throws Exception {
-    site = new TestSite(folder);
-  }
-
-  @AfterEach
-  void nothingDecryptedStays() throws IOException {
-    site.close();
-    assertThat(TestSite.privateFiles()).isEmpty();
-  }
+class BackupOpenerTest extends SiteFixture {
 
   @Test
   void open_backupOfFormat1_givesItsSnapshotForOneStep() throws IOException {

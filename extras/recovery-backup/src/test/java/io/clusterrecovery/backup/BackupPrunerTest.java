@@ -21,27 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class BackupPrunerTest {
-  @TempDir Path folder;
-  private TestSite site;
-
-  @BeforeEach
-  void makeSite() throws Exception {
-    site = new TestSite(folder);
-  }
-
-  @AfterEach
-  void nothingDecryptedStays() throws IOException {
-    site.close();
-    assertThat(TestSite.privateFiles()).isEmpty();
-  }
+class BackupPrunerTest extends SiteFixture {
 
   /**
    * Backups are a day apart, the newest first: good, partial (with a gap), stale, or unsigned. The

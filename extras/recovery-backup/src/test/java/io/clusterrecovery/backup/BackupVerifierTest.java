@@ -20,25 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class BackupVerifierTest {
-  @TempDir Path folder;
-  private TestSite site;
-
-  @BeforeEach
-  void makeSite() throws Exception {
-    site = new TestSite(folder);
-  }
-
-  @AfterEach
-  void nothingDecryptedStays() throws IOException {
-    site.close();
-    assertThat(TestSite.privateFiles()).isEmpty();
-  }
+class BackupVerifierTest extends SiteFixture {
 
   @Test
   void verify_backupOfFormat1_isWhole() {

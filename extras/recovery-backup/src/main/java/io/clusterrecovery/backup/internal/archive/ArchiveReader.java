@@ -44,7 +44,6 @@ public final class ArchiveReader {
   private static final int LARGEST_MANIFEST = 8 << 20;
   private static final Pattern OF_HOST =
       Pattern.compile(Contents.HOSTS + "([^/.][^/]*)(/.*)", Pattern.DOTALL);
-  private static final Pattern OWNER = Pattern.compile("\\w[\\w.-]*:\\w[\\w.-]*");
 
   /** What to do about a backup that is damaged. */
   public static final String ANOTHER =
@@ -148,7 +147,7 @@ public final class ArchiveReader {
   private MasterFile ofMaster(TarArchiveEntry entry, InputStream content) throws IOException {
     Matcher parts = OF_HOST.matcher(entry.getName());
     String owner = entry.getUserName() + ":" + entry.getGroupName();
-    if (!parts.matches() || !Places.isPlain(parts.group(2)) || !OWNER.matcher(owner).matches()) {
+    if (!parts.matches() || !Places.isPlain(parts.group(2)) || !MasterFile.isOwner(owner)) {
       throw damaged(
           "names a path outside its places, or no valid owner: '%s'".formatted(entry.getName()));
     }

@@ -56,6 +56,11 @@ public record BackupName(String cluster, Instant time, long revision) {
     return equals(of(clusterUid, time, revision));
   }
 
+  /** {@return the name or path of a backup, given that of the backup or of its signature file} */
+  public static String withoutSignature(String file) {
+    return file.replaceFirst(Pattern.quote(SIGNATURE) + "$", "");
+  }
+
   @Override
   public String toString() {
     return "%s-%s-r%s%s".formatted(cluster, TIME.format(time), revision, SUFFIX);

@@ -3,6 +3,7 @@ package io.clusterrecovery.backup.internal.archive;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Secret;
+import java.util.regex.Pattern;
 
 /**
  * A file of a master.
@@ -20,6 +21,13 @@ public record MasterFile(String host, String path, int mode, String owner, Secre
 
   /** The most files of all masters. */
   public static final int MOST = 5000;
+
+  private static final Pattern OWNER = Pattern.compile("\\w[\\w.-]*:\\w[\\w.-]*");
+
+  /** {@return whether a backup can hold that text as an owner, such as {@code root:root}} */
+  public static boolean isOwner(String text) {
+    return OWNER.matcher(text).matches();
+  }
 
   /** {@return its content as UTF-8} */
   public String text() {

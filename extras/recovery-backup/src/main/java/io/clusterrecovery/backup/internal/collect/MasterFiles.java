@@ -97,9 +97,7 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
 
   /** stat prints UNKNOWN for an id without a name. */
   private static String owner(String printed) {
-    return printed.matches("\\w[\\w.-]*:\\w[\\w.-]*")
-        ? printed.replace("UNKNOWN", "root")
-        : "root:root";
+    return MasterFile.isOwner(printed) ? printed.replace("UNKNOWN", "root") : "root:root";
   }
 
   /**

@@ -133,6 +133,11 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
     return text.replaceAll(bounds.formatted(Pattern.quote(from)), Matcher.quoteReplacement(to));
   }
 
+  /** {@return whether the text has that address, other than as a part of a longer one} */
+  static boolean mentions(String text, String address) {
+    return !readdressed(text, address, "").equals(text);
+  }
+
   /**
    * {@return the patches by which {@code kubeadm join} writes the old manifests too, by their file
    * names} A merge patch replaces a list whole (kubernetes.io, "Customizing components with the

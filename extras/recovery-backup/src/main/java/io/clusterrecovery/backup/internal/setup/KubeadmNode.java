@@ -141,9 +141,9 @@ record KubeadmNode(KubeadmFirstMaster first) implements MarkedStep.Planning {
                                 : first.files().endpointHost(),
                             master().address()));
               }
-              return KubeadmFiles.readdressed(pod.out(), master().address(), "").equals(pod.out())
-                  ? Poll.notYet("the API has no pod of its etcd yet")
-                  : Poll.done(true);
+              return KubeadmFiles.mentions(pod.out(), master().address())
+                  ? Poll.done(true)
+                  : Poll.notYet("the API has no pod of its etcd yet");
             });
     runChecked(host(), "kubeadm init phase mark-control-plane", phase("mark-control-plane"));
     // Up to 1.33, 'kubeadm upgrade' reads the socket from the node; kubeadm then has it in this

@@ -143,10 +143,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
             aws.optional("zone").isPresent(),
             !aws.texts("targetGroups").isEmpty(),
             files.furtherPods().stream()
-                .filter(
-                    pod ->
-                        !KubeadmFiles.readdressed(pod.file().text(), endpoint, "")
-                            .equals(pod.file().text()))
+                .filter(pod -> KubeadmFiles.mentions(pod.file().text(), endpoint))
                 .map(StaticPod::name)
                 .findFirst())
         .tell(plan);

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.OwnerOnly;
 import io.clusterrecovery.backup.BackupStore;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,8 +17,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +47,7 @@ public final class PartFile implements BackupStore.Draft {
     this.folder = folder;
     this.name = name;
     this.part = path(folder, name, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
-    this.channel = FileChannel.open(part, Set.of(CREATE_NEW, WRITE), mode(folder, "rw-------"));
+    this.channel = FileChannel.open(part, Set.of(CREATE_NEW, WRITE), OwnerOnly.file(folder));
   }
 
   /** {@return a new draft} Creates the folder if it is missing. */
@@ -148,7 +147,7 @@ public final class PartFile implements BackupStore.Draft {
     }
     createFolder(parent);
     try {
-      Files.createDirectories(folder, mode(folder, "rwx------"));
+      Files.createDirectories(folder, OwnerOnly.folder(folder));
     } catch (FileAlreadyExistsException e) {
       throw new NotDirectoryException(folder.toString());
     }
@@ -164,14 +163,6 @@ public final class PartFile implements BackupStore.Draft {
         throw e;
       }
     }
-  }
-
-  private static FileAttribute<?>[] mode(Path path, String mode) {
-    return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))
-        }
-        : new FileAttribute<?>[0];
   }
 
   private final class Content extends OutputStream {
