@@ -39,7 +39,8 @@ public final class FailureText {
           "(?:\\b[a-z][\\w$]*\\.)+[A-Z][\\w$]*(?:Exception|Error)\\b:? ?|\\bio exception\\b");
 
   private static final Pattern UNPRINTABLE = Pattern.compile("[^\\p{L}\\p{M}\\p{N}\\p{P}\\p{S}]+");
-  private static final Pattern LOOSE_END = Pattern.compile("^[:;,. ]+|(?:[:;, ]|(?<!\\.)\\.)+$");
+  private static final Pattern LOOSE_END =
+      Pattern.compile("^[:;,. ]*(?:[:;, ]|$)|(?:[:;, ]|(?<!\\.)\\.)+$");
 
   /** Java's own message is then the path alone. */
   private static final List<Map.Entry<Class<?>, String>> FILES =

@@ -45,6 +45,9 @@ class FailureTextTest {
         Arguments.of(new CompletionException(new ExecutionException(reset)), "Connection reset"),
         Arguments.of(new NoSuchFileException("/a"), "no such file or folder: /a"),
         Arguments.of(new AccessDeniedException("/a"), "permission denied: /a"),
+        Arguments.of(new NoSuchFileException("../a"), "no such file or folder: ../a"),
+        Arguments.of(new IOException("java.io.IOException: .kube is a file"), ".kube is a file"),
+        Arguments.of(new IOException(": ..."), "no reason was given"),
         Arguments.of(new FileAlreadyExistsException("/a"), "the file exists already: /a"),
         Arguments.of(
             new UncheckedIOException(new NoSuchFileException("/a")), "no such file or folder: /a"),
