@@ -62,7 +62,7 @@ public final class LossConfirmation {
       member.testimonies().forEach(said -> tell(name, said, plan));
       if (member.host().etcd() == EtcdOnHost.Etcd.NOT_THERE && !reused.contains(name)) {
         plan.warn(
-            "A host answers in place of %s, and the SDK leaves it untouched: %s."
+            "A host answers in place of %s, and the restore leaves it untouched: %s."
                 .formatted(name, member.host().why()));
       }
       if (fenced.contains(name)) {
