@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.internal.snapshot.KubernetesTally;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A member of etcd that can send a snapshot as a stream, with the state in which it was found.
@@ -21,6 +22,8 @@ import java.util.Optional;
  * connection.
  */
 public final class SnapshotSender {
+  private static final String KUBE_SYSTEM = "/namespaces/kube-system";
+
   private final EtcdEndpoints etcd;
   private final EndpointStatus status;
   private final boolean current;
@@ -92,17 +95,37 @@ public final class SnapshotSender {
   }
 
   /**
-   * {@return the Kubernetes cluster in its data; empty without one, or if namespaces are encrypted}
+   * {@return the prefix of Kubernetes' objects, if it is {@code /registry} or {@code
+   * /kubernetes.io}} A prefix counts if it has the namespace {@code kube-system}.
+   *
+   * @throws RefusedException if the member does not answer
    */
-  public Optional<ClusterIdentity> identity() {
+  public Optional<String> usualPrefix() {
     return EtcdStore.PREFIXES.stream()
-        .flatMap(
-            prefix ->
-                value(prefix + "namespaces/kube-system")
-                    .flatMap(
-                        value -> KubernetesTally.identity(prefix.replaceFirst("/$", ""), value))
-                    .stream())
+        .map(prefix -> prefix.replaceFirst("/$", ""))
+        .filter(prefix -> value(prefix + KUBE_SYSTEM).isPresent())
         .findFirst();
+  }
+
+  /**
+   * {@return the first prefix that has the namespace {@code kube-system}} The search may read all
+   * keys, so try {@link #usualPrefix()} first.
+   *
+   * @throws RefusedException if the member does not answer
+   */
+  public Optional<String> searchPrefix() {
+    return ask(client -> client.findKey(KUBE_SYSTEM))
+        .map(key -> key.substring(0, key.length() - KUBE_SYSTEM.length()));
+  }
+
+  /**
+   * {@return the Kubernetes cluster below that prefix; empty without one, or if namespaces are
+   * encrypted}
+   *
+   * @throws RefusedException if the member does not answer
+   */
+  public Optional<ClusterIdentity> identity(String prefix) {
+    return value(prefix + KUBE_SYSTEM).flatMap(value -> KubernetesTally.identity(prefix, value));
   }
 
   /**
@@ -111,8 +134,12 @@ public final class SnapshotSender {
    * @throws RefusedException if the member does not answer
    */
   public Optional<byte[]> value(String key) {
+    return ask(client -> client.value(key));
+  }
+
+  private <T> T ask(Function<EtcdClient, T> question) {
     try (EtcdClient client = etcd.connect(etcd.first())) {
-      return client.value(key);
+      return question.apply(client);
     } catch (EtcdCallException e) {
       throw refusal(e);
     }

@@ -70,8 +70,8 @@ record BackupLook(
         new SenderRules(
             Concurrently.map(
                 cluster.hosts().stream().filter(host -> host.runs(ClusterHost.Role.ETCD)).toList(),
-                host -> ask(cluster, host.name(), logins, senders)),
-            settings.trust().clusterUid());
+                host -> ask(cluster, settings.trust(), host.name(), logins, senders)),
+            settings.trust());
     List<MasterFiles> masters =
         Concurrently.join(files).stream()
             .flatMap(Optional::stream)
@@ -87,6 +87,7 @@ record BackupLook(
 
   private static SenderRules.Answer ask(
       ClusterDescription cluster,
+      Trust trust,
       String host,
       Map<String, CompletableFuture<CommandResult>> logins,
       Map<String, SnapshotSender> senders) {
@@ -94,18 +95,23 @@ record BackupLook(
       Concurrently.join(requireNonNull(logins.get(host)));
       SnapshotSender sender = SnapshotSender.at(cluster.etcd(host));
       senders.put(host, sender);
+      boolean mayBeKubernetes = trust.clusterUid().isEmpty() || trust.pinsKubernetes();
+      Optional<String> prefix =
+          sender.usualPrefix().or(() -> mayBeKubernetes ? sender.searchPrefix() : Optional.empty());
       return new SenderRules.Answer(
           host,
           Optional.empty(),
           sender.isCurrent(),
           sender.revision(),
-          sender.identity().map(ClusterIdentity::uid));
+          prefix.isPresent(),
+          prefix.flatMap(sender::identity).map(ClusterIdentity::uid));
     } catch (RecoveryException e) {
       return new SenderRules.Answer(
           host,
           Optional.of(new Refusal(e.code(), host + ": " + e.found(), e.next())),
           false,
           0,
+          false,
           Optional.empty());
     }
   }
@@ -129,13 +135,18 @@ record BackupLook(
     }
   }
 
-  /** {@return all of the backup but its large files} Call this only if the rules do not refuse. */
-  Contents contents(Instant now) {
+  /**
+   * {@return all of the backup but its large files} Call this only if the rules do not refuse.
+   *
+   * @param previous the cluster's newest signed backup
+   */
+  Contents contents(Instant now, Optional<Backup> previous) {
     SenderRules.Answer chosen = rules.chosen().orElseThrow();
     SnapshotSender sender = sender();
     String platform = cluster.platform().name();
     List<MasterFile> files = masters.stream().flatMap(one -> one.files().stream()).toList();
     List<String> gaps = new ArrayList<>(silent);
+    previous.flatMap(rules::gapSince).ifPresent(gaps::add);
     masters.forEach(one -> gaps.addAll(one.gaps()));
     gaps.addAll(Gaps.of(files));
     Optional<String> kubeadm = Optional.empty();
@@ -153,7 +164,7 @@ record BackupLook(
     return new Contents(
         new Manifest(
             Manifest.FORMAT,
-            rules.pinned().orElseThrow(),
+            rules.trust().clusterUid().orElseThrow(),
             now.truncatedTo(ChronoUnit.SECONDS).toString(),
             chosen.revision(),
             !chosen.current(),

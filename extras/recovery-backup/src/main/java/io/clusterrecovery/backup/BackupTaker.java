@@ -92,7 +92,7 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
     if (!refusals.isEmpty()) {
       throw new RefusedException(refusals);
     }
-    Contents contents = look.contents(run.clock().now());
+    Contents contents = look.contents(run.clock().now(), previous());
     Manifest manifest = contents.manifest();
     Change change =
         Change.of(
@@ -106,10 +106,7 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
                 "%s files of the masters; etcd is at revision %s."
                     .formatted(contents.files().size(), manifest.revision()))
             .change(change);
-    if (look.rules().chosen().flatMap(SenderRules.Answer::uid).isEmpty()) {
-      plan.note(
-          "etcd has no readable namespace kube-system, so the site's clusterUid was not checked.");
-    }
+
     Stream.concat(look.rules().warnings().stream(), manifest.gaps().stream()).forEach(plan::warn);
     return new Prepared<>(
         plan.build(),
@@ -119,6 +116,21 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
           return new TakenBackup(
               published(manifest, acting), manifest.member(), contents.files().size(), gaps);
         });
+  }
+
+  /**
+   * The store may be unreadable, as a folder is before the first backup. That must not cost this
+   * backup.
+   */
+  private Optional<Backup> previous() {
+    try {
+      return Catalog.of(store, settings.trust()).newestSigned();
+    } catch (RefusedException e) {
+      if (e.code() == Code.INTERRUPTED) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 
   private List<Refusal> refusals(Optional<SigningKey> key) {

@@ -175,9 +175,10 @@ public final class BackupVerifier {
 
   private void requireWhole(String name, Contents contents, Snapshot snapshot) {
     KubernetesContents kubernetes = snapshot.contents().kubernetes();
-    kubernetes
-        .identity()
-        .flatMap(found -> backups.settings().trust().otherCluster(name, found.uid()))
+    backups
+        .settings()
+        .trust()
+        .otherContents(name, kubernetes)
         .ifPresent(
             why -> {
               throw new RefusedException(why, null);

@@ -36,6 +36,11 @@ record Catalog(BackupStore store, Trust trust, List<BackupStore.Entry> entries) 
                     .isEmpty());
   }
 
+  /** {@return this cluster's newest backup that a pinned signer has signed} */
+  Optional<Backup> newestSigned() {
+    return own().map(StoredBackup::backup).filter(backup -> backup.problem().isEmpty()).findFirst();
+  }
+
   /**
    * {@return all backups, the newest first} Those of other clusters are known by their names alone.
    */

@@ -28,6 +28,7 @@ record PruneRules(int count, Duration within) {
     int counted = 0;
     boolean newer = true;
     int fewestGaps = good.gaps();
+    long highestRevision = good.revision();
     for (Backup backup : own) {
       newer &= !backup.equals(good);
       // Stale or damaged backups must not push the good ones out.
@@ -37,10 +38,16 @@ record PruneRules(int count, Duration within) {
       }
       boolean fuller = counts && backup.gaps() < fewestGaps;
       fewestGaps = fuller ? backup.gaps() : fewestGaps;
+      // The revision goes back when etcd loses its data; this may be the last backup before that.
+      boolean further = counts && backup.revision() > highestRevision;
+      highestRevision = further ? backup.revision() : highestRevision;
       reasons.put(
           backup,
           reason(backup, backup.equals(good), newer, counted, now)
-              .or(() -> Optional.of("fewer gaps than all newer ones").filter(any -> fuller)));
+              .or(() -> Optional.of("fewer gaps than all newer ones").filter(any -> fuller))
+              .or(
+                  () ->
+                      Optional.of("a higher revision than all newer ones").filter(any -> further)));
     }
     return reasons;
   }

@@ -25,10 +25,7 @@ public final class SiteBackupFinder implements BackupFinder {
     Catalog catalog = backups.catalog();
     Backup newest =
         catalog
-            .own()
-            .map(StoredBackup::backup)
-            .filter(backup -> backup.problem().isEmpty())
-            .findFirst()
+            .newestSigned()
             .orElseThrow(
                 () ->
                     catalog
@@ -41,12 +38,15 @@ public final class SiteBackupFinder implements BackupFinder {
         new Found(
             newest.name(),
             newest.time(),
+            newest.revision(),
             "The newest backup in %s is %s, %s old%s."
                 .formatted(
                     catalog.store(),
                     newest.name(),
                     Sizes.words(Duration.between(newest.time(), Instant.now())),
-                    newest.stale() ? ", and possibly stale" : ""),
+                    newest.stale()
+                        ? ", and possibly stale"
+                        : newest.gaps() > 0 ? ", and has gaps" : ""),
             FirstMasters.supports(cluster)));
   }
 

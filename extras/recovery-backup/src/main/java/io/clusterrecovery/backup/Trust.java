@@ -6,8 +6,10 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.backup.internal.archive.ArchiveReader;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
+import io.clusterrecovery.etcd.KubernetesContents;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Decides whether a backup's origin is proven: pure functions of the site's pins and of what is in
@@ -16,6 +18,10 @@ import java.util.Optional;
  * @param signers public keys
  */
 record Trust(Optional<String> clusterUid, List<String> signers) {
+  private static final Pattern UUID_FORM =
+      Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+  private static final String OWN_BACKUP =
+      "Use a backup of this cluster: 'recover backup list' shows them.";
   private static final String FORCE =
       " If you know where the backup comes from, restore it with acceptUnsignedBackup().";
 
@@ -26,6 +32,14 @@ record Trust(Optional<String> clusterUid, List<String> signers) {
    *     problem
    */
   record Judged(Optional<SignatureFile> signed, Optional<Refusal> problem) {}
+
+  /**
+   * {@return whether the pin is the UID of a namespace} Any other pin names an etcd without
+   * Kubernetes.
+   */
+  boolean pinsKubernetes() {
+    return clusterUid.filter(UUID_FORM.asMatchPredicate()).isPresent();
+  }
 
   /** {@return what a signature file proves of a backup with that length} */
   Judged judge(String name, long length, Optional<byte[]> signatureFile) {
@@ -78,7 +92,25 @@ record Trust(Optional<String> clusterUid, List<String> signers) {
                     Code.SNAPSHOT_OF_OTHER_CLUSTER,
                     "The backup %s is of the cluster %s, but the site's clusterUid is %s."
                         .formatted(name, uid, own),
-                    "Use a backup of this cluster: 'recover backup list' shows them."));
+                    OWN_BACKUP));
+  }
+
+  /** {@return the refusal of a backup whose snapshot does not hold the pinned cluster} */
+  Optional<Refusal> otherContents(String name, KubernetesContents snapshot) {
+    if (snapshot.identity().isPresent()) {
+      return otherCluster(name, snapshot.identity().get().uid());
+    }
+    boolean mayBeEncrypted =
+        snapshot.encryption().stream().anyMatch(each -> !each.provider().equals("identity"));
+    return clusterUid
+        .filter(any -> pinsKubernetes() && !mayBeEncrypted)
+        .map(
+            own ->
+                new Refusal(
+                    Code.SNAPSHOT_OF_OTHER_CLUSTER,
+                    "The snapshot in the backup %s has no namespace kube-system, so it does not hold the cluster %s."
+                        .formatted(name, own),
+                    OWN_BACKUP));
   }
 
   private Optional<Refusal> unpinned(String name) {

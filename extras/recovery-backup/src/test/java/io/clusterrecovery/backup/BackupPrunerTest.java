@@ -28,8 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BackupPrunerTest extends SiteFixture {
 
   /**
-   * Backups are a day apart, the newest first: good, partial (with a gap), stale, or unsigned. The
-   * first good one has been read.
+   * Backups are a day apart, the newest first: good, partial (with a gap), of an emptied etcd,
+   * stale, or unsigned. The first good one has been read.
    */
   @ParameterizedTest
   @CsvSource({
@@ -44,7 +44,9 @@ class BackupPrunerTest extends SiteFixture {
     "ugugg, 2, 0, ++++-",
     "gggu, 1, 0, +--+",
     "ppgg, 1, 0, +-+-",
-    "gpg, 1, 0, +--"
+    "gpg, 1, 0, +--",
+    "eeegg, 2, 0, ++-+-",
+    "geg, 1, 0, +--"
   })
   void decide_table(String kinds, int count, int days, String stay) {
     Instant now = site.clock.now();
@@ -56,7 +58,7 @@ class BackupPrunerTest extends SiteFixture {
                     new Backup(
                         "b" + i,
                         now.minus(Duration.ofDays(i)),
-                        1,
+                        kinds.charAt(i) == 'e' ? 2 : 100 - i,
                         1,
                         kinds.charAt(i) == 's',
                         kinds.charAt(i) == 'p' ? 1 : 0,
@@ -65,7 +67,7 @@ class BackupPrunerTest extends SiteFixture {
 
     Map<Backup, Optional<String>> reasons =
         new PruneRules(count, Duration.ofDays(days))
-            .decide(own, own.get(kinds.replace('p', 'g').indexOf('g')), now);
+            .decide(own, own.get(kinds.replaceAll("[pe]", "g").indexOf('g')), now);
 
     assertThat(
             reasons.values().stream()

@@ -14,13 +14,18 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.backup.BackupVerdict.Level;
+import io.clusterrecovery.etcd.EncryptedBy;
+import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.site.ClusterDescription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupVerifierTest extends SiteFixture {
 
@@ -140,6 +145,18 @@ class BackupVerifierTest extends SiteFixture {
         backups.verifier().key(KEY).build().verify(site.run()),
         Level.STORED,
         Code.SNAPSHOT_OF_OTHER_CLUSTER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({UID + ", identity, true", UID + ", aescbc, false", "billing, identity, false"})
+  void otherContents_snapshotWithoutIdentity_isRefusedIfItShouldHaveOne(
+      String pin, String provider, boolean refused) {
+    KubernetesContents snapshot =
+        new KubernetesContents(
+            Optional.empty(), Optional.empty(), List.of(new EncryptedBy(provider, "", "", 1)));
+
+    assertThat(new Trust(Optional.of(pin), List.of()).otherContents("b", snapshot).isPresent())
+        .isEqualTo(refused);
   }
 
   @Test

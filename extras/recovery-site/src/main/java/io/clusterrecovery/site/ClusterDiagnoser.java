@@ -73,6 +73,7 @@ public final class ClusterDiagnoser {
     }
     EtcdDiagnosis found = etcd.build().diagnose();
     Optional<BackupFinder.Found> backup = newest.await(notes);
+    backup.flatMap(known -> NewestBackup.wentBack(found, known)).ifPresent(notes::add);
     return new Diagnosis(
         new AdviceRemedies(cluster, snapshot, lost, backup),
         NewestBackup.advised(found, backup),

@@ -54,6 +54,22 @@ final class NewestBackup {
   }
 
   /**
+   * {@return a warning if the members serve less than the backup has} An emptied etcd is healthy by
+   * all other signs.
+   */
+  static Optional<String> wentBack(EtcdDiagnosis found, BackupFinder.Found backup) {
+    return found.members().stream()
+        .filter(member -> member.etcd() == MemberHealth.Etcd.SERVING)
+        .flatMap(member -> member.revision().stream().boxed())
+        .max(Long::compare)
+        .filter(revision -> revision < backup.revision())
+        .map(
+            revision ->
+                "etcd serves revision %s, but the newest backup has %s. So etcd has lost data since, or was restored from older data."
+                    .formatted(revision, backup.revision()));
+  }
+
+  /**
    * {@return the diagnosis with the advice to recover on empty hosts, if no host has a member left}
    */
   static EtcdDiagnosis advised(EtcdDiagnosis found, Optional<BackupFinder.Found> backup) {

@@ -55,6 +55,12 @@ public interface EtcdClient extends AutoCloseable {
   Optional<byte[]> value(String key);
 
   /**
+   * The first of this member's keys that begins with a slash and ends so; answered without quorum.
+   * Reads all keys up to that one.
+   */
+  Optional<String> findKey(String suffix);
+
+  /**
    * The hash of this member's keys up to a revision. Two hashes can be compared only if they begin
    * at the same compacted revision.
    */

@@ -13,6 +13,7 @@ import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.cluster.Member;
+import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.maintenance.AlarmType;
 import io.etcd.jetcd.maintenance.StatusResponse;
 import io.etcd.jetcd.op.Cmp;
@@ -218,6 +219,33 @@ public final class JetcdClient implements EtcdClient {
     return call("read", () -> client.getKVClient().get(bytes(key), own)).getKvs().stream()
         .map(kv -> kv.getValue().getBytes())
         .findFirst();
+  }
+
+  @Override
+  public Optional<String> findKey(String suffix) {
+    // Pages are small, because etcd 3.5 loads the values too (mvcc/kvstore_txn.go).
+    GetOption page =
+        GetOption.builder()
+            .withRange(bytes("0"))
+            .withLimit(1000)
+            .withKeysOnly(true)
+            .withSerializable(true)
+            .build();
+    ByteSequence next = bytes("/");
+    while (true) {
+      ByteSequence from = next;
+      GetResponse answer = call("list of keys", () -> client.getKVClient().get(from, page));
+      List<KeyValue> keys = answer.getKvs();
+      Optional<String> found =
+          keys.stream()
+              .map(kv -> kv.getKey().toString(UTF_8))
+              .filter(key -> key.endsWith(suffix))
+              .findFirst();
+      if (found.isPresent() || !answer.isMore()) {
+        return found;
+      }
+      next = keys.get(keys.size() - 1).getKey().concat(bytes("\0"));
+    }
   }
 
   @Override

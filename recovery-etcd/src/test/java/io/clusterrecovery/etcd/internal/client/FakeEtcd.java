@@ -218,6 +218,11 @@ public final class FakeEtcd {
     }
 
     @Override
+    public Optional<String> findKey(String suffix) {
+      return Optional.empty();
+    }
+
+    @Override
     public KeyHash hash(long revision) {
       throw new UnsupportedOperationException("this fake has no keys");
     }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -11,6 +12,10 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdProcess;
 import io.clusterrecovery.etcd.EtcdStore;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException.Kind;
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.PutOption;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -18,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -74,6 +80,28 @@ class JetcdClientIT {
     store.apiServers().forEach(lease -> assertThat(store.forget(lease)).isTrue());
     assertThat(store.apiServers()).isEmpty();
     etcd.etcdctl("del", "/registry/masterleasesother");
+  }
+
+  @Test
+  void findKey_behindSeveralPages_findsIt() throws Exception {
+    try (Client writer = Client.builder().endpoints(etcd.endpoint()).build();
+        EtcdClient client = connect(etcd.endpoint())) {
+      for (int batch = 0; batch < 25; batch++) {
+        Op[] puts =
+            IntStream.range(batch * 100, batch * 100 + 100)
+                .mapToObj(i -> ByteSequence.from("/paged/%04d".formatted(i), UTF_8))
+                .map(key -> Op.put(key, key, PutOption.DEFAULT))
+                .toArray(Op[]::new);
+        writer.getKVClient().txn().Then(puts).commit().get();
+      }
+
+      for (String last : List.of("/0999", "/1000", "/2499")) {
+        assertThat(client.findKey(last)).contains("/paged" + last);
+      }
+      assertThat(client.findKey("/2500")).isEmpty();
+    } finally {
+      etcd.etcdctl("del", "--prefix", "/paged/");
+    }
   }
 
   @Test

@@ -144,6 +144,11 @@ final class ModelClient implements EtcdClient {
   }
 
   @Override
+  public Optional<String> findKey(String suffix) {
+    throw new UnsupportedOperationException("no recovery searches the keys");
+  }
+
+  @Override
   public KeyHash hash(long revision) {
     throw new UnsupportedOperationException("no remedy compares hashes");
   }
