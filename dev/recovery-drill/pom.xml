@@ -34,6 +34,11 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.clusterrecovery</groupId>
+      <artifactId>recovery-backup</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -207,5 +207,7 @@ public enum Code {
   /** The backup was encrypted to another key. */
   BACKUP_KEY_WRONG,
   /** The backup comes from a member that could not prove that its data was current. */
-  BACKUP_STALE
+  BACKUP_STALE,
+  /** etcd has no keys, lacks the pinned cluster, or is behind its newest backup. */
+  ETCD_DATA_LOST
 }

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.internal.client.SnapshotSaving;
 import io.clusterrecovery.etcd.internal.snapshot.KubernetesTally;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -27,6 +28,7 @@ public final class SnapshotSender {
   private final EtcdEndpoints etcd;
   private final EndpointStatus status;
   private final boolean current;
+  private final List<String> listed;
 
   /** Takes a snapshot while it arrives. */
   @FunctionalInterface
@@ -41,10 +43,12 @@ public final class SnapshotSender {
     void receive(InputStream snapshot, long length) throws IOException;
   }
 
-  private SnapshotSender(EtcdEndpoints etcd, EndpointStatus status, boolean current) {
+  private SnapshotSender(
+      EtcdEndpoints etcd, EndpointStatus status, boolean current, List<String> listed) {
     this.etcd = etcd;
     this.status = status;
     this.current = current;
+    this.listed = listed;
   }
 
   /**
@@ -56,9 +60,16 @@ public final class SnapshotSender {
     EtcdEndpoints etcd = EtcdEndpoints.of(requireNonNull(cluster, "cluster"));
     try (EtcdClient client = etcd.connect(etcd.first())) {
       EndpointStatus first = client.status();
-      return first.role() == EtcdMember.Role.VOTER && reads(client)
-          ? new SnapshotSender(etcd, client.status(), true)
-          : new SnapshotSender(etcd, first, false);
+      if (first.role() != EtcdMember.Role.VOTER) {
+        // A learner refuses to list the members (etcd's v3rpc/util.go).
+        return new SnapshotSender(etcd, first, false, List.of());
+      }
+      boolean current = reads(client);
+      return new SnapshotSender(
+          etcd,
+          current ? client.status() : first,
+          current,
+          client.members().stream().map(EtcdMember::id).toList());
     } catch (EtcdCallException e) {
       throw refusal(e);
     }
@@ -87,6 +98,29 @@ public final class SnapshotSender {
   /** {@return its revision} A later snapshot has at least this one. */
   public long revision() {
     return status.revision();
+  }
+
+  /**
+   * {@return whether both are members of one cluster} The cluster's id is not enough: a member that
+   * founds a cluster anew can get the old id.
+   */
+  public boolean sharesClusterWith(SnapshotSender other) {
+    return status.clusterId().equals(other.status.clusterId())
+        && mayList(other)
+        && other.mayList(this);
+  }
+
+  private boolean mayList(SnapshotSender other) {
+    return listed.isEmpty() || listed.contains(other.status.memberId());
+  }
+
+  /**
+   * {@return whether it has no key at all}
+   *
+   * @throws RefusedException if the member does not answer
+   */
+  public boolean isEmpty() {
+    return ask(client -> client.findKey("")).isEmpty();
   }
 
   /** {@return the version of its etcd} */

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
@@ -14,7 +13,6 @@ import io.clusterrecovery.backup.internal.collect.Gaps;
 import io.clusterrecovery.backup.internal.collect.KubeadmConfiguration;
 import io.clusterrecovery.backup.internal.collect.MasterFiles;
 import io.clusterrecovery.backup.internal.collect.StaticPod;
-import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.SnapshotSender;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -28,21 +26,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/**
- * What the masters offer to a backup. Changes nothing.
- *
- * @param senders the members that answer, by the names of their hosts
- */
+/** What the masters offer to a backup. Changes nothing. */
 record BackupLook(
-    ClusterDescription cluster,
-    SenderRules rules,
-    Map<String, SnapshotSender> senders,
-    List<MasterFiles> masters,
-    List<String> silent) {
+    ClusterDescription cluster, Senders senders, List<MasterFiles> masters, List<String> silent) {
   private static final String KUBEADM = "kubeadm";
 
   /**
@@ -65,55 +54,20 @@ record BackupLook(
                 Concurrently.map(
                     isOpenShift(cluster) ? List.<ClusterHost>of() : cluster.hosts(),
                     host -> read(cluster, host, logins, settings.places(), silent)));
-    Map<String, SnapshotSender> senders = new ConcurrentHashMap<>();
-    SenderRules rules =
-        new SenderRules(
-            Concurrently.map(
-                cluster.hosts().stream().filter(host -> host.runs(ClusterHost.Role.ETCD)).toList(),
-                host -> ask(cluster, settings.trust(), host.name(), logins, senders)),
-            settings.trust());
+    Senders senders =
+        Senders.ask(
+            cluster, settings.trust(), host -> Concurrently.join(requireNonNull(logins.get(host))));
     List<MasterFiles> masters =
         Concurrently.join(files).stream()
             .flatMap(Optional::stream)
-            .filter(one -> !rules.isForeign(one.host().name()))
+            .filter(one -> !senders.rules().isForeign(one.host().name()))
             .toList();
-    return new BackupLook(cluster, rules, senders, masters, silent.stream().sorted().toList());
+    return new BackupLook(cluster, senders, masters, silent.stream().sorted().toList());
   }
 
   /** OpenShift's own script saves the keys and manifests that its restore needs. */
   static boolean isOpenShift(ClusterDescription cluster) {
     return cluster.platform().name().startsWith("openshift4");
-  }
-
-  private static SenderRules.Answer ask(
-      ClusterDescription cluster,
-      Trust trust,
-      String host,
-      Map<String, CompletableFuture<CommandResult>> logins,
-      Map<String, SnapshotSender> senders) {
-    try {
-      Concurrently.join(requireNonNull(logins.get(host)));
-      SnapshotSender sender = SnapshotSender.at(cluster.etcd(host));
-      senders.put(host, sender);
-      boolean mayBeKubernetes = trust.clusterUid().isEmpty() || trust.pinsKubernetes();
-      Optional<String> prefix =
-          sender.usualPrefix().or(() -> mayBeKubernetes ? sender.searchPrefix() : Optional.empty());
-      return new SenderRules.Answer(
-          host,
-          Optional.empty(),
-          sender.isCurrent(),
-          sender.revision(),
-          prefix.isPresent(),
-          prefix.flatMap(sender::identity).map(ClusterIdentity::uid));
-    } catch (RecoveryException e) {
-      return new SenderRules.Answer(
-          host,
-          Optional.of(new Refusal(e.code(), host + ": " + e.found(), e.next())),
-          false,
-          0,
-          false,
-          Optional.empty());
-    }
   }
 
   private static Optional<MasterFiles> read(
@@ -141,12 +95,13 @@ record BackupLook(
    * @param previous the cluster's newest signed backup
    */
   Contents contents(Instant now, Optional<Backup> previous) {
+    SenderRules rules = senders.rules();
     SenderRules.Answer chosen = rules.chosen().orElseThrow();
-    SnapshotSender sender = sender();
+    SnapshotSender sender = senders.chosen();
     String platform = cluster.platform().name();
     List<MasterFile> files = masters.stream().flatMap(one -> one.files().stream()).toList();
     List<String> gaps = new ArrayList<>(silent);
-    previous.flatMap(rules::gapSince).ifPresent(gaps::add);
+    gaps.addAll(rules.gaps(previous));
     masters.forEach(one -> gaps.addAll(one.gaps()));
     gaps.addAll(Gaps.of(files));
     Optional<String> kubeadm = Optional.empty();
@@ -176,9 +131,5 @@ record BackupLook(
             List.of()),
         files,
         kubeadm);
-  }
-
-  SnapshotSender sender() {
-    return requireNonNull(senders.get(rules.chosen().orElseThrow().host()));
   }
 }

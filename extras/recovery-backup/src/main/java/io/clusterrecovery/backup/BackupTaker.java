@@ -55,22 +55,37 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
   private final ClusterDescription cluster;
   private final BackupSettings settings;
   private final BackupStore store;
+  private final boolean lowerRevision;
 
   /** Adds the large files to a backup. */
   private interface LargeFiles {
     void addTo(ArchiveWriter archive) throws IOException;
   }
 
-  BackupTaker(ClusterDescription cluster, BackupSettings settings, BackupStore store) {
+  BackupTaker(
+      ClusterDescription cluster,
+      BackupSettings settings,
+      BackupStore store,
+      boolean lowerRevision) {
     this.cluster = cluster;
     this.settings = settings;
     this.store = store;
+    this.lowerRevision = lowerRevision;
+  }
+
+  /**
+   * {@return a taker that accepts a lower revision than the previous backup's} Where no UID can be
+   * read, only the revision shows that etcd has lost its data. Use this once, after a restore that
+   * did not raise the revision. Shown in the plan.
+   */
+  public BackupTaker acceptLowerRevision() {
+    return new BackupTaker(cluster, settings, store, true);
   }
 
   /**
    * Takes a backup now.
    *
-   * @throws RefusedException if the site lacks a key or a pin, or no member answers
+   * @throws RefusedException if the site lacks a key or a pin, or no member has the cluster's data
    * @throws StepFailedException if the backup was not published
    */
   public TakenBackup take() {
@@ -87,12 +102,16 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
     Envelope.requireZstd();
     Optional<SigningKey> key = settings.section().path("signingKey").map(SigningKey::read);
     BackupLook look = BackupLook.at(cluster, settings);
-    List<Refusal> refusals =
-        Stream.concat(refusals(key).stream(), look.rules().refusals().stream()).toList();
+    SenderRules rules = look.senders().rules();
+    Optional<Backup> previous = previous();
+    Optional<Refusal> loss = previous.flatMap(rules::lossSince);
+    List<Refusal> refusals = refusals(key);
+    refusals.addAll(rules.refusals());
+    loss.filter(any -> !lowerRevision).ifPresent(refusals::add);
     if (!refusals.isEmpty()) {
       throw new RefusedException(refusals);
     }
-    Contents contents = look.contents(run.clock().now(), previous());
+    Contents contents = look.contents(run.clock().now(), previous);
     Manifest manifest = contents.manifest();
     Change change =
         Change.of(
@@ -107,7 +126,8 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
                     .formatted(contents.files().size(), manifest.revision()))
             .change(change);
 
-    Stream.concat(look.rules().warnings().stream(), manifest.gaps().stream()).forEach(plan::warn);
+    loss.ifPresent(any -> plan.forced("acceptLowerRevision()"));
+    Stream.concat(rules.warnings().stream(), manifest.gaps().stream()).forEach(plan::warn);
     return new Prepared<>(
         plan.build(),
         acting -> {
@@ -165,7 +185,8 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
           contents,
           key,
           archive ->
-              look.sender()
+              look.senders()
+                  .chosen()
                   .send((in, length) -> archive.addSnapshot(metered(in, length, run), length)),
           run);
       return;

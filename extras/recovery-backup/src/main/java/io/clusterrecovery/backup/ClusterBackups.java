@@ -62,7 +62,7 @@ public final class ClusterBackups {
 
   /** {@return the operation that takes a backup} */
   public BackupTaker taker() {
-    return new BackupTaker(cluster, settings, store());
+    return new BackupTaker(cluster, settings, store(), false);
   }
 
   /**

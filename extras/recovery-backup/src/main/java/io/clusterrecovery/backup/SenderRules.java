@@ -6,56 +6,92 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Which member sends the snapshot: a pure function of what the members have answered.
  *
  * @param asked the hosts with etcd, in the order of the site
+ * @param together whether the members on two hosts that have answered are of one etcd cluster
  */
-record SenderRules(List<Answer> asked, Trust trust) {
-
-  /** The revision of an etcd to which nothing was written (etcd's {@code mvcc/kvstore.go}). */
-  private static final long EMPTY = 1;
+record SenderRules(List<Answer> asked, BiPredicate<String, String> together, Trust trust) {
 
   private static final String LOST =
       "If etcd has lost its data, restore a backup with 'recover rewind'; 'recover backup list' shows them. ";
+
+  /** What a member's keys are. */
+  enum Keys {
+    NONE,
+    /** Some, but not the namespace {@code kube-system}. */
+    OTHER,
+    /** That namespace is among them, and may be encrypted. */
+    KUBERNETES
+  }
 
   /**
    * What one member has answered.
    *
    * @param failure why it cannot send a snapshot, if it cannot
    * @param current whether it is a voter that has passed a linearizable read
-   * @param kubernetes whether it has the namespace {@code kube-system}, which may be encrypted
-   * @param uid of that namespace, if it can be read
+   * @param uid of the namespace {@code kube-system}, if that can be read
    */
   record Answer(
       String host,
       Optional<Refusal> failure,
       boolean current,
       long revision,
-      boolean kubernetes,
+      Keys keys,
       Optional<String> uid) {}
 
   /**
-   * {@return the first member that is current, or else the one that is furthest} Members without
-   * the cluster's data do not count.
+   * {@return the first member that is current, or else the one that is furthest} Only members of
+   * the majority count.
    */
   Optional<Answer> chosen() {
-    List<Answer> usable = answering().filter(one -> unfit(one).isEmpty()).toList();
-    // A member that has founded another cluster is current too, so a UID counts for more.
-    boolean identified = usable.stream().anyMatch(one -> one.uid().isPresent());
-    List<Answer> own = usable.stream().filter(one -> one.uid().isPresent() == identified).toList();
+    List<Answer> own = majority();
     return own.stream()
         .filter(Answer::current)
         .findFirst()
         .or(() -> own.stream().max(Comparator.comparingLong(Answer::revision)));
   }
 
+  /**
+   * {@return the members that may have the cluster's data} One that shows the UID is surer than one
+   * that does not.
+   */
+  private List<Answer> candidates() {
+    List<Answer> usable = answering().filter(one -> unfit(one).isEmpty()).toList();
+    boolean identified = usable.stream().anyMatch(one -> one.uid().isPresent());
+    return usable.stream().filter(one -> one.uid().isPresent() == identified).toList();
+  }
+
+  /**
+   * {@return the candidates of one etcd cluster, if they are more than half of all} A member that
+   * has founded a cluster of its own is current too.
+   */
+  private List<Answer> majority() {
+    List<Answer> all = candidates();
+    return all.stream()
+        .map(one -> all.stream().filter(other -> together.test(one.host(), other.host())).toList())
+        .max(Comparator.comparingInt(List::size))
+        .filter(side -> side.size() * 2 > all.size())
+        .orElse(List.of());
+  }
+
   /** {@return why no backup can be taken} */
   List<Refusal> refusals() {
-    if (chosen().isEmpty()) {
+    if (candidates().isEmpty()) {
       return asked.stream().flatMap(one -> one.failure().or(() -> unfit(one)).stream()).toList();
+    }
+    if (majority().isEmpty()) {
+      return List.of(
+          new Refusal(
+              Code.SNAPSHOT_OF_OTHER_CLUSTER,
+              "The members on %s belong to different clusters of etcd, and the SDK cannot tell which one has your data."
+                  .formatted(hosts(candidates())),
+              "Run 'recover diagnose', and give one cluster up. Then take the backup again."));
     }
     return trust.clusterUid().isPresent()
         ? List.of()
@@ -70,7 +106,7 @@ record SenderRules(List<Answer> asked, Trust trust) {
     if (sender.uid().isPresent()) {
       return "Add 'clusterUid' to its section 'backup', with this value: " + sender.uid().get();
     }
-    return sender.kubernetes()
+    return sender.keys() == Keys.KUBERNETES
         ? "Add 'clusterUid' to its section 'backup', with the value that this prints: kubectl get namespace kube-system -o jsonpath={.metadata.uid}"
         : "etcd has no namespace kube-system. Add a name of your choice as 'clusterUid' to the section 'backup'.";
   }
@@ -84,38 +120,64 @@ record SenderRules(List<Answer> asked, Trust trust) {
               Code.SNAPSHOT_OF_OTHER_CLUSTER,
               "%s belongs to the cluster %s, but the site's clusterUid is %s."
                   .formatted(one.host(), one.uid().orElse(""), pinned),
-              "Check that the site file names the right hosts. If the cluster was made anew on purpose, correct 'clusterUid'."));
+              "Check that the site file names the right hosts. If etcd has lost its data, an API server has founded that cluster: stop etcd, move its data aside, and let 'recover diagnose' print the restore. Correct 'clusterUid' only if the cluster was made anew on purpose."));
     }
-    if (one.revision() <= EMPTY) {
+    if (one.keys() == Keys.NONE) {
       return Optional.of(
           new Refusal(
-              Code.SNAPSHOT_OF_OTHER_CLUSTER,
-              "etcd on %s is empty: nothing was ever written to it.".formatted(one.host()),
+              Code.ETCD_DATA_LOST,
+              "etcd on %s has no keys.".formatted(one.host()),
               LOST + "If it is new, take the backup after its first write."));
     }
-    if (trust.pinsKubernetes() && !one.kubernetes()) {
+    if (trust.pinsKubernetes() && one.keys() == Keys.OTHER) {
       return Optional.of(
           new Refusal(
-              Code.SNAPSHOT_OF_OTHER_CLUSTER,
+              Code.ETCD_DATA_LOST,
               "etcd on %s has no namespace kube-system, so it does not hold the cluster %s."
                   .formatted(one.host(), pinned),
               LOST
-                  + "For an etcd without Kubernetes, let 'clusterUid' be a name that is no UUID."));
+                  + "If this etcd never served Kubernetes, let 'clusterUid' be a name that is no UUID."));
     }
     return Optional.empty();
   }
 
   /**
-   * {@return the gap of a backup whose revision is lower than that of an earlier one} Without a
-   * UID, nothing else shows that etcd has lost its data.
+   * {@return the refusal of a lower revision than the previous backup's} If the UID proves the
+   * cluster, the cause is a restore, and that is only a gap.
    */
-  Optional<String> gapSince(Backup previous) {
+  Optional<Refusal> lossSince(Backup previous) {
+    return wentBack(previous)
+        .filter(any -> chosen().flatMap(Answer::uid).isEmpty())
+        .map(
+            found ->
+                new Refusal(
+                    Code.ETCD_DATA_LOST,
+                    found,
+                    LOST
+                        + "If you have restored older data on purpose, take one backup with acceptLowerRevision()."));
+  }
+
+  private Optional<String> wentBack(Backup previous) {
     return chosen()
         .filter(sender -> sender.revision() < previous.revision())
         .map(
             sender ->
-                "etcd's revision went back from %s to %s, as after a loss of data or a restore. This backup may lack data that %s holds."
+                "etcd's revision went back from %s to %s, so etcd lacks data that the backup %s holds."
                     .formatted(previous.revision(), sender.revision(), previous.name()));
+  }
+
+  /** {@return the data that the snapshot may lack} */
+  List<String> gaps(Optional<Backup> previous) {
+    List<String> gaps = new ArrayList<>();
+    previous.flatMap(this::wentBack).ifPresent(gaps::add);
+    List<Answer> apart = new ArrayList<>(candidates());
+    apart.removeAll(majority());
+    if (!apart.isEmpty()) {
+      gaps.add(
+          "The backup lacks the data on %s, which belongs to a second cluster of etcd. Run 'recover diagnose'."
+              .formatted(hosts(apart)));
+    }
+    return gaps;
   }
 
   /** {@return what a person should know of the members} */
@@ -153,5 +215,9 @@ record SenderRules(List<Answer> asked, Trust trust) {
 
   private Stream<Answer> answering() {
     return asked.stream().filter(one -> one.failure().isEmpty());
+  }
+
+  private static String hosts(List<Answer> members) {
+    return members.stream().map(Answer::host).collect(Collectors.joining(", "));
   }
 }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.backup;
 
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.site.BackupFinder;
@@ -38,7 +40,6 @@ public final class SiteBackupFinder implements BackupFinder {
         new Found(
             newest.name(),
             newest.time(),
-            newest.revision(),
             "The newest backup in %s is %s, %s old%s."
                 .formatted(
                     catalog.store(),
@@ -48,6 +49,18 @@ public final class SiteBackupFinder implements BackupFinder {
                         ? ", and possibly stale"
                         : newest.gaps() > 0 ? ", and has gaps" : ""),
             FirstMasters.supports(cluster)));
+  }
+
+  @Override
+  public Optional<Refusal> loss(ClusterDescription cluster) {
+    ClusterBackups backups = ClusterBackups.of(cluster);
+    SenderRules rules = Senders.ask(cluster, backups.settings().trust(), host -> {}).rules();
+    return rules.refusals().stream()
+        .filter(
+            why ->
+                why.code() == Code.ETCD_DATA_LOST || why.code() == Code.SNAPSHOT_OF_OTHER_CLUSTER)
+        .findFirst()
+        .or(() -> backups.catalog().newestSigned().flatMap(rules::lossSince));
   }
 
   @Override

@@ -107,7 +107,7 @@ record Trust(Optional<String> clusterUid, List<String> signers) {
         .map(
             own ->
                 new Refusal(
-                    Code.SNAPSHOT_OF_OTHER_CLUSTER,
+                    Code.ETCD_DATA_LOST,
                     "The snapshot in the backup %s has no namespace kube-system, so it does not hold the cluster %s."
                         .formatted(name, own),
                     OWN_BACKUP));

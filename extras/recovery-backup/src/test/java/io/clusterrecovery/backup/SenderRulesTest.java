@@ -6,110 +6,127 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * A member is "-" if silent. Else its letters say whether it is current or stale, its revision, and
+ * its keys: the namespace of the pinned cluster (a), of another (b), an encrypted one (e), other
+ * keys (o), or none (n). "!" marks a member of a second cluster of etcd.
+ */
 class SenderRulesTest {
 
   private static final String UID = "aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa";
 
-  /**
-   * A member is "-" if silent; else whether it is current, its revision, and its namespace: of the
-   * pinned cluster (a), of another (b), encrypted (e), or none (?).
-   */
   @ParameterizedTest
   @CsvSource({
-    "c5a c6a c7a, m0, ''",
-    "- c5a c6a, m1, ''",
-    "s9a c5a -, m1, ''",
-    "s3a s9a -, m1, possibly stale",
-    "c9b s5a -, m1, belongs to the cluster b",
-    "c1? s5a -, m1, possibly stale",
-    "c9? s5e -, m1, has no namespace",
-    "c9e s5a -, m1, possibly stale",
-    "c1? c5a -, m1, is empty",
-    "c5e c5e -, m0, was not checked"
+    "c5a c6a c7a, UID, m0, ''",
+    "- c5a c6a, UID, m1, ''",
+    "s9a c5a -, UID, m1, ''",
+    "s3a s9a -, UID, m1, possibly stale",
+    "c9b! s5a -, UID, m1, belongs to the cluster b",
+    "c1n! s5a -, UID, m1, possibly stale",
+    "c1n! c5a -, UID, m1, has no keys",
+    "c9o! s5e -, UID, m1, has no namespace",
+    "c9e! s5a -, UID, m1, possibly stale",
+    "c5e c5e -, UID, m0, was not checked",
+    "c9a! c5a c5a, UID, m1, 'data on m0, which belongs to a second cluster'",
+    "c5o c5o -, billing, m0, ''",
+    "c1n! s5o -, billing, m1, has no keys",
+    "c9o! s5o s5o, billing, m1, second cluster"
   })
-  void chosen_table(String members, String chosen, String warning) {
-    SenderRules rules = rules(members, Optional.of(UID));
+  void chosen_table(String members, String pin, String chosen, String warning) {
+    SenderRules rules = rules(members, pin);
 
     assertThat(rules.chosen().orElseThrow().host()).isEqualTo(chosen);
     assertThat(rules.refusals()).isEmpty();
-    assertThat(String.join(" ", rules.warnings()))
+    assertThat(String.join(" ", rules.warnings()) + String.join(" ", rules.gaps(Optional.empty())))
         .contains(warning)
         .matches(warning.isEmpty() ? "" : ".+");
   }
 
-  @Test
-  void refusals_noMemberOfThisClusterOrNoPin_nameEachCause() {
-    assertThat(rules("- c5b", Optional.of("a")).refusals())
-        .extracting(Refusal::code)
-        .containsExactly(Code.HOST_UNREACHABLE, Code.SNAPSHOT_OF_OTHER_CLUSTER);
-    assertThat(rules("c5b", Optional.empty()).refusals())
-        .extracting(Refusal::next)
-        .containsExactly("Add 'clusterUid' to its section 'backup', with this value: b");
-    assertThat(rules("c5b", Optional.of("b")).refusals()).isEmpty();
-  }
-
   @ParameterizedTest
   @CsvSource({
-    "c1? c1? -, " + UID + ", is empty",
-    "c9? s9? -, " + UID + ", has no namespace",
-    "c1? c1? -, billing, is empty",
-    "c1?, , is empty"
+    "c1n c1n -, UID, ETCD_DATA_LOST, recover rewind",
+    "c9o s9o -, UID, ETCD_DATA_LOST, recover rewind",
+    "c9n c9n -, billing, ETCD_DATA_LOST, after its first write",
+    "c9b c9b -, UID, SNAPSHOT_OF_OTHER_CLUSTER, If etcd has lost its data",
+    "c9o! s5o -, billing, SNAPSHOT_OF_OTHER_CLUSTER, give one cluster up",
+    "c5b, '', BACKUP_UNSIGNED, 'with this value: b'",
+    "c5e, '', BACKUP_UNSIGNED, kubectl get namespace",
+    "c5o, '', BACKUP_UNSIGNED, a name of your choice"
   })
-  void refusals_noMemberHasTheData_adviseARestore(String members, String pin, String found) {
-    Refusal first = rules(members, Optional.ofNullable(pin)).refusals().get(0);
+  void refusals_table(String members, String pin, Code code, String advice) {
+    Refusal first = rules(members, pin).refusals().get(0);
 
-    assertThat(first.found()).contains(found);
-    assertThat(first.next()).contains("restore a backup");
+    assertThat(first.code()).isEqualTo(code);
+    assertThat(first.next()).contains(advice);
   }
 
   @Test
-  void chosen_etcdWithoutKubernetes_needsNoNamespaceButData() {
-    SenderRules rules = rules("c1? s5?", Optional.of("billing"));
-
-    assertThat(rules.chosen().orElseThrow().host()).isEqualTo("m1");
-    assertThat(rules("c5?", Optional.of("billing")).warnings()).isEmpty();
-    assertThat(rules("c5?", Optional.empty()).refusals().get(0).next())
-        .contains("a name of your choice");
-    assertThat(rules("c5e", Optional.empty()).refusals().get(0).next())
-        .contains("kubectl get namespace");
+  void refusals_noMemberOfThisCluster_nameEachCauseUntilThePinIsCorrected() {
+    assertThat(rules("- c5b", "UID").refusals())
+        .extracting(Refusal::code)
+        .containsExactly(Code.HOST_UNREACHABLE, Code.SNAPSHOT_OF_OTHER_CLUSTER);
+    assertThat(rules("- c5b", "b").refusals()).isEmpty();
   }
 
+  /** The previous backup has revision 5. */
   @ParameterizedTest
-  @CsvSource({"4, false", "5, false", "6, true"})
-  void gapSince_revisionOfThePreviousBackup_isAGapIfItWasHigher(long revision, boolean gap) {
-    Backup previous = new Backup("old", Instant.EPOCH, revision, 1, false, 0, Optional.empty());
+  @CsvSource({
+    "c5o, billing, false, 0",
+    "c4o, billing, true, 1",
+    "c4e, UID, true, 1",
+    "c4a, UID, false, 1",
+    "c6e, UID, false, 0"
+  })
+  void lossSince_table(String members, String pin, boolean refused, int gaps) {
+    Backup previous = new Backup("old", Instant.EPOCH, 5, 1, false, 0, Optional.empty());
 
-    assertThat(rules("c5?", Optional.of("billing")).gapSince(previous).isPresent()).isEqualTo(gap);
+    assertThat(rules(members, pin).lossSince(previous).isPresent()).isEqualTo(refused);
+    assertThat(rules(members, pin).gaps(Optional.of(previous))).hasSize(gaps);
   }
 
-  private static SenderRules rules(String members, Optional<String> pinned) {
+  private static SenderRules rules(String members, String pin) {
     List<SenderRules.Answer> answers = new ArrayList<>();
+    Set<String> second = new HashSet<>();
     for (String one : members.split(" ", -1)) {
       String host = "m" + answers.size();
-      answers.add(
-          one.equals("-")
-              ? new SenderRules.Answer(
-                  host,
-                  Optional.of(new Refusal(Code.HOST_UNREACHABLE, "off", "switch on")),
-                  false,
-                  0,
-                  false,
-                  Optional.empty())
-              : new SenderRules.Answer(
-                  host,
-                  Optional.empty(),
-                  one.startsWith("c"),
-                  one.charAt(1) - '0',
-                  !one.endsWith("?"),
-                  Optional.ofNullable(Map.of("a", UID, "b", "b").get(one.substring(2)))));
+      answers.add(answer(host, one));
+      if (one.endsWith("!")) {
+        second.add(host);
+      }
     }
-    return new SenderRules(answers, new Trust(pinned, List.of()));
+    return new SenderRules(
+        answers,
+        (one, other) -> second.contains(one) == second.contains(other),
+        new Trust(Optional.of(pin.replace("UID", UID)).filter(text -> !text.isEmpty()), List.of()));
+  }
+
+  private static SenderRules.Answer answer(String host, String letters) {
+    if (letters.equals("-")) {
+      return new SenderRules.Answer(
+          host,
+          Optional.of(new Refusal(Code.HOST_UNREACHABLE, "off", "switch on")),
+          false,
+          0,
+          SenderRules.Keys.NONE,
+          Optional.empty());
+    }
+    char keys = letters.charAt(2);
+    return new SenderRules.Answer(
+        host,
+        Optional.empty(),
+        letters.startsWith("c"),
+        letters.charAt(1) - '0',
+        Map.of('n', SenderRules.Keys.NONE, 'o', SenderRules.Keys.OTHER)
+            .getOrDefault(keys, SenderRules.Keys.KUBERNETES),
+        Optional.ofNullable(Map.of('a', UID, 'b', "b").get(keys)));
   }
 }

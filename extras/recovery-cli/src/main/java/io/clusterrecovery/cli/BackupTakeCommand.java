@@ -2,11 +2,13 @@ package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Outcome;
 import io.clusterrecovery.backup.Backup;
+import io.clusterrecovery.backup.BackupTaker;
 import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.backup.TakenBackup;
 import io.clusterrecovery.site.ClusterReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 @Command(
     name = "take",
@@ -18,6 +20,12 @@ import picocli.CommandLine.Mixin;
 final class BackupTakeCommand extends BackupSubcommand {
   @Mixin SshOptions ssh = new SshOptions();
 
+  @Option(
+      names = "--accept-lower-revision",
+      description =
+          "Go on although etcd's revision is lower than the previous backup's, after a restore of older data.")
+  boolean lowerRevision;
+
   @Override
   ClusterReader reader() {
     return ssh.reader();
@@ -25,7 +33,8 @@ final class BackupTakeCommand extends BackupSubcommand {
 
   @Override
   int call(ClusterBackups backups) {
-    TakenBackup taken = run().carryOut(backups.taker());
+    BackupTaker taker = backups.taker();
+    TakenBackup taken = run().carryOut(lowerRevision ? taker.acceptLowerRevision() : taker);
     Backup backup = taken.backup();
     output.print(
         new Facts()

@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -8,18 +9,16 @@ import java.util.Optional;
  * Finds the newest backup of a cluster for its diagnosis. {@code recovery-backup} names its own in
  * {@code META-INF/services}.
  */
-@FunctionalInterface
 public interface BackupFinder {
   /**
    * A backup in the site's store.
    *
    * @param name what {@code recover} takes for it
    * @param time when it was taken
-   * @param revision its snapshot has at least this revision
    * @param words a sentence that names it, its store and its state
    * @param onEmptyHosts whether it can be restored on empty hosts
    */
-  record Found(String name, Instant time, long revision, String words, boolean onEmptyHosts) {}
+  record Found(String name, Instant time, String words, boolean onEmptyHosts) {}
 
   /**
    * {@return the newest backup; empty if the site has no store} Decrypts nothing.
@@ -27,4 +26,12 @@ public interface BackupFinder {
    * @throws RecoveryException if the store cannot be read, or has no backup
    */
   Optional<Found> newest(ClusterDescription cluster);
+
+  /**
+   * {@return why an etcd that serves may not have the data of its backups; empty if nothing says
+   * so} Asks the members.
+   *
+   * @throws RecoveryException if the store cannot be read
+   */
+  Optional<Refusal> loss(ClusterDescription cluster);
 }

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnoser;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.ApiHealth;
 import java.nio.file.Path;
@@ -73,7 +74,9 @@ public final class ClusterDiagnoser {
     }
     EtcdDiagnosis found = etcd.build().diagnose();
     Optional<BackupFinder.Found> backup = newest.await(notes);
-    backup.flatMap(known -> NewestBackup.wentBack(found, known)).ifPresent(notes::add);
+    if (backup.isPresent() && found.situation() == Situation.HEALTHY) {
+      found = newest.compare(found, notes);
+    }
     return new Diagnosis(
         new AdviceRemedies(cluster, snapshot, lost, backup),
         NewestBackup.advised(found, backup),

@@ -2,9 +2,11 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.Concurrently;
 import java.time.Duration;
 import java.util.List;
@@ -16,22 +18,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Adds the site's newest backup to a diagnosis. The store is asked while the hosts are. */
 final class NewestBackup {
   private static final Duration LIMIT = Duration.ofSeconds(15);
 
+  private final ClusterDescription cluster;
   private final CompletableFuture<Optional<BackupFinder.Found>> asked;
 
   NewestBackup(ClusterDescription cluster) {
-    this.asked =
-        Concurrently.start(
-                () ->
-                    ServiceLoader.load(BackupFinder.class)
-                        .findFirst()
-                        .flatMap(finder -> finder.newest(cluster)))
-            .orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    this.cluster = cluster;
+    this.asked = ask(finder -> finder.newest(cluster));
+  }
+
+  private static <T> CompletableFuture<Optional<T>> ask(
+      Function<BackupFinder, Optional<T>> question) {
+    return Concurrently.start(
+            () -> ServiceLoader.load(BackupFinder.class).findFirst().flatMap(question))
+        .orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** {@return the backup} A note names it, or says why there is none. */
@@ -41,32 +47,55 @@ final class NewestBackup {
       found.ifPresent(backup -> notes.add(backup.words()));
       return found;
     } catch (CompletionException e) {
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      notes.add(
-          "No backup was found. "
-              + (cause instanceof RecoveryException known
-                  ? known.found()
-                  : cause instanceof TimeoutException
-                      ? "The store has not answered within %s seconds.".formatted(LIMIT.toSeconds())
-                      : FailureText.of(cause)));
+      notes.add("No backup was found. " + words(e, "The store has not answered"));
       return Optional.empty();
     }
   }
 
+  private static String words(CompletionException failure, String late) {
+    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+    return cause instanceof RecoveryException known
+        ? known.found()
+        : cause instanceof TimeoutException
+            ? "%s within %s seconds.".formatted(late, LIMIT.toSeconds())
+            : FailureText.of(cause);
+  }
+
   /**
-   * {@return a warning if the members serve less than the backup has} An emptied etcd is healthy by
-   * all other signs.
+   * {@return the diagnosis of a healthy etcd, corrected if its backups show a loss} An emptied etcd
+   * is healthy by all other signs.
    */
-  static Optional<String> wentBack(EtcdDiagnosis found, BackupFinder.Found backup) {
-    return found.members().stream()
-        .filter(member -> member.etcd() == MemberHealth.Etcd.SERVING)
-        .flatMap(member -> member.revision().stream().boxed())
-        .max(Long::compare)
-        .filter(revision -> revision < backup.revision())
-        .map(
-            revision ->
-                "etcd serves revision %s, but the newest backup has %s. So etcd has lost data since, or was restored from older data."
-                    .formatted(revision, backup.revision()));
+  EtcdDiagnosis compare(EtcdDiagnosis found, Set<String> notes) {
+    try {
+      return ask(finder -> finder.loss(cluster))
+          .join()
+          .map(loss -> doubted(found, loss))
+          .orElse(found);
+    } catch (CompletionException e) {
+      notes.add(
+          "etcd was not compared with its backups. " + words(e, "The comparison has not ended"));
+      return found;
+    }
+  }
+
+  private static EtcdDiagnosis doubted(EtcdDiagnosis found, Refusal loss) {
+    Advice next =
+        new Advice(
+            Advice.Action.CURE,
+            loss.next(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Advice.Need.CHOICE);
+    return new EtcdDiagnosis(
+        Situation.UNKNOWN,
+        "etcd serves, but may have lost its data. " + loss.found(),
+        found.members(),
+        found.causes(),
+        Stream.concat(Stream.of(next), found.advice().stream()).toList(),
+        found.snapshot());
   }
 
   /**

@@ -170,7 +170,7 @@ final class Outages {
                 .collect(Collectors.joining()));
   }
 
-  private static void restoreByHand(OutageLab lab) {
+  static void restoreByHand(OutageLab lab) {
     lab.stop(0);
     lab.on(
 """

@@ -2,7 +2,9 @@ package io.clusterrecovery.drill.outages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.drill.LabTools;
+import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The nightly commands go on after etcd has lost its data. They must not hide that loss. */
-// Takes about 70 s: the command runs nine times, one of them a rewind.
+// Takes about 110 s: two labs, and the command runs 14 times, once for a rewind.
 class EmptiedEtcdBackupIT {
 
   private static final String UID = "24bbb7a8-49f9-4a51-954a-4e80e8524c60";
@@ -24,11 +26,9 @@ class EmptiedEtcdBackupIT {
   @Test
   void take_etcdWasEmptied_neverPushesTheLastRealBackupOut(@TempDir Path reports)
       throws IOException {
-
     try (OutageLab lab = boot(reports)) {
       BackupCommands recover = new BackupCommands(lab);
       BackupSite.write(lab, UID, "");
-
       for (int i = 0; i < 3; i++) {
         lab.etcdctl("master-0").run("put", KEY, NAMESPACE);
       }
@@ -39,22 +39,45 @@ class EmptiedEtcdBackupIT {
       lab.await(
           "an empty cluster",
           () -> new LabTools(lab.lab()).etcdctl(lab.lab().hosts()).run("endpoint", "health"));
-      recover.expect(4, "backup take site.yaml", "etcd on master-0 is empty");
-      recover.expect(
-          0, "diagnose site.yaml", "etcd serves revision 1, but the newest backup has 4");
+      recover.expect(4, "backup take site.yaml", "etcd on master-0 has no keys");
 
-      lab.etcdctl("master-0").run("put", "/calico/ready", "true");
+      lab.etcdctl("master-0").run("put", "calico", "ready");
       recover.expect(4, "backup take site.yaml", "has no namespace kube-system", "recover rewind");
 
-      // An API server that encrypts namespaces has founded a new cluster, whose UID nobody can
-      // read.
+      // An API server that encrypts namespaces has founded a new cluster.
       lab.etcdctl("master-0").run("put", KEY, ENCRYPTED);
-      recover.take("clusterUid was not checked", "revision went back from 4 to 3", real);
-      recover.take("gaps none");
+      recover.expect(4, "backup take site.yaml", "revision went back from 4 to 3", real);
+      recover.expect(
+          1, "diagnose site.yaml", "may have lost its data", real, "--accept-lower-revision");
+      try (ClusterDescription cluster =
+          ClusterDescription.reader()
+              .sshConfig(lab.lab().sshConfig())
+              .read(lab.folder().resolve("site.yaml"))) {
+        assertThat(ClusterBackups.of(cluster).taker().acceptLowerRevision().plan().forced())
+            .containsExactly("acceptLowerRevision()");
+      }
+      recover.expect(0, "backup take site.yaml --accept-lower-revision", "signed, gaps");
+      recover.take("clusterUid was not checked", "gaps none");
       recover.expect(0, "backup prune site.yaml --keep 1 --yes", "deleted");
 
       recover.expect(0, "rewind site.yaml --age-key key.txt --snapshot " + real);
       assertThat(lab.etcdctl("master-2").run("get", KEY)).contains(UID);
+      recover.expect(0, "diagnose site.yaml", "etcd is healthy");
+    }
+  }
+
+  @Test
+  void take_oneMemberHasFoundedACluster_takesTheMajoritysDataOrRefuses(@TempDir Path reports)
+      throws IOException {
+    try (OutageLab lab = boot(reports)) {
+      BackupCommands recover = new BackupCommands(lab);
+      BackupSite.write(lab, "billing", "");
+      lab.etcdctl("master-0").run("put", "invoice", "paid");
+      Outages.restoreByHand(lab);
+
+      recover.take("from master-1", "data on master-0, which belongs to a second cluster");
+      lab.stop(2);
+      recover.expect(4, "backup take site.yaml", "master-0, master-1 belong to different clusters");
     }
   }
 

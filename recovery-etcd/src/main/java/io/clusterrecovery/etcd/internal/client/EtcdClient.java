@@ -55,8 +55,8 @@ public interface EtcdClient extends AutoCloseable {
   Optional<byte[]> value(String key);
 
   /**
-   * The first of this member's keys that begins with a slash and ends so; answered without quorum.
-   * Reads all keys up to that one.
+   * The first of this member's keys that ends so; answered without quorum. Reads all keys up to
+   * that one.
    */
   Optional<String> findKey(String suffix);
 

@@ -226,12 +226,12 @@ public final class JetcdClient implements EtcdClient {
     // Pages are small, because etcd 3.5 loads the values too (mvcc/kvstore_txn.go).
     GetOption page =
         GetOption.builder()
-            .withRange(bytes("0"))
+            .withRange(bytes("\0"))
             .withLimit(1000)
             .withKeysOnly(true)
             .withSerializable(true)
             .build();
-    ByteSequence next = bytes("/");
+    ByteSequence next = bytes("\0");
     while (true) {
       ByteSequence from = next;
       GetResponse answer = call("list of keys", () -> client.getKVClient().get(from, page));
