@@ -20,6 +20,7 @@ class ManyWordsTest {
   /** Only other commands of {@code recover} meet the advice that names these. */
   private static final List<String> UNREACHABLE =
       List.of(
+          "--accept-lower-revision",
           "--etcd",
           "--etcdutl",
           "--max-age",
