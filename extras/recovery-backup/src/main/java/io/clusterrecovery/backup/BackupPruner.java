@@ -140,8 +140,10 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
         ? catalog.empty()
         : refused(
             Code.BACKUP_MISSING,
-            "%s has no backup of this cluster that is signed, unchanged and not stale, so nothing is deleted."
-                .formatted(catalog.store()),
+            "%s has no backup of this cluster that is signed, unchanged and not stale, so nothing is deleted.%s"
+                .formatted(
+                    catalog.store(),
+                    own.get(0).backup().problem().map(why -> " " + why.found()).orElse("")),
             "Run 'recover backup verify' to see why. Take a good backup, then prune again.");
   }
 

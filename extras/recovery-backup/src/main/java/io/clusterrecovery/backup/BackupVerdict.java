@@ -39,11 +39,12 @@ public record BackupVerdict(
     /** Without a key: the backup is there, young, signed, and unchanged. */
     STORED("it is there, young, signed and unchanged; it was not decrypted"),
     /**
-     * With a key: each file matches its digest, and the snapshot is undamaged and of this cluster.
+     * With a key: each file matches its digest, and the snapshot is undamaged. Its UID is the
+     * pinned one, unless namespaces are encrypted.
      */
-    WHOLE("it decrypts, is whole and of this cluster; no etcd has served it"),
+    WHOLE("it decrypts, is whole and signed for this cluster; no etcd has served it"),
     /** A scratch etcd has served the snapshot. */
-    SERVED("it is whole and of this cluster, and a scratch etcd has served it");
+    SERVED("it is whole and signed for this cluster, and a scratch etcd has served it");
 
     private final String words;
 

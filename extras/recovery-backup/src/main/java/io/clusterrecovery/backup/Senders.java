@@ -43,7 +43,9 @@ record Senders(SenderRules rules, Map<String, SnapshotSender> byHost) {
                 byHost.put(host, sender);
                 return answer(host, sender, trust);
               } catch (RecoveryException e) {
-                Refusal why = new Refusal(e.code(), host + ": " + e.found(), e.next());
+                String found =
+                    e.found().startsWith(host + ": ") ? e.found() : host + ": " + e.found();
+                Refusal why = new Refusal(e.code(), found, e.next());
                 return new SenderRules.Answer(
                     host, Optional.of(why), false, 0, SenderRules.Keys.NONE, Optional.empty());
               }

@@ -130,6 +130,16 @@ class BackupPrunerTest extends SiteFixture {
   }
 
   @Test
+  void prune_siteWithoutPins_namesThatCause() throws IOException {
+    site.add(1);
+
+    assertThat(site.run().plan(site.backups("{store: store}").pruner().keep(1).build()).refusals())
+        .singleElement()
+        .satisfies(
+            why -> assertThat(why.found()).contains("the site pins no signer or no cluster"));
+  }
+
+  @Test
   void prune_lockedBackup_staysWithItsSignature() throws IOException {
     site.add(1);
     Path locked = site.add(50);
