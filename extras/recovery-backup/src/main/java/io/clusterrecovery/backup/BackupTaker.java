@@ -104,7 +104,8 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
     BackupLook look = BackupLook.at(cluster, settings);
     SenderRules rules = look.senders().rules();
     Optional<Backup> previous = previous();
-    Optional<Refusal> loss = previous.flatMap(rules::lossSince);
+    Optional<Refusal> loss =
+        previous.flatMap(backup -> rules.lossSince(backup.name(), backup.revision()));
     List<Refusal> refusals = refusals(key);
     refusals.addAll(rules.refusals());
     loss.filter(any -> !lowerRevision).ifPresent(refusals::add);

@@ -145,8 +145,8 @@ record SenderRules(List<Answer> asked, BiPredicate<String, String> together, Tru
    * {@return the refusal of a lower revision than the previous backup's} If the UID proves the
    * cluster, the cause is a restore, and that is only a gap.
    */
-  Optional<Refusal> lossSince(Backup previous) {
-    return wentBack(previous)
+  Optional<Refusal> lossSince(String backup, long revision) {
+    return wentBack(backup, revision)
         .filter(any -> chosen().flatMap(Answer::uid).isEmpty())
         .map(
             found ->
@@ -157,19 +157,19 @@ record SenderRules(List<Answer> asked, BiPredicate<String, String> together, Tru
                         + "If you have restored older data on purpose, take one backup with acceptLowerRevision()."));
   }
 
-  private Optional<String> wentBack(Backup previous) {
+  private Optional<String> wentBack(String backup, long revision) {
     return chosen()
-        .filter(sender -> sender.revision() < previous.revision())
+        .filter(sender -> sender.revision() < revision)
         .map(
             sender ->
                 "etcd's revision went back from %s to %s, so etcd lacks data that the backup %s holds."
-                    .formatted(previous.revision(), sender.revision(), previous.name()));
+                    .formatted(revision, sender.revision(), backup));
   }
 
   /** {@return the data that the snapshot may lack} */
   List<String> gaps(Optional<Backup> previous) {
     List<String> gaps = new ArrayList<>();
-    previous.flatMap(this::wentBack).ifPresent(gaps::add);
+    previous.flatMap(backup -> wentBack(backup.name(), backup.revision())).ifPresent(gaps::add);
     List<Answer> apart = new ArrayList<>(candidates());
     apart.removeAll(majority());
     if (!apart.isEmpty()) {

@@ -40,6 +40,7 @@ public final class SiteBackupFinder implements BackupFinder {
         new Found(
             newest.name(),
             newest.time(),
+            newest.revision(),
             "The newest backup in %s is %s, %s old%s."
                 .formatted(
                     catalog.store(),
@@ -52,15 +53,15 @@ public final class SiteBackupFinder implements BackupFinder {
   }
 
   @Override
-  public Optional<Refusal> loss(ClusterDescription cluster) {
-    ClusterBackups backups = ClusterBackups.of(cluster);
-    SenderRules rules = Senders.ask(cluster, backups.settings().trust(), host -> {}).rules();
+  public Optional<Refusal> loss(ClusterDescription cluster, Found newest) {
+    Trust trust = ClusterBackups.of(cluster).settings().trust();
+    SenderRules rules = Senders.ask(cluster, trust, host -> {}).rules();
     return rules.refusals().stream()
         .filter(
             why ->
                 why.code() == Code.ETCD_DATA_LOST || why.code() == Code.SNAPSHOT_OF_OTHER_CLUSTER)
         .findFirst()
-        .or(() -> backups.catalog().newestSigned().flatMap(rules::lossSince));
+        .or(() -> rules.lossSince(newest.name(), newest.revision()));
   }
 
   @Override

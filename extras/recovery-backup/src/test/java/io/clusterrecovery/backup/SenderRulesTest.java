@@ -89,7 +89,7 @@ class SenderRulesTest {
   void lossSince_table(String members, String pin, boolean refused, int gaps) {
     Backup previous = new Backup("old", Instant.EPOCH, 5, 1, false, 0, Optional.empty());
 
-    assertThat(rules(members, pin).lossSince(previous).isPresent()).isEqualTo(refused);
+    assertThat(rules(members, pin).lossSince("old", 5).isPresent()).isEqualTo(refused);
     assertThat(rules(members, pin).gaps(Optional.of(previous))).hasSize(gaps);
   }
 

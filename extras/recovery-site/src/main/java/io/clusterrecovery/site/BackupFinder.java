@@ -15,10 +15,11 @@ public interface BackupFinder {
    *
    * @param name what {@code recover} takes for it
    * @param time when it was taken
+   * @param revision its snapshot has at least this revision
    * @param words a sentence that names it, its store and its state
    * @param onEmptyHosts whether it can be restored on empty hosts
    */
-  record Found(String name, Instant time, String words, boolean onEmptyHosts) {}
+  record Found(String name, Instant time, long revision, String words, boolean onEmptyHosts) {}
 
   /**
    * {@return the newest backup; empty if the site has no store} Decrypts nothing.
@@ -31,7 +32,7 @@ public interface BackupFinder {
    * {@return why an etcd that serves may not have the data of its backups; empty if nothing says
    * so} Asks the members.
    *
-   * @throws RecoveryException if the store cannot be read
+   * @param newest the result of {@link #newest}
    */
-  Optional<Refusal> loss(ClusterDescription cluster);
+  Optional<Refusal> loss(ClusterDescription cluster, Found newest);
 }

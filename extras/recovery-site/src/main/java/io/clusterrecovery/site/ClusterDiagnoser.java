@@ -75,7 +75,7 @@ public final class ClusterDiagnoser {
     EtcdDiagnosis found = etcd.build().diagnose();
     Optional<BackupFinder.Found> backup = newest.await(notes);
     if (backup.isPresent() && found.situation() == Situation.HEALTHY) {
-      found = newest.compare(found, notes);
+      found = newest.compare(found, backup.get(), notes);
     }
     return new Diagnosis(
         new AdviceRemedies(cluster, snapshot, lost, backup),

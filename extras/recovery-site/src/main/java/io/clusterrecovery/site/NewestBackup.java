@@ -65,9 +65,9 @@ final class NewestBackup {
    * {@return the diagnosis of a healthy etcd, corrected if its backups show a loss} An emptied etcd
    * is healthy by all other signs.
    */
-  EtcdDiagnosis compare(EtcdDiagnosis found, Set<String> notes) {
+  EtcdDiagnosis compare(EtcdDiagnosis found, BackupFinder.Found backup, Set<String> notes) {
     try {
-      return ask(finder -> finder.loss(cluster))
+      return ask(finder -> finder.loss(cluster, backup))
           .join()
           .map(loss -> doubted(found, loss))
           .orElse(found);
