@@ -69,6 +69,20 @@ class SenderRulesTest {
     assertThat(first.next()).contains(advice);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "c1n c1n -, UID, has no keys",
+    "c9o s9o -, UID, has no namespace",
+    "c1n c1n -, billing, has no keys",
+    "c1n, '', has no keys"
+  })
+  void refusals_noMemberHasTheData_adviseARestore(String members, String pin, String found) {
+    Refusal first = rules(members, pin).refusals().get(0);
+
+    assertThat(first.found()).contains(found);
+    assertThat(first.next()).contains("restore a backup");
+  }
+
   @Test
   void refusals_noMemberOfThisCluster_nameEachCauseUntilThePinIsCorrected() {
     assertThat(rules("- c5b", "UID").refusals())
