@@ -69,6 +69,9 @@ class LabTestsTest {
     assertThat(screen().lines().filter(line -> line.matches(" *\\d+/2 .*")))
         .hasSize(2)
         .allMatch(line -> line.length() <= 80);
+    String last = screen().substring(screen().indexOf("Tests that failed"));
+    assertThat(last).contains("BadIT.txt", "a() :: FAILED", "the reason", "BadIT.java:2");
+    assertThat(last.lines()).hasSizeLessThanOrEqualTo(15);
   }
 
   @Test
@@ -88,6 +91,7 @@ class LabTestsTest {
     assertThat(root.resolve("sample/target/lab-tests/EndlessIT.txt"))
         .content()
         .contains("It was ended since it took over");
+    assertThat(screen()).endsWith("It was ended since it took over 1 seconds.\n");
   }
 
   @Test

@@ -6,19 +6,24 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Says of each test class how it ended, in a line of at most 80 columns, and why it failed. */
 final class Progress {
   private static final int SHOWN_LINES = 40;
 
+  /** All failures share these lines at the end, so that the last screen of a log names them. */
+  private static final int LAST_LINES = 14;
+
   private final Path root;
   private final int all;
   private final PrintStream screen;
   private final List<ClassTime> times = new ArrayList<>();
-  private final List<String> failed = new ArrayList<>();
+  private final Map<String, List<String>> causeByFile = new LinkedHashMap<>();
 
   Progress(Path root, int all, PrintStream screen) {
     this.root = root;
@@ -31,7 +36,7 @@ final class Progress {
   }
 
   synchronized boolean allHeld() {
-    return failed.isEmpty();
+    return causeByFile.isEmpty();
   }
 
   synchronized void ended(Batch each, boolean held, double seconds, Path output)
@@ -49,13 +54,15 @@ final class Progress {
             + (each.classes().size() > 1 ? ", " + each.classes().size() + " classes" : ""));
     if (!held) {
       String file = root.relativize(output).toString();
-      failed.add(file);
-      printCause(output, file);
+      List<String> cause = cause(output);
+      causeByFile.put(file, cause);
+      screen.println("  From " + file + ":");
+      cause.forEach(line -> screen.println("  | " + line));
     }
   }
 
-  /** Shows the first test that failed; without one, the end of the output. */
-  private void printCause(Path output, String file) throws IOException {
+  /** {@return the output from the first test that failed; without one, the end of the output} */
+  private static List<String> cause(Path output) throws IOException {
     // Whatever a test has printed is shown, also what is no valid UTF-8.
     String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
     List<String> lines = text.lines().toList();
@@ -64,14 +71,32 @@ final class Progress {
             .filter(line -> lines.get(line).endsWith(":: FAILED"))
             .findFirst()
             .orElse(Math.max(0, lines.size() - SHOWN_LINES));
-    screen.println("  From " + file + ":");
-    lines.stream().skip(first).limit(SHOWN_LINES).forEach(line -> screen.println("  | " + line));
+    return lines.stream().skip(first).limit(SHOWN_LINES).toList();
   }
 
   synchronized void printFailed() {
-    if (!failed.isEmpty()) {
-      screen.printf("%nTests that failed, with their output:%n");
-      failed.forEach(file -> screen.println("  " + file));
+    if (allHeld()) {
+      return;
     }
+    screen.printf("%nTests that failed, with their output:%n");
+    int share = Math.max(0, LAST_LINES / causeByFile.size() - 1);
+    causeByFile.forEach(
+        (file, cause) -> {
+          screen.println("  " + file);
+          gist(cause, share).forEach(line -> screen.println("  | " + line));
+        });
+  }
+
+  /** Leaves out blank lines, and all stack frames but those of a test class. */
+  private static List<String> gist(List<String> cause, int limit) {
+    List<String> lines =
+        cause.stream()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty())
+            .filter(line -> !line.startsWith("at ") || line.matches(".*(IT|Test)\\.java:\\d+\\)"))
+            .toList();
+    boolean ofATest = !lines.isEmpty() && lines.get(0).endsWith(":: FAILED");
+    int first = ofATest ? 0 : Math.max(0, lines.size() - limit);
+    return lines.stream().skip(first).limit(limit).toList();
   }
 }
