@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Prove that the newest backup is good, and name the level of the proof.",
       "  STORED  without a key: there, young, signed and unchanged",
-      "  WHOLE   with a key: each file is there, and of this cluster",
+      "  WHOLE   with a key: each file is there, and signed for this cluster",
       "  SERVED  with a key: a scratch etcd on a host has served it",
       "The exit status is 0 if the level holds, and 1 otherwise."
     })
