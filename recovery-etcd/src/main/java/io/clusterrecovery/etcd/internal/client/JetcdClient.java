@@ -304,10 +304,13 @@ public final class JetcdClient implements EtcdClient {
   }
 
   private <T> T call(String name, Supplier<CompletableFuture<T>> call) {
+    long started = System.nanoTime();
+    CompletableFuture<T> answer = call.get();
+    long millis = AnswerLimit.of(limit, Duration.ofNanos(System.nanoTime() - started)).toMillis();
     try {
-      return call.get().get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return answer.get(millis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      String why = "no answer within " + limit.toMillis() + " ms";
+      String why = "no answer within " + millis + " ms";
       throw new EtcdCallException(EtcdCallException.Kind.NO_ANSWER, endpoint, name, why, e);
     } catch (ExecutionException e) {
       throw EtcdAnswers.failure(endpoint, name + way.remark(), e);
