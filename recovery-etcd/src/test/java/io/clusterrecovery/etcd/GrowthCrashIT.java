@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** This program dies at any moment of a growth, and is run again. */
-// Takes about 90 s: it kills 24 growths, and runs each again.
+// Takes about 60 s: it kills 8 growths, and runs each again.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GrowthCrashIT {
   private static final long SEED = 6;
-  private static final int CRASHES = 24;
 
   private static final String STOP =
       "systemctl stop etcd; rm -rf /var/lib/etcd /var/lib/cluster-recovery";
@@ -45,9 +45,19 @@ class GrowthCrashIT {
 
   @Test
   void expand_killedAtAnyMomentAndRunAgain_endsInTheSameMembership() throws Exception {
+    crashAtRandom(8);
+  }
+
+  @Test
+  @Tag("full")
+  void expand_killedAtManyMoreMoments_endsInTheSameMembership() throws Exception {
+    crashAtRandom(24);
+  }
+
+  private void crashAtRandom(int crashes) throws Exception {
     int calls = callsOfAWholeGrowth();
     Random random = new Random(SEED);
-    for (int i = 0; i < CRASHES; i++) {
+    for (int i = 0; i < crashes; i++) {
       CrashingHost.When when =
           random.nextBoolean() ? CrashingHost.When.BEFORE : CrashingHost.When.AFTER;
       crashAndRunAgain(new CrashPoint(1 + random.nextInt(calls), when));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The connection breaks at any moment of a detached command's life, its start included. */
 @ExtendWith(OneHost.class)
 class DetachedCutIT {
-  private static final Random RANDOM = new Random();
+  private static final Random RANDOM = new Random(1);
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   /** From the first byte sent to the last line seen it takes about 700 ms. */

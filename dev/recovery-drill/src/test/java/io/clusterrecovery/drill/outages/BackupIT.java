@@ -116,7 +116,7 @@ class BackupIT {
     // A shell's background job ignores SIGINT, and the JVM treats SIGTERM alike.
     OutageLab.Typed ended =
         lab.type(
-            "%s & until ls other/.*.part 2> /dev/null; do :; done; kill $!; wait $!"
+            "%s & until ls other/.*.part 2> /dev/null; do kill -0 $! || break; done; kill $!; wait $!"
                 .formatted(take));
 
     assertThat(refused.screen())

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 // Takes about 50 s: an upload is cut at eight moments.
 @ExtendWith(OneHost.class)
 class UploadCutIT {
-  private static final Random RANDOM = new Random();
+  private static final Random RANDOM = new Random(1);
   private static final int SIZE = 16 << 20;
   private static final int LONGEST_MILLIS = 500;
 
