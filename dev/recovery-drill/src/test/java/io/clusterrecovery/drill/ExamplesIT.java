@@ -1,10 +1,8 @@
 package io.clusterrecovery.drill;
 
+import static io.clusterrecovery.drill.Conditions.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.Poll;
-import io.clusterrecovery.RunContext;
-import io.clusterrecovery.Wait;
 import io.clusterrecovery.examples.ApproveRequests;
 import io.clusterrecovery.examples.CorrectDns;
 import io.clusterrecovery.examples.CorrectLoadBalancer;
@@ -27,7 +25,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -159,13 +156,6 @@ class ExamplesIT {
         .hasSize(3)
         .anyMatch(line -> line.contains("started, master-5"))
         .noneMatch(line -> line.contains("master-4"));
-  }
-
-  private static void await(String what, BooleanSupplier holds) {
-    RunContext.standalone()
-        .await(
-            Wait.named(what, Duration.ofSeconds(30)),
-            () -> holds.getAsBoolean() ? Poll.done(true) : Poll.notYet("not yet"));
   }
 
   private static List<String> members() {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill;
 
+import static io.clusterrecovery.drill.Conditions.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
@@ -12,6 +13,7 @@ import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.ssh.SshHost;
+import io.clusterrecovery.testkit.Fault;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import java.net.URI;
@@ -26,13 +28,19 @@ import org.junit.jupiter.api.io.TempDir;
  */
 // Takes about 60 s: a control plane of three hosts starts.
 class PartitionIT {
-  /** Arguments: the other member that still reaches etcd. */
+  /** Argument: the other member that still reaches etcd. */
   private static final String CUT =
       """
       set -e
       for port in 2379 2380; do
         iptables -I INPUT -i eth0 -p tcp --dport $port ! -s %s -j DROP
       done
+      """;
+
+  private static final String WRITE =
+      """
+      etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/etcd/pki/ca.crt \
+        --cert=/etc/etcd/pki/peer.crt --key=/etc/etcd/pki/peer.key put /behind/the/partition v
       """;
 
   @Test
@@ -48,10 +56,7 @@ class PartitionIT {
               .build();
       Path snapshot = folder.resolve("snapshot.db");
       Snapshot.save(etcd, snapshot);
-      LabHost one = lab.host("master-1");
-      LabHost other = lab.host("master-2");
-      one.script(CUT.formatted(other.address())).orThrow();
-      other.script(CUT.formatted(one.address())).orThrow();
+      cutOffMaster0(lab);
       QuorumRestorerBuilder restorer =
           QuorumRestorer.on(survivor)
               .etcd(etcd)
@@ -75,7 +80,25 @@ class PartitionIT {
       assertThat(seen.refusals())
           .extracting(Refusal::found)
           .allMatch(found -> found.contains("on (") && found.contains("healthy"));
-      assertThat(seen.refusals()).hasSize(List.of(one, other).size());
+      assertThat(seen.refusals()).hasSize(2);
     }
+  }
+
+  /** Returns when master-0 has noticed the partition, and the other two take writes. */
+  private static void cutOffMaster0(Lab lab) {
+    LabHost survivor = lab.host("master-0");
+    LabHost one = lab.host("master-1");
+    LabHost other = lab.host("master-2");
+    one.script(CUT.formatted(other.address())).orThrow();
+    other.script(CUT.formatted(one.address())).orThrow();
+    // A member sends over the stream that its peer has opened (etcd's rafthttp/stream.go). So
+    // master-0 takes part in commits as long as the others reach its peer port.
+    survivor.inject(Fault.portSilent(2380));
+
+    Tool etcdctl = new LabTools(lab).etcdctl(List.of(survivor));
+    await(
+        "master-0 sees no leader",
+        () -> etcdctl.run("endpoint", "status", "-w", "fields").contains("\"Leader\" : 0\n"));
+    await("master-1 takes a write", () -> one.script(WRITE).exit() == 0);
   }
 }
