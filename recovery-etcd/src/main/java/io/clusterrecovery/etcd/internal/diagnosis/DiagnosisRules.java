@@ -402,7 +402,7 @@ public final class DiagnosisRules {
       return List.of(
           Advices.of(
               Action.WAIT,
-              "Enough voters run, and none reports a leader yet. Give them a minute. If that does not help, read etcd's log on %s."
+              "Enough voters run, but none has shown quorum yet. Give them a minute. If that does not help, read etcd's log on %s."
                   .formatted(words(soundVoters())),
               Roster.names(soundVoters()),
               Need.NOTHING));
