@@ -165,7 +165,8 @@ public final class EtcdCluster {
 
     /**
      * Sets how long one call may take, more than zero; 5 seconds by default. If this machine is
-     * slow to load the client, the JVM's first calls get longer, up to 30 seconds.
+     * slow to make a call, as when it first loads the client, the call gets at least three times
+     * that delay, up to 30 seconds.
      *
      * @throws IllegalStateException if it was already set
      */
