@@ -45,18 +45,18 @@ class GrowthCrashIT {
 
   @Test
   void expand_killedAtAnyMomentAndRunAgain_endsInTheSameMembership() throws Exception {
-    crashAtRandom(8);
+    crashAtRandom(8, SEED);
   }
 
   @Test
   @Tag("full")
   void expand_killedAtManyMoreMoments_endsInTheSameMembership() throws Exception {
-    crashAtRandom(24);
+    crashAtRandom(24, SEED + 1);
   }
 
-  private void crashAtRandom(int crashes) throws Exception {
+  private void crashAtRandom(int crashes, long seed) throws Exception {
     int calls = callsOfAWholeGrowth();
-    Random random = new Random(SEED);
+    Random random = new Random(seed);
     for (int i = 0; i < crashes; i++) {
       CrashingHost.When when =
           random.nextBoolean() ? CrashingHost.When.BEFORE : CrashingHost.When.AFTER;

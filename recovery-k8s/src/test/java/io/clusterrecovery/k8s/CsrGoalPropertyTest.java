@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * Generated kubelets: they restart, gain addresses and ask late, while strangers and other
  * approvers take part. The oracle is the kubelet's own knowledge of the request that it waits for.
  */
+// Takes about 80 s: all rounds are 300 generated clusters.
 @Tag("rounds")
 class CsrGoalPropertyTest {
   private static final int WORLDS = Boolean.getBoolean("allRounds") ? 300 : 40;

@@ -68,7 +68,7 @@ final class Progress {
     List<String> lines = text.lines().toList();
     int first =
         IntStream.range(0, lines.size())
-            .filter(line -> lines.get(line).endsWith(":: FAILED"))
+            .filter(line -> namesFailedTest(lines.get(line)))
             .findFirst()
             .orElse(Math.max(0, lines.size() - SHOWN_LINES));
     return lines.stream().skip(first).limit(SHOWN_LINES).toList();
@@ -95,8 +95,12 @@ final class Progress {
             .filter(line -> !line.isEmpty())
             .filter(line -> !line.startsWith("at ") || line.matches(".*(IT|Test)\\.java:\\d+\\)"))
             .toList();
-    boolean ofATest = !lines.isEmpty() && lines.get(0).endsWith(":: FAILED");
+    boolean ofATest = !lines.isEmpty() && namesFailedTest(lines.get(0));
     int first = ofATest ? 0 : Math.max(0, lines.size() - limit);
     return lines.stream().skip(first).limit(limit).toList();
+  }
+
+  private static boolean namesFailedTest(String line) {
+    return line.endsWith(":: FAILED");
   }
 }
