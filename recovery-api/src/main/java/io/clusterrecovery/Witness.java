@@ -14,7 +14,7 @@ public interface Witness {
 
   /**
    * {@return what this witness says of a host now} Changes nothing. Several threads may call this
-   * method at the same time. An exception, or no answer within 10 seconds, counts as {@link
+   * method at the same time. An exception, or no answer within 20 seconds, counts as {@link
    * Testimony.State#UNKNOWN}.
    *
    * @param host the member's name, and one of its addresses; a host with several addresses is asked

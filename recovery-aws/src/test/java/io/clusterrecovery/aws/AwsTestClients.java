@@ -2,7 +2,10 @@ package io.clusterrecovery.aws;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
@@ -18,6 +21,8 @@ import software.amazon.awssdk.services.route53.Route53Client;
 public final class AwsTestClients {
   // Longer than any test: what bounds a call must be the call's own limit.
   static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  private static final AwsCredentials NOBODY = AwsBasicCredentials.create("test", "test");
 
   private AwsTestClients() {}
 
@@ -35,17 +40,26 @@ public final class AwsTestClients {
         .build();
   }
 
+  /** {@return a client that has its credentials only when the delay is over} */
+  static ElasticLoadBalancingV2Client slowlyStartingElb(URI endpoint, Duration delay) {
+    CompletableFuture<AwsCredentials> credentials =
+        new CompletableFuture<AwsCredentials>()
+            .completeOnTimeout(NOBODY, delay.toMillis(), TimeUnit.MILLISECONDS);
+    return set(ElasticLoadBalancingV2Client.builder(), endpoint, DefaultRetryStrategy.doNotRetry())
+        .credentialsProvider(credentials::join)
+        .build();
+  }
+
   static Ec2Client ec2(URI endpoint) {
     return set(Ec2Client.builder(), endpoint, DefaultRetryStrategy.doNotRetry()).build();
   }
 
   private static <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> B set(
       B builder, URI endpoint, RetryStrategy retries) {
-    AwsBasicCredentials nobody = AwsBasicCredentials.create("test", "test");
     return builder
         .endpointOverride(endpoint)
         .region(Region.US_EAST_1)
-        .credentialsProvider(StaticCredentialsProvider.create(nobody))
+        .credentialsProvider(StaticCredentialsProvider.create(NOBODY))
         .httpClientBuilder(
             UrlConnectionHttpClient.builder().connectionTimeout(PATIENCE).socketTimeout(PATIENCE))
         .overrideConfiguration(c -> c.retryStrategy(retries));

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /** What EC2 says of instances that are started, stopped and terminated. */
+// Takes about 35 s: one test waits until a call to a silent EC2 is given up.
 class Ec2WitnessIT {
   private static final Master HOST = new Master("master-1", "10.1.0.11");
   private static final Master SURVIVOR = new Master("master-0", "10.1.0.10");
@@ -157,6 +158,6 @@ class Ec2WitnessIT {
     Testimony said = Ec2Witness.of(ec2).of(HOST);
 
     assertThat(said.state()).isEqualTo(Testimony.State.UNKNOWN);
-    assertThat(System.nanoTime() - before).isLessThan(10_000_000_000L);
+    assertThat(System.nanoTime() - before).isLessThan(20_000_000_000L);
   }
 }

@@ -129,6 +129,16 @@ class LoadBalancerWitnessIT {
   }
 
   @Test
+  void of_clientThatStartsSlowly_stillSeesTheHealthyTarget() {
+    try (ElasticLoadBalancingV2Client slow =
+        AwsTestClients.slowlyStartingElb(aws.uri(), Duration.ofSeconds(6))) {
+      Testimony said = LoadBalancerWitness.of(slow).targetGroupNamed("internal").of(SERVING);
+
+      assertThat(said.state()).as(said.detail()).isEqualTo(Testimony.State.ON);
+    }
+  }
+
+  @Test
   void of_noGroupGiven_saysWhatIsMissing() {
     assertThatThrownBy(() -> witness.of(SERVING))
         .isInstanceOf(IllegalStateException.class)

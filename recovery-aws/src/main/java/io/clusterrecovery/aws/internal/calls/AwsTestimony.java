@@ -10,11 +10,14 @@ import java.util.function.Supplier;
 
 /** What AWS is asked for a {@link Witness}: in time, and with every failure in words. */
 public final class AwsTestimony {
-  /** How long one call may take. */
-  public static final Duration CALL_LIMIT = Duration.ofSeconds(4);
+  /**
+   * How long one call may take. A client's first call also loads the AWS SDK and gets credentials,
+   * and a witness that gives up cannot stop a restore beside a living cluster.
+   */
+  public static final Duration CALL_LIMIT = Duration.ofSeconds(15);
 
-  // Whoever asks a witness waits 10 seconds, and would not learn the reason after that.
-  private static final Duration LIMIT = Duration.ofSeconds(9);
+  // A restore waits 20 seconds for a witness, and would not learn the reason after that.
+  private static final Duration LIMIT = Duration.ofSeconds(19);
 
   private AwsTestimony() {}
 

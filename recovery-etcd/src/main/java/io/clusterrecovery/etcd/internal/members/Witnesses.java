@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
   private static final Logger LOG = LoggerFactory.getLogger(Witnesses.class);
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final Duration RESOLVING = Duration.ofSeconds(5);
   private static final int LOOKUPS = 3;
   private static final String UNNAMED = "a witness";
@@ -87,7 +87,7 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
   }
 
   private static Testimony late() {
-    return Testimony.unknown(UNNAMED).because("no answer within 10 seconds");
+    return Testimony.unknown(UNNAMED).because("no answer within " + LIMIT.toSeconds() + " seconds");
   }
 
   private List<Master> places(EtcdMember member, RemoteHost resolver) {
