@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
@@ -10,6 +11,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
@@ -20,6 +22,7 @@ import io.clusterrecovery.k8s.internal.nodes.ClusterLooks;
 import io.clusterrecovery.k8s.internal.nodes.ControlPlaneRun;
 import io.clusterrecovery.k8s.internal.nodes.ControlPlaneSettings;
 import io.clusterrecovery.k8s.internal.nodes.MachineIds;
+import io.clusterrecovery.k8s.internal.nodes.NodeState;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,6 +75,25 @@ public final class ControlPlane implements RecoveryStep<Readiness> {
    */
   public static Builder on(ApiClient client) {
     return new Builder(requireNonNull(client, "client"));
+  }
+
+  /**
+   * {@return whether the API shows a master's node as Ready, with that address and the role of the
+   * control plane} Changes nothing, and does not wait for a heartbeat.
+   *
+   * @throws io.clusterrecovery.RecoveryException if the API cannot be used
+   */
+  public static boolean hasReadyMaster(ApiClient client, Master master) {
+    KubeApi api = KubeApi.of(requireNonNull(client, "client"));
+    return new ApiCalls(api, RunContext.standalone())
+        .read("read the node " + master.name(), () -> api.find("/api/v1/nodes/" + master.name()))
+        .map(reply -> NodeState.of(reply.body()))
+        .filter(
+            node ->
+                node.role()
+                    && node.isReady()
+                    && node.internalIps().stream().anyMatch(master.addresses()::contains))
+        .isPresent();
   }
 
   @Override

@@ -1,8 +1,13 @@
 package io.clusterrecovery.k8s;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.gson.JsonObject;
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Fact;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.k8s.internal.csr.RequestFixture;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
@@ -65,6 +70,70 @@ class JoinedNodeTest extends ApproverSetup {
 
     assertThat(plan.refusals()).isEmpty();
     assertThat(plan.changes()).extracting(Change::id).contains("approve-csr/master-3/client");
+  }
+
+  /**
+   * The Node is from before the recovery, as after {@code kubeadm reset}. A living kubelet reports
+   * until the wait is over.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "the cluster has issued it,  true,  92, 10.0.1.13, true",
+    "nobody has approved it,     false, 92, 10.0.1.13, false",
+    "the kubelet is silent,      true,  -1, 10.0.1.13, false",
+    "another host has the name,  true,  92, 10.0.9.99, false"
+  })
+  void approve_requestIsHeldForAnOldNode_endsOnlyIfTheKubeletWorks(
+      String state, boolean issued, int renewed, String address, boolean ends)
+      throws InterruptedException {
+    api.add(RequestFixture.client(NODE).named("client"));
+    if (issued) {
+      api.approveByCluster("client");
+      api.issue("client");
+    }
+    node(-9, renewed, address);
+    CsrApprover approver = approver().clientLimit(Duration.ofSeconds(5)).build();
+
+    Throwable failure = catchThrowable(() -> run().carryOut(approver));
+
+    assertThat(failure == null).as("%s: %s", state, failure).isEqualTo(ends);
+    assertThat(api.writes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, master-9, approved", "-5, master-9, not approved", "20, master-3, not approved"})
+  void plan_oldNodeWithoutRequests_countsIfItHasBecomeReadyAndIsNotLost(
+      int ready, String lost, String client) throws InterruptedException {
+    node(-9, 90, IP);
+    readySince(ready);
+
+    assertThat(run().plan(approver().lost(lost).build()).facts())
+        .contains(new Fact(NODE + " client", client));
+  }
+
+  @Test
+  void hasReadyMaster_node_needsRoleAndAddress() throws InterruptedException {
+    Master master = new Master(NODE, IP);
+    node(20, 90, IP);
+    JsonObject node = readySince(20);
+    assertThat(ControlPlane.hasReadyMaster(api.client(), master)).isFalse();
+
+    node.getAsJsonObject("metadata")
+        .add("labels", FakeCluster.json("{'node-role.kubernetes.io/control-plane': ''}"));
+    assertThat(ControlPlane.hasReadyMaster(api.client(), master)).isTrue();
+    assertThat(ControlPlane.hasReadyMaster(api.client(), new Master(NODE, "10.0.9.99"))).isFalse();
+  }
+
+  private JsonObject readySince(int minutes) {
+    JsonObject node = requireNonNull(api.objects.get("/api/v1/nodes/" + NODE));
+    node.getAsJsonObject("status")
+        .add(
+            "conditions",
+            FakeCluster.json(
+                    "{'all': [{'type': 'Ready', 'status': 'True', 'lastTransitionTime': '%s'}]}"
+                        .formatted(at(minutes)))
+                .get("all"));
+    return node;
   }
 
   private void node(int created, int renewed, String address) throws InterruptedException {

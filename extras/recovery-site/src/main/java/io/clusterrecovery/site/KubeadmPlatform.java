@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.k8s.ControlPlane;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +105,9 @@ public final class KubeadmPlatform implements SitePlatform {
   }
 
   private static RecoveryStep<?> joined(Master master, RecoverySite site) {
-    return KubeadmJoin.ended(master.name(), site.host(master));
+    return new JoinEnd(
+        KubeadmJoin.ended(master.name(), site.host(master)),
+        () -> ControlPlane.hasReadyMaster(site.kubernetes(), master));
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Judges what was seen: a pure function of the settings and of one look at the world.
@@ -42,10 +43,14 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
   private NodeProgress progress(String node, List<JudgedCsr> judged, CsrObservation observation) {
     KubeletLook kubelet = observation.kubelets().getOrDefault(node, NO_HOST);
     Optional<LivingNode> joined =
-        asksForClient(node, judged, kubelet) ? Optional.empty() : joined(node, observation);
+        asksForClient(node, judged, kubelet) ? Optional.empty() : joined(node, judged, observation);
     ServingSigns signs = ServingSigns.of(node, settings, judged, observation);
+    // The age of an old Node says nothing about the kubelet that has taken it over.
     ServingNeed need =
-        !signs.requested() && joined.filter(LivingNode::settled).isPresent()
+        !signs.requested()
+                && joined
+                    .filter(living -> living.settled() && !living.created().isBefore(createdAfter))
+                    .isPresent()
             ? ServingNeed.SETTLED
             : ServingNeed.of(signs);
     return new NodeProgress(
@@ -84,12 +89,35 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
                         && observation.seenFor(j.request()).compareTo(BOOTING) < 0);
   }
 
-  private Optional<LivingNode> joined(String node, CsrObservation observation) {
+  private Optional<LivingNode> joined(
+      String node, List<JudgedCsr> judged, CsrObservation observation) {
     ExpectedNode expected = requireNonNull(settings.nodes().get(node));
     return observation.objects().getOrDefault(node, List.of()).stream()
         .flatMap(object -> object.living().stream())
-        .filter(living -> living.is(expected, createdAfter))
+        .filter(
+            living ->
+                living.is(expected, createdAfter)
+                    || takenOverAt(node, living, judged)
+                        .anyMatch(at -> living.reportsFrom(expected, at)))
         .findFirst();
+  }
+
+  /**
+   * {@return the times in this recovery at which a new kubelet may have taken an old Node over}
+   * {@code kubeadm reset} leaves the Node, and the cluster approves the next request by itself
+   * (kubeadm's ClusterRoleBinding {@code kubeadm:node-autoapprove-bootstrap}). This decides only
+   * when the wait ends, and no approval.
+   */
+  private Stream<Instant> takenOverAt(String node, LivingNode living, List<JudgedCsr> judged) {
+    Stream<Instant> issued =
+        judged.stream()
+            .filter(j -> j.concerns(node, CsrKind.CLIENT))
+            .map(JudgedCsr::request)
+            .filter(r -> r.state() == CsrState.ISSUED && !OriginRules.byNodeItself(r))
+            .map(CertificateRequest::created);
+    Stream<Instant> ready =
+        living.readySince().filter(any -> !settings.lost().contains(node)).stream();
+    return Stream.concat(issued, ready).filter(at -> !at.isBefore(createdAfter));
   }
 
   private static JudgedCsr byItself(CertificateRequest request, Evidence evidence) {

@@ -18,11 +18,17 @@ import java.util.Optional;
  *
  * @param created by the API server's clock
  * @param reported when its kubelet has reported last
+ * @param readySince when it has become Ready, if it is
  * @param addresses its InternalIPs
  * @param settled whether it is so old that its kubelet has asked for a serving certificate, if it
  *     ever does
  */
-record LivingNode(Instant created, Instant reported, List<String> addresses, boolean settled) {
+record LivingNode(
+    Instant created,
+    Instant reported,
+    Optional<Instant> readySince,
+    List<String> addresses,
+    boolean settled) {
   /** A kubelet renews its lease every 10 s. */
   private static final Duration SILENCE = Duration.ofMinutes(1);
 
@@ -41,13 +47,20 @@ record LivingNode(Instant created, Instant reported, List<String> addresses, boo
     Optional<Instant> renewed =
         ApiFailure.ifAllowed(() -> LeaderLock.lease(api, "kube-node-lease", state.name()))
             .flatMap(lease -> lease.flatMap(LeaderLock::renewed));
+    Optional<Instant> readySince =
+        JsonDocument.time(JsonDocument.condition(node, "Ready"), "lastTransitionTime")
+            .filter(any -> state.isReady());
     return renewed
         .or(state::heartbeat)
         .filter(reported -> reported.isAfter(now.minus(SILENCE)))
         .map(
             reported ->
                 new LivingNode(
-                    created, reported, state.internalIps(), created.isBefore(now.minus(SETTLING))));
+                    created,
+                    reported,
+                    readySince,
+                    state.internalIps(),
+                    created.isBefore(now.minus(SETTLING))));
   }
 
   /**
@@ -56,8 +69,12 @@ record LivingNode(Instant created, Instant reported, List<String> addresses, boo
    * @param since the start of the recovery
    */
   boolean is(ExpectedNode expected, Instant since) {
-    return !created.isBefore(since)
-        && reported.isAfter(since)
+    return !created.isBefore(since) && reportsFrom(expected, since);
+  }
+
+  /** {@return whether the kubelet has reported from the expected address after that time} */
+  boolean reportsFrom(ExpectedNode expected, Instant time) {
+    return reported.isAfter(time)
         && addresses.stream()
             .flatMap(address -> IpAddresses.parse(address).stream())
             .anyMatch(expected::hasAddress);

@@ -219,6 +219,9 @@ record NodeProgress(
   }
 
   private static String words(JudgedCsr judged) {
+    if (judged.request().state() == CsrState.ISSUED) {
+      return "issued, but the node has not reported with it";
+    }
     return judged.allHold() && judged.request().state() == CsrState.APPROVED
         ? "approved, not issued yet"
         : judged.decision().toString();

@@ -118,7 +118,7 @@ final class OriginRules {
         right, "the usages asked for are " + PrintableText.text(new TreeSet<>(usages).toString()));
   }
 
-  private static boolean byNodeItself(CertificateRequest request) {
+  static boolean byNodeItself(CertificateRequest request) {
     String node = request.node();
     return !node.isEmpty() && request.user().equals(CertificateRequest.NODE_PREFIX + node);
   }
