@@ -13,6 +13,7 @@ import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.report.ReportCollector;
 import io.clusterrecovery.internal.report.TimeLedger;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -178,15 +179,14 @@ final class Execution {
     String start = NOT_DONE.formatted(step);
     return written(
         () -> {
-          run.tasks().open().stream()
-              .filter(task -> task.startsWith(start))
-              .forEach(run.tasks()::resolve);
+          List<String> tasks = new ArrayList<>();
           if (failure != null) {
             tell(run, start + failure.found());
             String again =
                 settings.journalName() == null ? "" : " A resume of the run repeats the step.";
-            run.tasks().add(name, start + told(failure) + " " + failure.next() + again);
+            tasks.add(start + told(failure) + " " + failure.next() + again);
           }
+          run.tasks().replace(name, TaskSubject.OPTIONAL_STEP.of(step), tasks);
         },
         null);
   }

@@ -8,6 +8,7 @@ import io.clusterrecovery.RecoverySettings.Made;
 import io.clusterrecovery.RecoverySettings.NewMasters;
 import io.clusterrecovery.RecoverySettings.Told;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.SettlingStep;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -162,7 +163,9 @@ public final class LostMastersRecoveryBuilder<R> {
 
   /** Sets the step that adds the new masters to etcd. */
   public LostMastersRecoveryBuilder<R> growth(Function<Recovered<R>, RecoveryStep<?>> step) {
-    return part(RecoveryPart.GROWTH, step);
+    requireNonNull(step, "step");
+    return part(
+        RecoveryPart.GROWTH, found -> SettlingStep.joining(step.apply(found), found.masters()));
   }
 
   /**

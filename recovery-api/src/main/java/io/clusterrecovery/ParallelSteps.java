@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.OpenTasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,8 @@ record ParallelSteps(String operation, List<List<RunbookStep<Boolean>>> chains)
     head.changes().forEach(plan::change);
     head.refusals().forEach(plan::refuse);
     head.forced().forEach(plan::forced);
-    head.notes().forEach(note -> plan.note(head.operation() + ": " + note));
+    head.notes()
+        .forEach(note -> plan.note(OpenTasks.isNote(note) ? note : head.operation() + ": " + note));
   }
 
   private boolean act(RunContext run) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,9 @@ final class PlanTable {
         .filter(f -> !f.name().equals(Plan.WARNING) && !f.name().equals(Plan.REMAINS))
         .forEach(f -> text.append(line("  found   " + f)));
     plan.forced().forEach(f -> text.append(line("  forced  " + f)));
-    notes.forEach(n -> text.append(line("  note    " + n)));
+    notes.stream()
+        .filter(n -> !OpenTasks.isNote(n))
+        .forEach(n -> text.append(line("  note    " + n)));
     plan.refusals().forEach(r -> text.append(line("  REFUSED " + r)));
     text.append(plan.changes().isEmpty() ? "  " + nothing(plan) : table(plan.changes()));
     return text.toString().stripTrailing();

@@ -17,7 +17,7 @@ final class PlanVersion {
    * The version of what plans say; the first release wrote none. Raise this number in the first
    * change of a plan's words after each release.
    */
-  static final String OWN = "4";
+  static final String OWN = "5";
 
   private static final String OTHER =
       "made by another version of the SDK: you can read this plan, but make a new plan to run";

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.OpenTasks;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,7 +58,10 @@ record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks, List<F
       notes.add(
           "also checked before the first change: %s, %s"
               .formatted(other.operation(), other.target()));
-      other.notes().forEach(note -> notes.add(other.operation() + ": " + note));
+      other
+          .notes()
+          .forEach(
+              note -> notes.add(OpenTasks.isNote(note) ? note : other.operation() + ": " + note));
     }
     return new Plan(
         own.operation(),

@@ -39,7 +39,8 @@ final class RecipeWriter<R> {
         .ifPresentOrElse(
             setUp -> {
               book.step(
-                  setUp.operation(), new Preflighted<>(setUp, looks, Participants.of(recovery)));
+                  setUp.operation(),
+                  new Preflighted<>(foreseen(setUp), looks, Participants.of(recovery)));
               book.step(restored.name(), results -> restore());
             },
             () ->
@@ -79,9 +80,14 @@ final class RecipeWriter<R> {
   }
 
   private RecoveryStep<R> restore() {
-    return recovery.restore() instanceof PausableRestore<R> restore
-        ? restore.pausing()
-        : recovery.restore();
+    return foreseen(
+        recovery.restore() instanceof PausableRestore<R> restore
+            ? restore.pausing()
+            : recovery.restore());
+  }
+
+  private <X> RecoveryStep<X> foreseen(RecoveryStep<X> step) {
+    return new Foreseen<>(step, recovery::takesOver);
   }
 
   /** Somebody looks at what went back in time, before the controllers act on it. */

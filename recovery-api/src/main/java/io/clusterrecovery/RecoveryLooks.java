@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.RecoverySettings.Given;
 import io.clusterrecovery.RecoverySettings.Made;
+import io.clusterrecovery.internal.shared.OpenTasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,29 @@ record RecoveryLooks<R>(RecoverySettings<R> recovery) {
     }
   }
 
+  /** The plan of a step without its tasks. */
+  private record WithoutTasks(RecoveryStep<?> step) implements RecoveryStep<Plan> {
+    @Override
+    public String operation() {
+      return step.operation();
+    }
+
+    @Override
+    public Prepared<Plan> prepare(RunContext run) {
+      Plan seen = step.prepare(run).plan();
+      Plan plan =
+          new Plan(
+              seen.operation(),
+              seen.target(),
+              seen.facts().stream().filter(fact -> !fact.name().equals(Plan.REMAINS)).toList(),
+              seen.changes(),
+              seen.refusals(),
+              seen.forced(),
+              seen.notes().stream().filter(note -> !OpenTasks.isNote(note)).toList());
+      return new Prepared<>(plan, acting -> plan);
+    }
+  }
+
   List<RecoveryStep<?>> all() {
     List<RecoveryStep<?>> looks = new ArrayList<>(recovery.checks());
     if (recovery.masters() instanceof Given<R> given) {
@@ -29,13 +53,26 @@ record RecoveryLooks<R>(RecoverySettings<R> recovery) {
     } else if (recovery.masters() instanceof Made<R> made) {
       looks.add(made.provisioning());
       Supplier<List<Master>> there = made.provisioning()::there;
-      add(looks, RecoveryPart.DNS, there, recovery::pointing);
+      add(
+          looks,
+          RecoveryPart.DNS,
+          there,
+          known ->
+              known.size() < made.names().size() ? pointingSome(known) : recovery.pointing(known));
       add(looks, RecoveryPart.BALANCER, there, recovery::serving);
     } else {
       // A resumed run would find new targets that nobody can name yet, so the balancer waits.
-      recovery.pointing(List.of()).ifPresent(looks::add);
+      pointingSome(List.of()).ifPresent(looks::add);
     }
     return looks;
+  }
+
+  /**
+   * Without all new addresses, the look would list the records that the recovery is going to
+   * correct. The step itself lists those that are left.
+   */
+  private Optional<RecoveryStep<?>> pointingSome(List<Master> known) {
+    return recovery.pointing(known).map(WithoutTasks::new);
   }
 
   /** A run that is taken up again finds hosts that were made already. */

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +112,15 @@ record RecoverySettings<R>(
     List<String> targets = addresses(all(masters));
     List<String> leaving = addresses(lost).stream().filter(a -> !targets.contains(a)).toList();
     return balancer.map(pool -> pool.serving(targets, leaving));
+  }
+
+  /** Whether a task's subject is an address or a DNS name that a master has after the recovery. */
+  boolean takesOver(String subject) {
+    List<Master> known = all(masters instanceof Given<R> given ? given.masters() : List.of());
+    return TaskSubject.joinedAt(addresses(known)).contains(subject)
+        || names.stream()
+            .map(TaskSubject::address)
+            .anyMatch(name -> (subject + ".").startsWith(name + "."));
   }
 
   private List<Master> all(List<Master> masters) {

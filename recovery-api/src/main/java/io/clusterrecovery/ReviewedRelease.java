@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.OpenTasks;
 import java.util.List;
 
 /**
@@ -33,8 +34,8 @@ record ReviewedRelease(RecoveryStep<Boolean> release, List<RecoveryStep<?>> look
 
   private static void add(Plan seen, Plan.Builder reviewed) {
     seen.warnings().forEach(reviewed::warn);
-    seen.remaining().forEach(reviewed::remains);
-    seen.notes().forEach(reviewed::warn);
+    OpenTasks.of(seen).forEach(task -> OpenTasks.plan(reviewed, task));
+    seen.notes().stream().filter(note -> !OpenTasks.isNote(note)).forEach(reviewed::warn);
     seen.refusals().forEach(refusal -> reviewed.warn(refusal.toString()));
   }
 

@@ -9,7 +9,9 @@ import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.report.TimeLedger;
+import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -267,7 +269,23 @@ public final class RunContext {
    * @param task one imperative sentence or two; the same text is listed once
    */
   public void remains(String task) {
-    changes.tasks().add(requireNonNull(task, "task"));
+    changes.tasks().add(Task.of(requireNonNull(task, "task")));
+  }
+
+  /**
+   * Records the tasks that a look at one subject has found, and closes all other tasks about that
+   * subject, also those of other steps and of earlier attempts. Call this while the step acts, and
+   * not after a look that has failed.
+   *
+   * @param subject the name of the thing that was looked at, such as {@code firewall of master-3}
+   * @param tasks empty if nothing is left to do there
+   * @throws IllegalArgumentException if the subject has a tab or a line end
+   */
+  public void remainsFor(String subject, List<String> tasks) {
+    if (subject.contains("\t") || subject.contains("\n")) {
+      throw new IllegalArgumentException("a subject must have no tab and no line end");
+    }
+    changes.tasks().replace(subject, List.copyOf(tasks));
   }
 
   /**
@@ -352,7 +370,7 @@ public final class RunContext {
       settings.locks().take(this::line);
     }
     RunContext own = forStep(step);
-    own.changes.tasks().plan(plan.remaining());
+    own.changes.tasks().plan(OpenTasks.of(plan));
     try {
       R result = prepared.act().apply(own);
       own.changes.tasks().commitPlanned();

@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.text.Fingerprint;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,9 +82,7 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
    * with refusals has none.
    */
   public List<String> remaining() {
-    return refusals().isEmpty()
-        ? plans().stream().flatMap(p -> p.remaining().stream()).distinct().toList()
-        : List.of();
+    return refusals().isEmpty() ? OpenTasks.after(plans()) : List.of();
   }
 
   /** {@return what is true only because the caller said so, of all steps, without duplicates} */

@@ -1,9 +1,11 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.TaskLog;
+import io.clusterrecovery.internal.shared.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,7 @@ final class StepTasks {
   private final String step;
   private final @Nullable StepTasks outer;
   private final Set<String> named;
-  private final List<String> planned = new ArrayList<>();
+  private final List<Task> planned = new ArrayList<>();
 
   StepTasks(TaskLog log, String step, @Nullable StepTasks outer) {
     this.log = log;
@@ -28,9 +30,9 @@ final class StepTasks {
     this.named = new LinkedHashSet<>(log.openOf(step));
   }
 
-  synchronized void plan(List<String> tasks) {
+  synchronized void plan(List<Task> tasks) {
     planned.addAll(tasks);
-    named.addAll(tasks);
+    tasks.forEach(task -> named.add(task.text()));
   }
 
   /** Makes the planned tasks of this step, and of the steps around it, tasks of the run. */
@@ -45,9 +47,21 @@ final class StepTasks {
     takePlanned().forEach(this::add);
   }
 
-  void add(String task) {
+  void add(Task task) {
     log.add(step, task);
-    withOuter().forEach(tasks -> tasks.name(task));
+    withOuter().forEach(tasks -> tasks.name(task.text()));
+  }
+
+  void replace(String subject, List<String> found) {
+    Map<String, String> shortened = log.replace(step, subject, found);
+    withOuter().forEach(tasks -> tasks.replaced(subject, found, shortened));
+  }
+
+  private synchronized void replaced(
+      String subject, List<String> found, Map<String, String> shortened) {
+    plan(takePlanned().stream().flatMap(task -> task.without(subject::equals).stream()).toList());
+    named.addAll(named.stream().map(task -> shortened.getOrDefault(task, task)).toList());
+    named.addAll(found);
   }
 
   void resolve(String task) {
@@ -56,16 +70,17 @@ final class StepTasks {
   }
 
   synchronized List<String> remaining() {
-    List<String> open = log.open();
-    return named.stream().filter(task -> open.contains(task) || planned.contains(task)).toList();
+    List<String> open =
+        Stream.concat(log.open().stream(), planned.stream().map(Task::text)).toList();
+    return named.stream().filter(open::contains).toList();
   }
 
   private Stream<StepTasks> withOuter() {
     return outer == null ? Stream.of(this) : Stream.concat(Stream.of(this), outer.withOuter());
   }
 
-  private synchronized List<String> takePlanned() {
-    List<String> taken = List.copyOf(planned);
+  private synchronized List<Task> takePlanned() {
+    List<Task> taken = List.copyOf(planned);
     planned.clear();
     return taken;
   }
@@ -75,6 +90,6 @@ final class StepTasks {
   }
 
   private synchronized void unplan(String task) {
-    planned.removeIf(task::equals);
+    planned.removeIf(each -> each.text().equals(task));
   }
 }

@@ -3,11 +3,15 @@ package io.clusterrecovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Task;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RemainingTasksTest {
   private static final String WIPE = "Wipe the old data of <master-1>.";
@@ -168,6 +172,71 @@ class RemainingTasksTest {
 
     assertThat(plan.warnings()).containsExactly("The disk is slow.");
     assertThat(plan.remaining()).containsExactly(WIPE, RESTART);
+  }
+
+  @Test
+  void remainsFor_laterAttemptOfAnotherStep_shortensAListAndThenClosesIt() {
+    Plan.Builder plan = Plan.of("test", "host-1");
+    OpenTasks.plan(
+        plan,
+        Task.listing(
+            List.of(new Task.Part("a", "m1"), new Task.Part("b", "m10")),
+            " and ",
+            "Wipe %s."::formatted));
+    assertThat(plan.build().details())
+        .isEqualTo(Plan.of("test", "host-1").remains("Wipe m1 and m10.").build().details());
+    assertThatThrownBy(book(TestStep.with(plan.build(), run -> ""), closing("other"))::run)
+        .isInstanceOf(World.Crash.class);
+
+    assertThat(openAfterLookAt("a")).containsExactly("Wipe m10.");
+    assertThat(openAfterLookAt("a")).containsExactly("Wipe m10.");
+    assertThat(openAfterLookAt("b")).isEmpty();
+  }
+
+  @Test
+  void remainsFor_sameTextForTwoSubjects_staysUntilBothAreClosed() {
+    RunContext run = RunContext.standalone();
+    run.remainsFor("private zone", List.of(WIPE));
+    run.remainsFor("public zone", List.of(WIPE));
+
+    run.remainsFor("private zone", List.of());
+    assertThat(run.remaining()).containsExactly(WIPE);
+    run.remainsFor("public zone", List.of(RESTART));
+    assertThat(run.remaining()).containsExactly(RESTART);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Correct or delete the record etcd-1 A: it is old. | DNS_UPDATE Z1 | true",
+        "Correct or delete the record etcd-1 A: it is old. | ENDPOINT | false",
+        "Turn the quorum guard on again: oc patch | QUORUM_GUARD | true",
+        "Make the API answer at the cluster's endpoint a. | ENDPOINT | true",
+        "Update the target group a (port 1) too. | TARGET_GROUP a | true",
+        "Update the target group a (port 1) too. | TARGET_GROUP b | false",
+        "The optional step 'a' is not done. Why. | OPTIONAL_STEP a | true"
+      })
+  void remainsFor_journalWithoutSubjects_knowsATaskByItsWords(
+      String task, String subject, boolean closed) {
+    assertThatThrownBy(book(TestStep.with(remaining(task), run -> ""), closing("other"))::run)
+        .isInstanceOf(World.Crash.class);
+
+    assertThat(openAfterLookAt(subject)).hasSize(closed ? 0 : 1);
+  }
+
+  private List<String> openAfterLookAt(String subject) {
+    assertThatThrownBy(book(TestStep.unchanged(""), closing(subject))::resume)
+        .isInstanceOf(World.Crash.class);
+    return RunHistory.read(folder.resolve("journal")).remaining();
+  }
+
+  private static RecoveryStep<String> closing(String subject) {
+    return TestStep.acting(
+        run -> {
+          run.remainsFor(subject, List.of());
+          throw new World.Crash();
+        });
   }
 
   private void crash() {

@@ -36,7 +36,10 @@ public record LoadBalancerResult(List<Group> groups, List<Change> changed) {
     return groups.stream().filter(Updated.class::isInstance).map(Updated.class::cast).toList();
   }
 
-  /** {@return the tasks that people must still do, such as for groups that were left unchanged} */
+  /**
+   * {@return the tasks that people must still do, such as for groups that were left unchanged} A
+   * copy of this result keeps them only if it is made with the list from {@link #changed()} itself.
+   */
   public List<String> remaining() {
     return Stream.concat(managedTasks(), ChangesWithTasks.tasksOf(changed).stream())
         .distinct()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.internal.balancer.Seen;
 import io.clusterrecovery.testkit.FakeClock;
 import java.time.Duration;
@@ -29,6 +30,27 @@ class BalancerGoalPropertyTest {
         LongStream.range(0, BALANCERS).filter(BalancerGoalPropertyTest::succeedsPlainly).count();
 
     assertThat(plain).isBetween(BALANCERS / 5L, BALANCERS * 9L / 10);
+  }
+
+  @Test
+  void runbook_oneStepForEachGroup_leavesNoTaskForTheSecondGroup() {
+    FakeElb elb = new FakeElb(1);
+    Runbook.Builder book = Runbook.named("groups").clock(new FakeClock());
+    for (String name : List.of("api", "ignition")) {
+      FakeGroup group = elb.group(name);
+      group.put(Seen.target(SURVIVOR), TargetHealthStateEnum.HEALTHY);
+      group.put(Seen.target(LOST), TargetHealthStateEnum.UNHEALTHY);
+      book.step(
+          name,
+          LoadBalancerUpdater.on(elb)
+              .targets(SURVIVOR)
+              .leaving(LOST)
+              .targetGroup(group.arn())
+              .build());
+    }
+
+    assertThat(book.build().plan().remaining()).isEmpty();
+    assertThat(book.build().run().orThrow().remaining()).isEmpty();
   }
 
   private static boolean succeedsPlainly(long seed) {

@@ -35,7 +35,10 @@ public record Membership(String clusterId, List<EtcdMember> members, List<Change
     return RemainingTasks.after(text, remaining());
   }
 
-  /** {@return the tasks that people must still do, such as opening a peer port} */
+  /**
+   * {@return the tasks that people must still do, such as opening a peer port} A copy of this
+   * result keeps them only if it is made with the list from {@link #changed()} itself.
+   */
   public List<String> remaining() {
     return ChangesWithTasks.tasksOf(changed);
   }

@@ -19,7 +19,10 @@ public record RollbackResult(RunId undone, List<Change> changed) {
     changed = ChangesWithTasks.copyOf(changed);
   }
 
-  /** {@return the tasks that people must still do} */
+  /**
+   * {@return the tasks that people must still do} A copy of this result keeps them only if it is
+   * made with the list from {@link #changed()} itself.
+   */
   public List<String> remaining() {
     return ChangesWithTasks.tasksOf(changed);
   }

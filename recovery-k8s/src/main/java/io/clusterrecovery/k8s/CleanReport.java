@@ -3,7 +3,7 @@ package io.clusterrecovery.k8s;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunContext;
-import java.util.ArrayList;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -35,26 +35,24 @@ public record CleanReport(List<CheckResult> before, List<Change> changes, List<C
 
   /** {@return the tasks that people must still do: one for each check that is {@link #troubled}} */
   public List<String> remaining() {
-    List<String> tasks = new ArrayList<>();
-    for (CheckResult result : after) {
-      if (result.verdict() instanceof CheckVerdict.Troubled problem) {
-        tasks.add("%s%s; %s.".formatted(task(result), problem.found(), problem.next()));
-      }
-    }
-    return tasks;
+    return after.stream().flatMap(result -> tasks(result).stream()).toList();
   }
 
-  /** Makes them tasks of the run, in place of those that an earlier attempt has found. */
+  /** Makes them tasks of the run. A check that was not made closes no earlier task. */
   CleanReport recordedIn(RunContext run) {
-    run.remaining().stream()
-        .filter(old -> after.stream().anyMatch(result -> old.startsWith(task(result))))
-        .forEach(run::resolved);
-    remaining().forEach(run::remains);
+    after.stream()
+        .filter(result -> !(result.verdict() instanceof CheckVerdict.Unknown))
+        .forEach(
+            result -> run.remainsFor(TaskSubject.CLUSTER_CHECK.of(result.check()), tasks(result)));
     return this;
   }
 
-  private static String task(CheckResult result) {
-    return "Solve the problem that the check '%s' has found: ".formatted(result.check());
+  private static List<String> tasks(CheckResult result) {
+    return result.verdict() instanceof CheckVerdict.Troubled problem
+        ? List.of(
+            "Solve the problem that the check '%s' has found: %s; %s."
+                .formatted(result.check(), problem.found(), problem.next()))
+        : List.of();
   }
 
   @Override

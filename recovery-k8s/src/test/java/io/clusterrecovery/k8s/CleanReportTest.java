@@ -28,6 +28,16 @@ class CleanReportTest {
     assertThat(run.remaining()).containsExactly("Wipe the old data.");
   }
 
+  @Test
+  void recordedIn_checkThatWasNotMade_keepsItsTask() {
+    RunContext run = RunContext.standalone();
+    TROUBLED.recordedIn(run);
+
+    after(new CheckVerdict.Unknown("etcd does not answer", "ask again")).recordedIn(run);
+
+    assertThat(run.remaining()).isEqualTo(TROUBLED.remaining());
+  }
+
   private static CleanReport after(CheckVerdict verdict) {
     return new CleanReport(
         List.of(), List.of(), List.of(new CheckResult("alarms", List.of(), verdict)));

@@ -17,6 +17,10 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.SettlingStep;
+import io.clusterrecovery.internal.shared.Task;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import io.clusterrecovery.k8s.CleanReport;
 import io.clusterrecovery.k8s.ClusterCleaner;
 import io.clusterrecovery.k8s.ControlPlane;
@@ -58,7 +62,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
               "wait until the API server on %s and its controllers work"
                   .formatted(apiHosts().get(0).name()))
           .api(found -> api(at(found)))
-          .cleaning(found -> cleaner(afterRestore(at(found))))
+          .cleaning(found -> cleaner(afterRestore(at(found)), LOCKS))
           .describe(RecoveryPart.CLEANING.title(), cleaningIntent());
     } else {
       recovery.check(new PlanCheck("look for Kubernetes", "", plan -> plan.warn(ETCD_ALONE)));
@@ -67,8 +71,13 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         && settings.lost().size() > (layout().first().isPresent() ? 1 : 0)) {
       String task =
           "Add new masters in place of %s, such as with 'recover add'."
-              .formatted(names(settings.lost()));
-      recovery.check(new PlanCheck("look for new masters", "", plan -> plan.remains(task)));
+              .formatted(
+                  names(settings.lost().stream().filter(old -> !isFirstMaster(old)).toList()));
+      recovery.check(
+          new PlanCheck(
+              "look for new masters",
+              "",
+              plan -> OpenTasks.plan(plan, Task.about(TaskSubject.MISSING_MASTERS.name(), task))));
     }
 
     return withNewMasters(recovery, true);
@@ -111,8 +120,13 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
               WEBHOOKS,
               found -> leftovers(at(found)).only("blocking-webhooks").build())
           .describe(WEBHOOKS, "suspend admission webhooks whose service is down")
-          .cleaning(found -> cleaner(leftovers(at(found))))
+          .cleaning(found -> cleaner(leftovers(at(found)), WEBHOOKS))
           .describe(RecoveryPart.CLEANING.title(), cleaningIntent());
+    }
+    List<String> unknown =
+        settings.masters().names().stream().filter(name -> !lostNames().contains(name)).toList();
+    if (layout().stacked() && !unknown.isEmpty()) {
+      recovery.check(new LeftNodes(settings.kubernetes(), unknown));
     }
     return withNewMasters(recovery, false);
   }
@@ -190,7 +204,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
           .after(
               RecoveryPart.GROWTH,
               GROWTH,
-              found -> site.expander(found.masters()).starter(newStarter().orElseThrow()).build())
+              found ->
+                  SettlingStep.joining(
+                      site.expander(found.masters()).starter(newStarter().orElseThrow()).build(),
+                      found.masters()))
           .describe(
               GROWTH, "add %s to etcd".formatted(String.join(", ", settings.masters().names())));
     }
@@ -222,14 +239,19 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                       .forEach(plan::refuse));
     }
     if (layout().stacked()) {
-      layout()
-          .retired()
-          .forEach(
-              master ->
-                  plan.remains(
-                      "Drain and delete the node %s, and take its host out of service."
-                          .formatted(master.name())));
+      layout().retired().forEach(master -> plan.remains(retirementTask(master)));
     }
+  }
+
+  /** The node of a successor with the same name must stay. */
+  private String retirementTask(Master old) {
+    return settings.masters().names().contains(old.name())
+        ? "Take the old host of %s at %s out of service.".formatted(old.name(), old.address())
+        : "Drain and delete the node %s, and take its host out of service.".formatted(old.name());
+  }
+
+  private boolean isFirstMaster(Master lost) {
+    return layout().first().isPresent() && lost.address().equals(settings.survivor().address());
   }
 
   private Rejoin rejoin() {
@@ -396,8 +418,11 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .build();
   }
 
-  private ClusterCleaner cleaner(ClusterCleaner.Builder leftovers) {
-    return leftovers.store(EtcdStore.of(settings.etcd())).build();
+  /** The cleaning makes all checks, so it also does the work of that optional step. */
+  private RecoveryStep<CleanReport> cleaner(ClusterCleaner.Builder leftovers, String optional) {
+    return new SettlingStep<>(
+        leftovers.store(EtcdStore.of(settings.etcd())).build(),
+        List.of(TaskSubject.OPTIONAL_STEP.of(optional)));
   }
 
   /**

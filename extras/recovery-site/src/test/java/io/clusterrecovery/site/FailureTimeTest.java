@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
 import io.kubernetes.client.openapi.ApiClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -49,6 +51,22 @@ class FailureTimeTest {
       assertThatThrownBy(() -> new FailureTime(client(api), List.of("dead"), true).find(NOW))
           .isInstanceOfSatisfying(
               RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.API_UNREACHABLE));
+    } finally {
+      api.stop(0);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"dead, 200, 1", "other, 200, 0", "dead, 403, 0"})
+  void leftNodes_nameOfANewMaster_warnsOfASilentNodeAndNeverRefuses(
+      String name, int status, int warnings) throws IOException {
+    HttpServer api =
+        serving(status, "{\"spec\": {\"renewTime\": \"2020-05-01T08:00:00.000000Z\"}}");
+    try {
+      Plan plan = RunContext.standalone().plan(new LeftNodes(client(api), List.of(name)));
+
+      assertThat(plan.warnings()).hasSize(warnings);
+      assertThat(plan.refusals()).isEmpty();
     } finally {
       api.stop(0);
     }

@@ -1,9 +1,13 @@
 package io.clusterrecovery.internal.journal;
 
+import io.clusterrecovery.internal.shared.Task;
+import io.clusterrecovery.internal.shared.TaskSubject;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +24,12 @@ public final class TaskLog {
   /** The detail is the task. */
   private static final String RESOLVED = "task-resolved";
 
+  /** The detail is {@link Task#stored}. The last line for a text counts. */
+  private static final String SUBJECTS = "task-subjects";
+
+  /** The open tasks that have subjects, by their texts. */
+  private final Map<String, Task> subjects = new HashMap<>();
+
   /** Each open task, with the steps that have named it. */
   private final Map<String, Set<String>> open = new LinkedHashMap<>();
 
@@ -35,7 +45,7 @@ public final class TaskLog {
 
   public static boolean isTask(JournalEntry entry) {
     return entry.kind() == JournalEntry.Kind.VALUE
-        && (entry.key().equals(OPENED) || entry.key().equals(RESOLVED));
+        && List.of(OPENED, RESOLVED, SUBJECTS).contains(entry.key());
   }
 
   /** {@return the open tasks, the oldest first} */
@@ -48,7 +58,47 @@ public final class TaskLog {
     return open.keySet().stream().filter(task -> isNamed(step, task)).toList();
   }
 
-  public synchronized void add(String step, String task) {
+  public synchronized void add(String step, Task task) {
+    setSubjects(subjects.getOrDefault(task.text(), task).and(task));
+    openFor(step, task.text());
+  }
+
+  /**
+   * Makes these the only tasks about a subject. New lines come first, so a crash loses no task.
+   *
+   * @return for each task that stays open for other subjects, its new text by its old one
+   */
+  public synchronized Map<String, String> replace(String step, String subject, List<String> tasks) {
+    tasks.forEach(text -> add(step, Task.about(subject, text)));
+    Map<String, String> shortened = new HashMap<>();
+    for (String text : open()) {
+      if (!tasks.contains(text)) {
+        close(text, subject).ifPresent(rest -> shortened.put(text, rest));
+      }
+    }
+    return shortened;
+  }
+
+  private Optional<String> close(String text, String subject) {
+    Task earlier =
+        TaskSubject.fitsEarlier(subject, text) ? Task.about(subject, text) : Task.of(text);
+    Optional<Task> rest = subjects.getOrDefault(text, earlier).without(subject::equals);
+    if (rest.isPresent() && rest.get().text().equals(text)) {
+      setSubjects(rest.get());
+    } else {
+      rest.ifPresent(task -> open.getOrDefault(text, Set.of()).forEach(step -> add(step, task)));
+      resolve(text);
+    }
+    return rest.map(Task::text);
+  }
+
+  private void setSubjects(Task task) {
+    if (!task.parts().isEmpty() && !task.equals(subjects.put(task.text(), task))) {
+      append(SUBJECTS, task.stored());
+    }
+  }
+
+  private void openFor(String step, String task) {
     if (!isNamed(step, task)) {
       name(step, task);
       append(OPENED, step + "\n" + task);
@@ -57,6 +107,7 @@ public final class TaskLog {
 
   public synchronized void resolve(String task) {
     if (open.remove(task) != null) {
+      subjects.remove(task);
       append(RESOLVED, task);
     }
   }
@@ -73,6 +124,10 @@ public final class TaskLog {
     String detail = entry.detail();
     if (entry.key().equals(RESOLVED)) {
       open.remove(detail);
+      subjects.remove(detail);
+    } else if (entry.key().equals(SUBJECTS)) {
+      Task task = Task.read(detail);
+      subjects.put(task.text(), task);
     } else {
       int end = detail.indexOf('\n');
       name(detail.substring(0, Math.max(end, 0)), detail.substring(end + 1));

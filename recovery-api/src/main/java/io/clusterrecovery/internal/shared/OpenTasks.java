@@ -1,15 +1,109 @@
 package io.clusterrecovery.internal.shared;
 
+import io.clusterrecovery.Fact;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Keeps a step's tasks true to its latest look, also in a resumed run. */
+/**
+ * Keeps tasks true to the latest look. A plan has the subjects of its tasks in notes, so that they
+ * are no part of its fingerprint.
+ */
 public final class OpenTasks {
+  private static final String SUBJECTS = "subjects of a task:";
+  private static final String CLOSES = "closes the tasks about ";
+
   private OpenTasks() {}
 
-  /** Makes these the only open tasks of the step. */
-  public static void replace(RunContext run, List<String> tasks) {
+  /** Adds a task to a plan. */
+  public static void plan(Plan.Builder plan, Task task) {
+    plan.remains(task.text()).note(SUBJECTS + task.stored());
+  }
+
+  /** Adds a warning that a recovery leaves out if it closes the warning's subjects. */
+  public static void warn(Plan.Builder plan, Task warning) {
+    plan.warn(warning.text()).note(SUBJECTS + warning.stored());
+  }
+
+  /** Says in a plan that its step will close the tasks of other steps about a subject. */
+  public static void willClose(Plan.Builder plan, String subject) {
+    plan.note(CLOSES + subject);
+  }
+
+  /** {@return whether a note is one of this class, and not meant for people} */
+  public static boolean isNote(String note) {
+    return note.startsWith(SUBJECTS) || note.startsWith(CLOSES);
+  }
+
+  /** {@return the tasks of a plan} */
+  public static List<Task> of(Plan plan) {
+    return plan.remaining().stream().map(text -> find(plan, text)).toList();
+  }
+
+  /**
+   * {@return the tasks that are left after all these plans} Each plan was made before any has run.
+   */
+  public static List<String> after(List<Plan> plans) {
+    Predicate<String> closed =
+        subject -> plans.stream().anyMatch(plan -> plan.notes().contains(CLOSES + subject));
+    return plans.stream()
+        .flatMap(plan -> of(plan).stream())
+        .flatMap(task -> task.without(closed).stream())
+        .map(Task::text)
+        .distinct()
+        .toList();
+  }
+
+  /** {@return the plan without its tasks and warnings about these subjects} */
+  public static Plan without(Plan plan, Predicate<String> closed) {
+    List<Fact> facts =
+        plan.facts().stream()
+            .flatMap(
+                fact ->
+                    find(plan, fact.value())
+                        .without(closed)
+                        .map(rest -> new Fact(fact.name(), rest.text()))
+                        .stream())
+            .toList();
+    List<String> notes =
+        Stream.concat(
+                plan.notes().stream().filter(note -> !note.startsWith(SUBJECTS)),
+                noted(plan)
+                    .flatMap(task -> task.without(closed).stream())
+                    .map(rest -> SUBJECTS + rest.stored()))
+            .toList();
+    return new Plan(
+        plan.operation(),
+        plan.target(),
+        facts,
+        plan.changes(),
+        plan.refusals(),
+        plan.forced(),
+        notes);
+  }
+
+  /** Closes the tasks about a subject. */
+  public static void close(RunContext run, String subject) {
+    run.remainsFor(subject, List.of());
+  }
+
+  /**
+   * Closes all other tasks of the step. A resumed step can have corrected settings, and then never
+   * looks at its earlier subjects again.
+   */
+  public static void keepOnly(RunContext run, List<String> tasks) {
     run.remaining().stream().filter(task -> !tasks.contains(task)).forEach(run::resolved);
-    tasks.forEach(run::remains);
+  }
+
+  private static Task find(Plan plan, String text) {
+    return noted(plan).filter(task -> task.text().equals(text)).reduce(Task.of(text), Task::and);
+  }
+
+  private static Stream<Task> noted(Plan plan) {
+    return plan.notes().stream()
+        .filter(note -> note.startsWith(SUBJECTS))
+        .map(note -> Task.read(note.substring(SUBJECTS.length())));
   }
 }

@@ -1,9 +1,12 @@
 package io.clusterrecovery.aws.internal.balancer;
 
 import io.clusterrecovery.aws.Target;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -20,10 +23,41 @@ record BalancerGoal(BalancerSettings settings, List<GroupActions> groups) {
     return lost;
   }
 
-  /** {@return the tasks that the other groups of the same load balancers leave} */
-  List<String> tasks(List<OtherGroup> others, List<Target> deregistered) {
+  /**
+   * {@return the tasks for each group that this update can judge, by subject} Without a lost target
+   * it cannot judge another group that has further targets.
+   */
+  Map<String, List<String>> tasks(List<OtherGroup> others, List<Target> deregistered) {
     Set<String> lost = lost(deregistered);
-    return others.stream().flatMap(other -> other.task(lost).stream()).toList();
+    Map<String, List<String>> tasks = new LinkedHashMap<>();
+    cleared().forEach(subject -> tasks.put(subject, List.of()));
+    others.stream()
+        .filter(other -> !lost.isEmpty() || hasOnlyWanted(other))
+        .forEach(
+            other ->
+                tasks.put(
+                    TaskSubject.TARGET_GROUP.of(other.name()), other.task(lost).stream().toList()));
+    return tasks;
+  }
+
+  /** {@return the subjects of the named groups that have only wanted targets after the update} */
+  List<String> cleared() {
+    return groups.stream()
+        .filter(
+            group ->
+                group.seen().targets().registered().stream()
+                    .map(TargetSeen::target)
+                    .allMatch(
+                        target ->
+                            group.wanted().contains(target) || group.leaving().contains(target)))
+        .map(group -> TaskSubject.TARGET_GROUP.of(group.name()))
+        .toList();
+  }
+
+  private boolean hasOnlyWanted(OtherGroup other) {
+    List<String> wanted =
+        groups.stream().flatMap(group -> group.wanted().stream()).map(Target::id).toList();
+    return other.targets().registered().stream().allMatch(t -> wanted.contains(t.target().id()));
   }
 
   /**

@@ -7,8 +7,10 @@ import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Task;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 
@@ -36,7 +38,11 @@ public final class BalancerPlan {
     seen.warnings().forEach(plan::warn);
     List<Target> leaving =
         decision.allActions().stream().flatMap(m -> m.leaving().stream()).toList();
-    goal.tasks(seen.others(), leaving).forEach(plan::remains);
+    goal.tasks(seen.others(), leaving)
+        .forEach(
+            (subject, tasks) ->
+                tasks.forEach(task -> OpenTasks.plan(plan, Task.about(subject, task))));
+    goal.cleared().forEach(subject -> OpenTasks.willClose(plan, subject));
     decision.allActions().forEach(m -> m.registrations().forEach(plan::change));
     decision.allActions().forEach(m -> m.deregistrations().forEach(plan::change));
     decision.refusals().forEach(plan::refuse);
@@ -61,8 +67,12 @@ public final class BalancerPlan {
         updated.stream().flatMap(u -> u.deregistered().stream()).map(Registration::target).toList();
     List<String> tasks = new ArrayList<>(managedTasks(decision));
     tasks.addAll(execution.tasks());
-    tasks.addAll(new BalancerGoal(settings, decision.allActions()).tasks(seen.others(), gone));
-    OpenTasks.replace(run, tasks);
+    tasks.forEach(run::remains);
+    Map<String, List<String>> ofGroups =
+        new BalancerGoal(settings, decision.allActions()).tasks(seen.others(), gone);
+    ofGroups.forEach(run::remainsFor);
+    ofGroups.values().forEach(tasks::addAll);
+    OpenTasks.keepOnly(run, tasks);
     List<LoadBalancerResult.Group> groups = new ArrayList<>(updated);
     groups.addAll(decision.managed());
     return new LoadBalancerResult(groups, ChangesWithTasks.of(run));

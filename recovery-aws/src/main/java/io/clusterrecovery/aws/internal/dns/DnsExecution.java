@@ -70,7 +70,9 @@ final class DnsExecution {
     Optional<Instant> staleUntil =
         own.stream().map(batches::staleUntil).max(Comparator.naturalOrder());
     ZoneSeen now = own.isEmpty() && decision.edits().isEmpty() ? zone : verified();
-    OpenTasks.replace(run, tasks.apply(now, batches.edits()));
+    List<String> left = tasks.apply(now, batches.edits());
+    run.remainsFor(settings.subject(zone), left);
+    OpenTasks.keepOnly(run, left);
     staleUntil.ifPresent(this::awaitOldTtl);
     settings.resolvers().forEach(this::awaitResolver);
     return new DnsOutcome(

@@ -2,6 +2,7 @@ package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.AddressRecord;
 import io.clusterrecovery.aws.DnsUpdater;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,5 +36,18 @@ public record DnsSettings(
     records = List.copyOf(records);
     lost = Set.copyOf(lost);
     resolvers = List.copyOf(resolvers);
+  }
+
+  /**
+   * {@return the subject of this update's tasks} Another update of the zone looks for other things.
+   */
+  String subject(ZoneSeen seen) {
+    return TaskSubject.DNS_UPDATE.of(
+        "%s %s %s %s"
+            .formatted(
+                seen.id(),
+                records.stream().map(AddressRecord::name).toList(),
+                etcd.map(Etcd::domain).orElse(""),
+                leaving.all()));
   }
 }

@@ -6,6 +6,8 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsRateLimiter;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -93,7 +95,8 @@ public final class DnsStep<T> implements RecoveryStep<T> {
     settings.accepted().shown().forEach(plan::forced);
     decision.warnings().forEach(plan::warn);
     zone.context().warnings().forEach(plan::warn);
-    tasks(zone.after(decision.edits()), decision, decision.edits()).forEach(plan::remains);
+    tasks(zone.after(decision.edits()), decision, decision.edits())
+        .forEach(task -> OpenTasks.plan(plan, Task.about(settings.subject(zone), task)));
     note(zone, decision, plan);
     return plan.build();
   }

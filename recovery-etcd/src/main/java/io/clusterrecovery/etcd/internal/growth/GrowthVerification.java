@@ -8,14 +8,19 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberStarter;
+import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.internal.shared.InnerSteps;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Verifies the goal of a growth, after all voters have shown the same list: etcd takes writes, has
@@ -25,10 +30,6 @@ record GrowthVerification(GrowthSettings settings, ClusterCalls calls, RunContex
   private static final Duration WRITE_LIMIT = Duration.ofMinutes(1);
   private static final Duration PACE = Duration.ofMillis(300);
 
-  /** Begins each task of this class, so that a resumed run finds the ones that are done. */
-  private static final List<String> TASKS =
-      List.of("Open the peer port", "Check that each member reaches", "Run 'etcdctl alarm disarm'");
-
   /**
    * Fails, or leaves a task, for each part of the goal that is missed.
    *
@@ -36,6 +37,7 @@ record GrowthVerification(GrowthSettings settings, ClusterCalls calls, RunContex
    */
   void verify(List<EtcdMember> members, List<EtcdMember> removed) {
     requireListed(members, removed);
+    closeTasksOfJoined(members);
     // The write comes first, because a member that is over its quota raises the alarm at a write.
     Optional<String> refusedWrite = write();
     List<EtcdMember> voters = members.stream().filter(EtcdMember::votes).toList();
@@ -44,15 +46,28 @@ record GrowthVerification(GrowthSettings settings, ClusterCalls calls, RunContex
     Alarms ofMembers = alarms.of(members.stream().map(EtcdMember::id).toList());
     if (!ofMembers.isEmpty()) {
       InnerSteps.requireNone(List.of(ofMembers.refusal()), run);
-    } else if (!alarms.isEmpty()) {
-      tasks.add(alarms.task());
-    } else if (refusedWrite.isPresent()) {
+    } else if (alarms.isEmpty() && refusedWrite.isPresent()) {
       throw missed("etcd accepts no writes: " + refusedWrite.get());
     }
-    run.remaining().stream()
-        .filter(task -> TASKS.stream().anyMatch(task::startsWith) && !tasks.contains(task))
-        .forEach(run::resolved);
-    tasks.forEach(run::remains);
+    // A growth by other members tries the ports from other hosts.
+    String added =
+        settings.adds().stream().map(MemberToAdd::name).sorted().collect(Collectors.joining(", "));
+    run.remainsFor(TaskSubject.PEER_PORTS.of(added), tasks);
+    run.remainsFor(
+        TaskSubject.ALARMS.name(), alarms.isEmpty() ? List.of() : List.of(alarms.task()));
+  }
+
+  private void closeTasksOfJoined(List<EtcdMember> members) {
+    for (MemberToAdd add : settings.adds()) {
+      List<String> hosts =
+          MembershipRules.byPeerUrl(members, add.peerUrl()).stream()
+              .flatMap(
+                  member -> Stream.concat(member.peerUrls().stream(), member.clientUrls().stream()))
+              .map(Urls::host)
+              .toList();
+      TaskSubject.joinedAt(hosts).forEach(subject -> OpenTasks.close(run, subject));
+      OpenTasks.close(run, TaskSubject.UNFENCED_HOST.of(add.host().name()));
+    }
   }
 
   private void requireListed(List<EtcdMember> members, List<EtcdMember> removed) {

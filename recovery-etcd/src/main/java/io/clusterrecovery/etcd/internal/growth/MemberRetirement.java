@@ -17,6 +17,9 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Task;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,14 +84,21 @@ public record MemberRetirement(
 
   /** etcd turns a removed member away, so a host that does not answer is no danger. */
   private Consumer<RunContext> fence(RemoteHost host, RunContext run, Plan.Builder plan) {
+    String subject = TaskSubject.UNFENCED_HOST.of(host.name());
     try {
-      return method.prepareFence(host, run, plan);
+      return method
+          .prepareFence(host, run, plan)
+          .andThen(acting -> OpenTasks.close(acting, subject));
     } catch (RecoveryException e) {
       if (e.code() != Code.HOST_UNREACHABLE) {
         throw e;
       }
-      plan.remains(
-          "If %s comes back, stop etcd and the API server there for good.".formatted(host.name()));
+      OpenTasks.plan(
+          plan,
+          Task.about(
+              subject,
+              "If %s comes back, stop etcd and the API server there for good."
+                  .formatted(host.name())));
       return nothing -> {};
     }
   }

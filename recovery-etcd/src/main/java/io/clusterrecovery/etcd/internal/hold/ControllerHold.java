@@ -18,6 +18,8 @@ import io.clusterrecovery.etcd.internal.caches.HostCaches;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -214,13 +216,16 @@ public final class ControllerHold {
   private void close(ApiServerFirewall firewall, RunContext run) {
     try {
       firewall.close();
+      OpenTasks.close(run, TaskSubject.API_PORT.of(host.name()));
     } catch (StepFailedException e) {
       if (wanted) {
         throw e;
       }
-      run.remains(
-          "Close port %s of %s to other hosts yourself, until you release the controllers. %s"
-              .formatted(firewall.port(), host.name(), e.found()));
+      run.remainsFor(
+          TaskSubject.API_PORT.of(host.name()),
+          List.of(
+              "Close port %s of %s to other hosts yourself, until you release the controllers. %s"
+                  .formatted(firewall.port(), host.name(), e.found())));
     }
   }
 

@@ -15,6 +15,8 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +45,12 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
     Optional<HeldControllers> held = HeldControllers.on(host);
     if (held.isEmpty()) {
       plan.fact("controllers that wait", "none");
-      return new Prepared<>(plan.build(), acting -> false);
+      return new Prepared<>(
+          plan.build(),
+          acting -> {
+            OpenTasks.close(acting, TaskSubject.API_PORT.of(host.name()));
+            return false;
+          });
     }
     describe(held.get(), plan);
     Change change = change(held.get());
@@ -109,6 +116,7 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
   private void release(HeldControllers held, RunContext run) {
     run.decided(Decision.Kind.RELEASED, "the controllers");
     start(host, held);
+    OpenTasks.close(run, TaskSubject.API_PORT.of(host.name()));
     int wanted = held.units().size() + held.manifests().size();
     run.await(
         Wait.named("controllers started on " + host.name(), START_LIMIT).every(PACE),

@@ -8,9 +8,14 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Task;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -44,19 +49,31 @@ public final class EtcdServerList {
       return;
     }
     Map<String, Set<String>> resolved = resolved(survivor, servers, lost);
-    List<URI> stale =
-        servers.stream()
-            .filter(url -> lost.stream().anyMatch(member -> leadsTo(url, member, resolved)))
-            .toList();
-    List<String> names =
-        lost.stream()
-            .filter(member -> stale.stream().anyMatch(url -> leadsTo(url, member, resolved)))
-            .map(MemberName::given)
-            .sorted()
-            .toList();
-    if (!stale.isEmpty()) {
-      tell(survivor.name(), String.join(", ", names), stale, plan);
+    List<Task.Part> urls = new ArrayList<>();
+    List<Task.Part> names = new ArrayList<>();
+    for (URI url : servers) {
+      for (EtcdMember member : lost) {
+        if (leadsTo(url, member, resolved)) {
+          String subject = subject(url, member, resolved);
+          urls.add(new Task.Part(subject, url.toString()));
+          names.add(new Task.Part(subject, MemberName.given(member)));
+        }
+      }
     }
+    urls.sort(Comparator.comparing(Task.Part::word));
+    names.sort(Comparator.comparing(Task.Part::word));
+    if (!urls.isEmpty()) {
+      tell(survivor.name(), names, urls, plan);
+    }
+  }
+
+  /** A member's own DNS name can move to its successor. Any other name stands for its address. */
+  private static String subject(URI url, EtcdMember member, Map<String, Set<String>> resolved) {
+    String host = Urls.host(url);
+    Set<String> addresses = resolved.getOrDefault(host, Set.of());
+    boolean alias =
+        addresses.size() == 1 && urls(member).map(Urls::host).noneMatch(host::equalsIgnoreCase);
+    return TaskSubject.address(alias ? addresses.iterator().next() : host);
   }
 
   /** The list may have names where members have addresses, or the other way round. */
@@ -80,14 +97,24 @@ public final class EtcdServerList {
         .collect(Collectors.toSet());
   }
 
-  private static void tell(String host, String names, List<URI> stale, Plan.Builder plan) {
-    String urls = stale.stream().map(URI::toString).sorted().collect(Collectors.joining(", "));
-    plan.warn(
-        "The API server on %s still lists lost members in --etcd-servers: %s. If they come back with their old data, it can send writes to the old cluster."
-            .formatted(host, names));
-    plan.remains(
-        "Remove %s from --etcd-servers of each API server, unless a new member has that URL. Then restart the API servers."
-            .formatted(urls));
+  private static void tell(
+      String host, List<Task.Part> names, List<Task.Part> urls, Plan.Builder plan) {
+    OpenTasks.warn(
+        plan,
+        Task.listing(
+            names,
+            ", ",
+            listed ->
+                "The API server on %s still lists lost members in --etcd-servers: %s. If they come back with their old data, it can send writes to the old cluster."
+                    .formatted(host, listed)));
+    OpenTasks.plan(
+        plan,
+        Task.listing(
+            urls,
+            ", ",
+            listed ->
+                "Remove %s from --etcd-servers of each API server, unless a new member has that URL. Then restart the API servers."
+                    .formatted(listed)));
   }
 
   /** An override has the form {@code group/resource#URL;URL} (kube-apiserver's reference). */

@@ -1,17 +1,25 @@
 package io.clusterrecovery.etcd.internal.members;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Testimony;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Task;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Who confirms that the lost members are off, and what keeps them off: pure functions of what was
@@ -44,9 +52,14 @@ public final class LossConfirmation {
    *
    * @param fenced the members that the SDK keeps from starting, by what callers call them
    * @param reused the members in whose place the empty host answers that is restored on
+   * @param hosts the hosts of members, as far as the caller has named them
    */
   public static void tell(
-      List<MemberEvidence> members, Set<String> fenced, Set<String> reused, Plan.Builder plan) {
+      List<MemberEvidence> members,
+      Set<String> fenced,
+      Set<String> reused,
+      Map<String, Master> hosts,
+      Plan.Builder plan) {
     List<MemberEvidence> unconfirmed = unconfirmed(members);
     if (!unconfirmed.isEmpty()) {
       plan.warn(sentence(unconfirmed));
@@ -56,34 +69,61 @@ public final class LossConfirmation {
             .filter(m -> m.standing() != MemberEvidence.Standing.SURVIVOR)
             .sorted(Comparator.comparing(m -> MemberName.given(m.member())))
             .toList();
-    List<String> mayReturn = new ArrayList<>();
+    List<Task.Part> mayReturn = new ArrayList<>();
     for (MemberEvidence member : byName) {
       String name = MemberName.given(member.member());
+      List<String> addresses = addresses(member.member(), hosts);
+      // A DNS name can move to a new host while the old one keeps its data.
+      Task.Part oldHost =
+          new Task.Part(subject(addresses.stream().filter(Master::isIpAddress)), name);
       member.testimonies().forEach(said -> tell(name, said, plan));
       if (member.host().etcd() == EtcdOnHost.Etcd.NOT_THERE && !reused.contains(name)) {
-        plan.warn(
-            "A host answers in place of %s, and the restore leaves it untouched: %s."
-                .formatted(name, member.host().why()));
+        OpenTasks.warn(
+            plan,
+            Task.about(
+                subject(addresses.stream()),
+                "A host answers in place of %s, and the restore leaves it untouched: %s."
+                    .formatted(name, member.host().why())));
       }
       if (fenced.contains(name)) {
         plan.fact(name + " stays off", "the SDK keeps etcd from starting on its host");
       } else if (unconfirmed.contains(member)) {
         plan.vouched(name + " is off and stays off");
-        mayReturn.add(name);
+        mayReturn.add(oldHost);
       } else if (member.isProvenDown()) {
         Optional<String> reason = staysOff(member);
         reason.ifPresent(why -> plan.fact(name + " stays off", why));
         if (reason.isEmpty()) {
           plan.warn(name + " is off, but can be switched on. Make sure that nobody does that.");
-          mayReturn.add(name);
+          mayReturn.add(oldHost);
         }
       }
     }
+    mayReturn.removeIf(host -> reused.contains(host.word()));
     if (!mayReturn.isEmpty()) {
-      plan.remains(
-          "Keep the old hosts of %s off the network until you have wiped their etcd data. With that data they can form a second cluster."
-              .formatted(String.join(" and ", mayReturn)));
+      OpenTasks.plan(
+          plan,
+          Task.listing(
+              mayReturn,
+              " and ",
+              names ->
+                  "Keep the old hosts of %s off the network until you have wiped their etcd data. With that data they can form a second cluster."
+                      .formatted(names)));
     }
+  }
+
+  /** {@return the addresses and DNS names of a member's host, the caller's first} */
+  private static List<String> addresses(EtcdMember member, Map<String, Master> hosts) {
+    return Stream.concat(
+            hosts.entrySet().stream()
+                .filter(given -> MemberName.means(given.getKey(), member))
+                .map(given -> given.getValue().address()),
+            member.peerUrls().stream().map(Urls::host))
+        .toList();
+  }
+
+  private static String subject(Stream<String> addresses) {
+    return TaskSubject.address(addresses.findFirst().orElse(""));
   }
 
   private static void tell(String name, Testimony said, Plan.Builder plan) {

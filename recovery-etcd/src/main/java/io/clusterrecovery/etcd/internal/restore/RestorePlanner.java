@@ -138,6 +138,7 @@ public final class RestorePlanner {
         seen.members(),
         MemberFence.addAll(settings, seen, gate, run, plan),
         settings.reused(),
+        settings.witnesses().hosts(),
         plan);
     if (settings.lastKnownRevision() == 0) {
       plan.warn(RestoreRevisions.BLIND);
@@ -246,7 +247,8 @@ public final class RestorePlanner {
         restart(new Restart(settings.survivor(), restoration.raisesRevisions(), waiting), looked);
     if (!restoration.inPlace() && gate.isOpen() && !settings.rewind()) {
       data.tell(source, seen, own, plan);
-      LossConfirmation.tell(seen.members(), fenced, settings.reused(), plan);
+      LossConfirmation.tell(
+          seen.members(), fenced, settings.reused(), settings.witnesses().hosts(), plan);
       if (kubernetes) {
         List<EtcdMember> gone =
             seen.lost().stream()

@@ -8,6 +8,8 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +37,13 @@ final class RunningOldMembers {
   static void record(List<String> seen, boolean stopping, RunContext run) {
     if (seen.isEmpty()) {
       markStopped(run);
+      OpenTasks.close(run, TaskSubject.OLD_MEMBERS.name());
     } else {
       String task = "Stop these members of the old cluster: %s.".formatted(String.join("; ", seen));
-      run.remains(stopping ? run.once(SEEN, () -> task) : task);
+      if (stopping) {
+        run.once(SEEN, () -> task);
+      }
+      run.remainsFor(TaskSubject.OLD_MEMBERS.name(), List.of(task));
     }
   }
 
@@ -74,7 +80,7 @@ final class RunningOldMembers {
         .ifPresent(
             task -> {
               run.once(STOPPED, () -> "yes");
-              run.resolved(task);
+              OpenTasks.close(run, TaskSubject.OLD_MEMBERS.name());
             });
   }
 

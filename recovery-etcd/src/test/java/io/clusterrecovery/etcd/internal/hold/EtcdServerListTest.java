@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,19 @@ class EtcdServerListTest {
   @Test
   void judge_hostWithoutAnApiServer_saysNothing() {
     assertThat(judged().facts()).isEmpty();
+  }
+
+  @Test
+  void judge_newMasterAtOneAddress_leavesOnlyTheOtherUrl() {
+    host.prints(PROCESSES, "/usr/bin/kube-apiserver\t--etcd-servers=" + ALL + "\t\n");
+
+    Plan plan = OpenTasks.without(judged(), TaskSubject.address("10.0.0.11")::equals);
+
+    assertThat(plan.warnings()).singleElement().asString().contains("servers: m2.");
+    assertThat(plan.remaining())
+        .singleElement()
+        .asString()
+        .startsWith("Remove https://10.0.0.12:2379 from");
   }
 
   private Plan judged() {

@@ -3,8 +3,14 @@ package io.clusterrecovery.etcd.internal.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.LostMastersRecovery;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.Testimony.State;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -15,6 +21,7 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -95,7 +102,7 @@ class LossConfirmationTest {
             silent("fenced", Standing.UNMENTIONED, Etcd.RUNS, ""));
     Plan.Builder plan = Plan.of("restore", "a");
 
-    LossConfirmation.tell(members, Set.of("fenced"), Set.of(), plan);
+    LossConfirmation.tell(members, Set.of("fenced"), Set.of(), Map.of(), plan);
 
     assertThat(plan.build().facts())
         .extracting(Object::toString)
@@ -111,6 +118,41 @@ class LossConfirmationTest {
             "you vouch that: word is off and stays off",
             "remains to do: Keep the old hosts of off and word off the network until you have wiped"
                 + " their etcd data. With that data they can form a second cluster.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10.0.0.11, false, c", "10.0.0.13, true, b and c"})
+  void recovery_newMasterAtALostAddress_isNeitherUntouchedNorToBeWiped(
+      String address, boolean untouched, String wiped) {
+    Plan.Builder restore = Plan.of("restore", "a");
+    LossConfirmation.tell(
+        List.of(
+            survivor(),
+            silent("b", Standing.VOUCHED_LOST, Etcd.NOT_THERE, ""),
+            silent("c", Standing.VOUCHED_LOST, Etcd.UNKNOWN, "")),
+        Set.of(),
+        Set.of(),
+        Map.of("b", new Master("b", "10.0.0.11")),
+        restore);
+
+    RunbookPlan plan =
+        LostMastersRecovery.restoring(new Planned("restore", restore.build()))
+            .masters(new Master("d", address))
+            .build()
+            .runbook("r")
+            .build()
+            .plan();
+
+    assertThat(plan.details().contains("leaves it untouched")).isEqualTo(untouched);
+    assertThat(plan.remaining()).singleElement().asString().contains("hosts of " + wiped + " off");
+    assertThat(plan.vouched()).contains("b is off and stays off");
+  }
+
+  private record Planned(String operation, Plan plan) implements RecoveryStep<Boolean> {
+    @Override
+    public Prepared<Boolean> prepare(RunContext run) {
+      return new Prepared<>(plan, acting -> true);
+    }
   }
 
   private static String codes(List<Refusal> refusals) {

@@ -5,6 +5,7 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.endpoint.EndpointProbe.Answer;
 import java.time.Duration;
@@ -30,16 +31,20 @@ public record EndpointRun(
   public List<String> verify(RunContext run) {
     List<Endpoint> endpoints =
         new ApiCalls(observer.api(), run).read("read the cluster's endpoints", observer::all);
-    // Tasks of an earlier attempt are judged anew.
-    run.remaining().stream()
-        .filter(task -> task.contains("the cluster's endpoint"))
-        .forEach(run::resolved);
+    List<String> tasks = new ArrayList<>();
     if (endpoints.isEmpty()) {
-      run.remains(
+      tasks.add(
           "Check that nodes and users reach the API. The SDK found no kubeconfig on %s with the cluster's endpoint."
               .formatted(rules.survivor().name()));
     }
-    return endpoints.stream().filter(one -> verify(one, run)).map(Endpoint::toString).toList();
+    List<String> working = new ArrayList<>();
+    for (Endpoint endpoint : endpoints) {
+      if (verify(endpoint, tasks, run)) {
+        working.add(endpoint.toString());
+      }
+    }
+    run.remainsFor(TaskSubject.ENDPOINT.name(), tasks);
+    return working;
   }
 
   /** {@return whether an endpoint of the nodes leads only to lost masters, and is silent} */
@@ -62,20 +67,20 @@ public record EndpointRun(
         .toList();
   }
 
-  private boolean verify(Endpoint endpoint, RunContext run) {
+  private boolean verify(Endpoint endpoint, List<String> tasks, RunContext run) {
     Duration end = run.clock().elapsed().plus(LIMIT);
     // The last look ends the wait with advice, before the wait's own limit.
     Wait wait = Wait.named("the API answers at " + endpoint, LIMIT.plusMinutes(1)).every(PACE);
-    boolean works = run.await(wait, () -> look(endpoint, end, run));
+    boolean works = run.await(wait, () -> look(endpoint, end, tasks, run));
     boolean partlyLost =
         !endpoint.leadsTo(rules.lost()).isEmpty() && !endpoint.leadsOnlyTo(rules.lost());
     if (!works || partlyLost) {
-      run.remains(rules.task(endpoint));
+      tasks.add(rules.task(endpoint));
     }
     return works;
   }
 
-  private Poll<Boolean> look(Endpoint endpoint, Duration end, RunContext run) {
+  private Poll<Boolean> look(Endpoint endpoint, Duration end, List<String> tasks, RunContext run) {
     List<Answer> answers = answers(endpoint);
     if (answers.stream().anyMatch(Answer::works)) {
       return Poll.done(true);
@@ -91,7 +96,8 @@ public record EndpointRun(
     if (!lost && run.clock().elapsed().compareTo(end) < 0) {
       return Poll.notYet(problems);
     }
-    run.remains("Make the API answer at the cluster's endpoint " + endpoint + ".");
+    tasks.add("Make the API answer at the cluster's endpoint " + endpoint + ".");
+    run.remainsFor(TaskSubject.ENDPOINT.name(), tasks);
     return Poll.never(
         Code.ENDPOINT_UNREACHABLE,
         rules.found(endpoint, problems),

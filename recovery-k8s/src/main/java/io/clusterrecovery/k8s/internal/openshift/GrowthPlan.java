@@ -7,6 +7,9 @@ import io.clusterrecovery.MemberList;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Task;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import java.time.Duration;
@@ -40,7 +43,9 @@ public record GrowthPlan(
     GrowthMachines machines =
         new ApiCalls(api, run).read("read the Machines", () -> GrowthMachines.of(api));
     machines.refusal(missing).ifPresent(plan::refuse);
-    machines.task().ifPresent(plan::remains);
+    machines
+        .task()
+        .ifPresent(task -> OpenTasks.plan(plan, Task.about(TaskSubject.OLD_MACHINES.name(), task)));
     if (!missing.isEmpty() && operator.isEmpty()) {
       plan.refuse(
           Code.OPERATOR_STALLED,
@@ -50,8 +55,17 @@ public record GrowthPlan(
     view.idleness().ifPresent(plan::refuse);
     return new Prepared<>(
         plan.build(),
-        own ->
-            new GrowthRun(api, members, masters, stallLimit, own.at("OpenShift's operators"))
-                .grown(missing, limit));
+        own -> {
+          List<MemberList.Entry> grown =
+              new GrowthRun(api, members, masters, stallLimit, own.at("OpenShift's operators"))
+                  .grown(missing, limit);
+          // A client that may not list Machines sees none, which proves nothing.
+          if (!machines.machines().isEmpty()) {
+            own.remainsFor(TaskSubject.OLD_MACHINES.name(), machines.task().stream().toList());
+          }
+          TaskSubject.joinedAt(masters.stream().map(Master::address).toList())
+              .forEach(subject -> OpenTasks.close(own, subject));
+          return grown;
+        });
   }
 }

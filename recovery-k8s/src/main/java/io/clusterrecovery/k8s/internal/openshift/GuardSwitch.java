@@ -5,9 +5,12 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.internal.shared.InnerSteps;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import io.clusterrecovery.k8s.internal.api.Denials;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import java.time.Duration;
+import java.util.List;
 
 /** Turns the quorum guard off and on. An API server that goes away meanwhile is waited for. */
 final class GuardSwitch {
@@ -36,7 +39,7 @@ final class GuardSwitch {
           mayBeOff = true;
           turn(true);
         });
-    run.remains(TASK + seen.command());
+    run.remainsFor(TaskSubject.QUORUM_GUARD.name(), List.of(TASK + seen.command()));
     run.line("The quorum guard is off. If this program dies, " + advice());
   }
 
@@ -48,7 +51,7 @@ final class GuardSwitch {
 
   /** Also an earlier attempt may have left the task to turn the guard on. */
   static void resolveTask(RunContext run) {
-    run.remaining().stream().filter(task -> task.startsWith(TASK)).forEach(run::resolved);
+    OpenTasks.close(run, TaskSubject.QUORUM_GUARD.name());
   }
 
   /** An interrupt waits until that is done; another one does not. */

@@ -4,6 +4,9 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Task;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import io.clusterrecovery.k8s.OvnAction;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -35,8 +38,14 @@ public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost, OvnSc
     return new Prepared<>(
         plan.build(),
         own -> {
-          observation.get().nodes().forEach(node -> own.resolved(rules.taskOfDead(node)));
+          observation
+              .get()
+              .nodes()
+              .forEach(node -> OpenTasks.close(own, TaskSubject.DEAD_NODE.of(node)));
           actions.forEach(action -> action.carryOut(own.at("OVN-Kubernetes")));
+          observation.get().nodes().stream()
+              .filter(node -> !rules.left().contains(node))
+              .forEach(node -> OpenTasks.close(own, TaskSubject.OVN_DATABASES.of(node)));
           return own.changed();
         });
   }
@@ -52,15 +61,29 @@ public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost, OvnSc
       plan.warn(
           "These nodes are skipped, because their kubelets do not report: %s."
               .formatted(String.join(", ", observation.dead())));
-      observation.dead().forEach(node -> plan.remains(rules.taskOfDead(node)));
+      observation
+          .dead()
+          .forEach(
+              node ->
+                  OpenTasks.plan(
+                      plan, Task.about(TaskSubject.DEAD_NODE.of(node), rules.taskOfDead(node))));
     }
     if (!rules.left().isEmpty()) {
       plan.warn(
           "OVN's databases stay on %s, because you have not given these hosts. If pods there have no network, run on the host: %s"
               .formatted(String.join(", ", rules.left()), rules.byHand()));
-      plan.remains(
-          "If pods on %s have no network, renew OVN's databases there: %s"
-              .formatted(String.join(", ", rules.left()), rules.byHand()));
+      List<Task.Part> left =
+          rules.left().stream()
+              .map(node -> new Task.Part(TaskSubject.OVN_DATABASES.of(node), node))
+              .toList();
+      OpenTasks.plan(
+          plan,
+          Task.listing(
+              left,
+              ", ",
+              nodes ->
+                  "If pods on %s have no network, renew OVN's databases there: %s"
+                      .formatted(nodes, rules.byHand())));
     }
     if (!rules.withoutPods().isEmpty()) {
       plan.warn(

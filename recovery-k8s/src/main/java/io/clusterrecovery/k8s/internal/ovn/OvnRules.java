@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.ovn;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import io.clusterrecovery.k8s.OvnAction;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import java.util.ArrayList;
@@ -112,7 +113,7 @@ record OvnRules(KubeApi api, OvnSettings settings, OvnObservation observation) {
                 .forEach(
                     node -> {
                       run.line("The node " + node + " is down, so it is skipped.");
-                      run.remains(taskOfDead(node));
+                      run.remainsFor(TaskSubject.DEAD_NODE.of(node), List.of(taskOfDead(node)));
                     }));
   }
 }

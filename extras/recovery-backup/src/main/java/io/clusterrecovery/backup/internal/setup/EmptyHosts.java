@@ -8,11 +8,13 @@ import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.SiteSection;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -60,5 +62,13 @@ public record EmptyHosts(
     return host(first()).setUpBy(sha256).isPresent()
         ? Optional.empty()
         : contents.file(old.name(), path).map(MasterFile::content);
+  }
+
+  /** {@return the task after the recovery} The site file may describe the new masters already. */
+  String lastTask() {
+    List<Master> described = cluster.hosts().stream().map(ClusterHost::master).toList();
+    return Set.copyOf(described).equals(Set.copyOf(masters))
+        ? "Take a new backup."
+        : "Put the new masters into the site file, and take a new backup.";
   }
 }

@@ -177,7 +177,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
           "Approve the request for the serving certificate of %s: see 'kubectl get csr'."
               .formatted(site.first().name()));
     }
-    plan.remains("Put the new masters into the site file, and take a new backup.");
+    plan.remains(site.lastTask());
   }
 
   /** After an earlier attempt, the checks would fail at what that attempt has started. */

@@ -89,7 +89,7 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
             .formatted(old.address()));
     backup.gaps().forEach(plan::warn);
     files.forEach(file -> plan.fact("file", file.path()));
-    plan.remains("Put the new masters into the site file, and take a new backup.");
+    plan.remains(site.lastTask());
     return List.of(
         Work.of(
             "files",

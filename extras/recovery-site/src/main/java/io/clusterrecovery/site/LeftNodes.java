@@ -1,0 +1,46 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.k8s.NodeRemover;
+import io.kubernetes.client.openapi.ApiClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Warns in the first plan of old nodes that have the names of new masters. It is no refusal,
+ * because many clusters approve a kubelet's first request by themselves.
+ *
+ * @param names the new masters whose names no lost master has
+ */
+record LeftNodes(ApiClient client, List<String> names) implements RecoveryStep<Boolean> {
+  /** A kubelet renews its lease every 10 s. A resumed run finds the new master's own lease. */
+  private static final Duration SILENCE = Duration.ofSeconds(40);
+
+  @Override
+  public String operation() {
+    return "look for old nodes";
+  }
+
+  @Override
+  public Prepared<Boolean> prepare(RunContext run) {
+    Plan.Builder plan = Plan.of(operation(), String.join(", ", names));
+    Instant limit = run.clock().now().minus(SILENCE);
+    try {
+      for (String name : names) {
+        if (NodeRemover.lastReport(client, name).filter(limit::isAfter).isPresent()) {
+          plan.warn(
+              "The cluster has an old node %1$s, so the SDK approves no client certificate for that name. Clusters of kubeadm usually approve it by themselves. Otherwise run 'kubectl delete node %1$s' first."
+                  .formatted(name));
+        }
+      }
+    } catch (RecoveryException e) {
+      plan.note("not checked: " + e.found());
+    }
+    return new Prepared<>(plan.build(), acting -> true);
+  }
+}

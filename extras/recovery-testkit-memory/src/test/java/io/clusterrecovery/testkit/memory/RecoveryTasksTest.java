@@ -1,0 +1,142 @@
+package io.clusterrecovery.testkit.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.LostMastersRecovery;
+import io.clusterrecovery.LostMastersRecoveryBuilder;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Provisioner;
+import io.clusterrecovery.RecoveryPart;
+import io.clusterrecovery.Report;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.etcd.RestoreResult;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tasks of a whole recovery, in its plan and in its report. */
+class RecoveryTasksTest {
+  private static final String WIPE = "Keep the old hosts of m1 and m2 off";
+
+  private Path folder;
+  private InMemoryCluster cluster;
+  private Path snapshot;
+
+  @BeforeEach
+  void start(@TempDir Path temporary) {
+    folder = temporary;
+    cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.write("/saved");
+    snapshot = cluster.saveSnapshot();
+    cluster.lose("m1", "m2");
+    cluster.create("m3", "m4");
+  }
+
+  @Test
+  void run_mastersAreMadeLater_listsNoRecordThatItCorrects() {
+    Runbook book =
+        book(
+            recovery(master("m1"))
+                .masters(provisioner(), "m3", "m4")
+                .dns(cluster.dnsUpdater().asPort()));
+
+    assertThat(book.plan().remaining()).singleElement().asString().startsWith(WIPE);
+    assertThat(book.run().orThrow().remaining()).singleElement().asString().startsWith(WIPE);
+  }
+
+  @Test
+  void run_oneMasterTooFew_listsTheRecordThatIsLeft() {
+    Runbook book =
+        book(
+            recovery(master("m1")).masters(provisioner(), "m3").dns(cluster.dnsUpdater().asPort()));
+
+    assertThat(book.run().orThrow().remaining())
+        .anyMatch(task -> task.contains("record etcd-2"))
+        .noneMatch(task -> task.contains("etcd-1"));
+  }
+
+  @Test
+  void resume_personHasCorrectedARecord_closesTheTaskOfTheFirstPlan() {
+    Report stopped =
+        book(recovery(master("m1"))
+                .masters(master("m3"))
+                .dns(cluster.dnsUpdater().asPort())
+                .after(
+                    RecoveryPart.RESTORE,
+                    "stop",
+                    found -> {
+                      throw new IllegalStateException("stopped");
+                    }))
+            .run();
+    assertThat(stopped.remaining()).anyMatch(task -> task.contains("record etcd-2"));
+    cluster.carryOut(cluster.dnsUpdater().record("etcd-2", cluster.address("m4")).build());
+
+    Report resumed =
+        book(recovery(master("m1")).masters(master("m3")).dns(cluster.dnsUpdater().asPort()))
+            .resume();
+
+    assertThat(resumed.orThrow().remaining()).singleElement().asString().startsWith(WIPE);
+  }
+
+  @Test
+  void run_madeMasterGetsALostAddress_doesNotAskToWipeIt() {
+    Runbook book =
+        book(
+            recovery(new Master("m1", cluster.address("m3")))
+                .masters(provisioner(), "m3", "m4")
+                .dns(cluster.dnsUpdater().asPort(), "etcd-0", "etcd-1", "etcd-2")
+                .growth(
+                    found ->
+                        cluster
+                            .expander("m0")
+                            .add("m3", cluster.peerUrl("etcd-1"), cluster.host("m3"))
+                            .add("m4", cluster.peerUrl("etcd-2"), cluster.host("m4"))
+                            .build()));
+
+    assertThat(book.run().orThrow().remaining())
+        .singleElement()
+        .asString()
+        .contains("hosts of m2 off");
+  }
+
+  private LostMastersRecoveryBuilder<RestoreResult> recovery(Master m1) {
+    return LostMastersRecovery.restoring(
+            cluster
+                .restorer("m0")
+                .fromSnapshot(snapshot)
+                .lost("m1", "m2")
+                .memberAt("m1", m1)
+                .build())
+        .survivors(master("m0"))
+        .lost(m1, master("m2"));
+  }
+
+  private Runbook book(LostMastersRecoveryBuilder<RestoreResult> recovery) {
+    return recovery
+        .build()
+        .runbook("recover")
+        .clock(cluster.clock())
+        .journal(folder.resolve("journal"))
+        .build();
+  }
+
+  private Master master(String name) {
+    return new Master(name, cluster.address(name));
+  }
+
+  private Provisioner provisioner() {
+    return new Provisioner() {
+      @Override
+      public Optional<Master> find(String name) {
+        return Optional.empty();
+      }
+
+      @Override
+      public Master make(String name) {
+        return master(name);
+      }
+    };
+  }
+}
