@@ -1,6 +1,7 @@
 package io.clusterrecovery.chaos;
 
 import io.clusterrecovery.drill.Check;
+import io.clusterrecovery.drill.LeftTasks;
 import io.clusterrecovery.drill.LostCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,11 +71,16 @@ final class DrilledCluster implements AutoCloseable {
   /** Checks the cluster if it has just ended, and ends its processes then. */
   void look() {
     if (checks == null && Ended.isThere(folder)) {
-      checks = Ended.read(folder).recovered() ? cluster.checks() : List.of();
+      checks = Ended.read(folder).recovered() ? checksWithTasks() : List.of();
       changes = cluster.changes();
       writeChanges();
       cluster.close();
     }
+  }
+
+  private List<Check> checksWithTasks() {
+    Check tasks = LeftTasks.check(cluster.tasksLeft(), Ended.tasks(folder));
+    return Stream.concat(cluster.checks().stream(), Stream.of(tasks)).toList();
   }
 
   private void writeChanges() {

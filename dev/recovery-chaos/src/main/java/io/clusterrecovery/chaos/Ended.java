@@ -1,5 +1,6 @@
 package io.clusterrecovery.chaos;
 
+import io.clusterrecovery.RemainingTasks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,6 +38,15 @@ record Ended(boolean recovered, List<String> stops) {
         stops.add(said(cluster.resolve(FILE)));
       }
       return new Ended(recovered, List.copyOf(stops));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** {@return the tasks with which the recovery's report ends} */
+  static List<String> tasks(Path cluster) {
+    try {
+      return RemainingTasks.in(said(cluster.resolve(FILE)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -197,7 +197,8 @@ public final class Drill {
     tell("checking by other means");
     try (DrillRecovery again =
         new DrillRecovery(site, options.platform().parts(), options.source())) {
-      return new DrillChecks(drill, options, planned).all(traces, writer, again::planRestore);
+      return new DrillChecks(drill, options, planned)
+          .all(traces, writer, again::planRestore, report.remaining());
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 
 /** All checks after a drill: what was recovered, and whether the plan had told it. */
 final class DrillChecks {
+
   private final DrillLab drill;
   private final DrillOptions options;
   private final PlannedRestore planned;
@@ -21,7 +22,8 @@ final class DrillChecks {
     this.tools = new LabTools(drill.lab());
   }
 
-  List<Check> all(HostTraces traces, SteadyWriter writer, Supplier<Plan> restoreAgain) {
+  List<Check> all(
+      HostTraces traces, SteadyWriter writer, Supplier<Plan> restoreAgain, List<String> tasks) {
     RecoveredChecks recovered = new RecoveredChecks(drill, options.platform().parts(), tools);
     List<Check> checks = new ArrayList<>(recovered.etcd());
     checks.add(
@@ -37,7 +39,24 @@ final class DrillChecks {
     checks.addAll(recovered.cluster());
     checks.add(Check.of("hosts-clean", traces::check));
     checks.add(recovered.unlocked());
+    checks.add(Check.of("remaining-tasks", () -> LeftTasks.check(reallyLeft(tasks), tasks)));
     return checks;
+  }
+
+  /** The other checks prove that members, nodes, records and targets need no more work. */
+  private List<String> reallyLeft(List<String> printed) {
+    DrillPlatform platform = options.platform().parts();
+    List<String> left = new ArrayList<>(platform.tasks(options.source()));
+    String answer = tools.etcdctl(List.of(drill.survivor())).run("get", "/none", "-w", "json");
+    if (!platform.hasBumped(DrillObjects.parse(answer).at("/header/revision").asLong())) {
+      left.add(LeftTasks.RESTART_WATCHERS);
+    }
+    left.add(LeftTasks.wiping(DrillLab.LOST.stream().map(platform::memberName).toList()));
+    if (options.begunBy() != null) {
+      // The first release has stored no tasks for the steps that it has done.
+      left.removeIf(start -> printed.stream().noneMatch(task -> task.startsWith(start)));
+    }
+    return left;
   }
 
   /** What was written after the snapshot is gone, and the plan had said so by kind and name. */

@@ -76,6 +76,19 @@ interface DrillPlatform {
     return Optional.empty();
   }
 
+  /** {@return the beginnings of the tasks that a recovery leaves, besides wiping the lost hosts} */
+  default List<String> tasks(DrillOptions.Source source) {
+    return List.of();
+  }
+
+  /**
+   * {@return whether a restore has bumped the revisions, if etcd has this one afterwards} No drill
+   * writes that often.
+   */
+  default boolean hasBumped(long revision) {
+    return revision > 100_000_000;
+  }
+
   /** {@return its outages for {@code --outage}} */
   default List<Outage> outages() {
     return List.of();

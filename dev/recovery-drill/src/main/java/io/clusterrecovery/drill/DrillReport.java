@@ -45,6 +45,7 @@ public record DrillReport(
     json.put("waits", run.waits());
     json.put("checks", checks);
     json.put("forced", run.forced());
+    json.put("remaining", run.remaining());
     RecoveryException failure = run.failure();
     if (failure != null) {
       json.put(

@@ -47,4 +47,10 @@ final class KubeadmDrill implements DrillPlatform {
   public Optional<TotalLoss> totalLoss() {
     return Optional.of(new KubeadmTotalLoss());
   }
+
+  /** The drill makes the join token itself, so the SDK does not revoke it. */
+  @Override
+  public List<String> tasks(DrillOptions.Source source) {
+    return List.of("Revoke the token of your join configuration");
+  }
 }

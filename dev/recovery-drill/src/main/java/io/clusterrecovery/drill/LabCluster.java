@@ -87,6 +87,11 @@ public final class LabCluster implements LostCluster {
     return changes;
   }
 
+  @Override
+  public List<String> tasksLeft() {
+    return List.of(LeftTasks.wiping(DrillLab.LOST));
+  }
+
   private EtcdLog etcdLog() {
     return new EtcdLog(journal(founded().survivor(), "-u", "etcd", "-o", "cat"));
   }

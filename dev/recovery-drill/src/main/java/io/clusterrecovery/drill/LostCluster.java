@@ -15,6 +15,9 @@ public interface LostCluster extends AutoCloseable {
   /** {@return what was found after the recovery, by means other than the SDK} */
   List<Check> checks();
 
+  /** {@return the beginnings of the tasks that its recovery leaves} */
+  List<String> tasksLeft();
+
   /** {@return what has changed since the loss, as the hosts, etcd and AWS have logged it} */
   List<String> changes();
 

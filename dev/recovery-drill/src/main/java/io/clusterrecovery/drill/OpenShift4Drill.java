@@ -12,6 +12,7 @@ import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.OpenShift4Layout;
 import io.kubernetes.client.openapi.ApiClient;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -106,5 +107,22 @@ class OpenShift4Drill implements DrillPlatform {
         "/var/lib/etcd-backup*",
         "/var/lib/openshift-operators*",
         "/etc/kubernetes/static-pod-resources*");
+  }
+
+  /** The lab has a degraded operator, a dead worker, and a Machine for each lost master. */
+  @Override
+  public List<String> tasks(DrillOptions.Source source) {
+    List<String> left =
+        new ArrayList<>(List.of(LeftTasks.DEGRADED_OPERATOR, LeftTasks.OLD_MACHINES));
+    if (source == DrillOptions.Source.SNAPSHOT || layout() != OpenShift4Layout.FROM_4_18) {
+      left.add(LeftTasks.DEAD_WORKER);
+    }
+    return left;
+  }
+
+  /** From 4.18 on, the scripts always bump, by little more than the Raft index. */
+  @Override
+  public boolean hasBumped(long revision) {
+    return layout() == OpenShift4Layout.FROM_4_18 || DrillPlatform.super.hasBumped(revision);
   }
 }

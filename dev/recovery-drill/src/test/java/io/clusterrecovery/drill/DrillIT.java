@@ -69,7 +69,8 @@ class DrillIT {
             "targets-internal",
             "targets-external",
             "hosts-clean",
-            "hosts-unlocked");
+            "hosts-unlocked",
+            "remaining-tasks");
     Path env = folder.resolve("lab.env");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(env)))
         .isEqualTo("rw-------");

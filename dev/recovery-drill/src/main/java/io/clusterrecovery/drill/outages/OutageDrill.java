@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill.outages;
 
+import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.DrillPlatforms;
 import io.clusterrecovery.drill.Tool;
 import java.io.IOException;
@@ -164,6 +165,12 @@ public final class OutageDrill {
   }
 
   private static void check(Outage outage, OutageLab lab) {
+    lab.takeTasks()
+        .forEach(
+            (command, printed) -> {
+              Check tasks = OutageTasks.check(outage, command, printed);
+              require(tasks.ok(), "wrong tasks: " + tasks.found());
+            });
     for (String host : lab.members()) {
       Tool etcdctl = lab.etcdctl(host);
       List<String> voters = voters(lab, etcdctl);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Poll;
+import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.drill.LabTools;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -46,8 +48,15 @@ public final class OutageLab implements AutoCloseable {
   private final PrintStream out;
   private final List<String> members = new ArrayList<>();
 
+  private final Map<String, List<String>> tasks = new LinkedHashMap<>();
+
   /** What a command has printed. */
-  record Typed(int status, String screen) {}
+  record Typed(int status, String screen) {
+    /** {@return the tasks with which the screen ends} */
+    List<String> tasks() {
+      return RemainingTasks.in(screen.stripTrailing());
+    }
+  }
 
   OutageLab(Outage.Kind kind, Path reports, PrintStream out) throws IOException {
     this.kind = kind;
@@ -78,6 +87,13 @@ public final class OutageLab implements AutoCloseable {
   /** {@return the hosts that must be voters in the end} An outage may change the list. */
   List<String> members() {
     return members;
+  }
+
+  /** {@return the tasks of each command that has succeeded since the last call} */
+  Map<String, List<String>> takeTasks() {
+    Map<String, List<String>> taken = new LinkedHashMap<>(tasks);
+    tasks.clear();
+    return taken;
   }
 
   int[] memberNumbers() {
@@ -205,7 +221,11 @@ public final class OutageLab implements AutoCloseable {
       }
       String printed = printed(screen);
       out.println(printed);
-      return new Typed(process.exitValue(), printed);
+      Typed typed = new Typed(process.exitValue(), printed);
+      if (typed.status() == 0) {
+        tasks.put(line, typed.tasks());
+      }
+      return typed;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

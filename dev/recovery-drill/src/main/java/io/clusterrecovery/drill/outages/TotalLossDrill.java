@@ -4,6 +4,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.DrillObjects;
 import io.clusterrecovery.drill.LabApi;
+import io.clusterrecovery.drill.LeftTasks;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import java.io.IOException;
@@ -72,7 +73,7 @@ public final class TotalLossDrill {
     lab.recover("backup take site.yaml");
     lab.recover("backup verify site.yaml --age-key key.txt");
     List<LabHost> masters = platform.lose(lab);
-    recover(masters, killAt);
+    List<String> tasks = recover(masters, killAt).tasks();
     List<String> names = masters.stream().map(LabHost::name).sorted().toList();
     List<Check> checks = new ArrayList<>();
     for (String name : names) {
@@ -109,6 +110,10 @@ public final class TotalLossDrill {
                             .count()
                         + " masters are Ready")));
     checks.addAll(platform.checks(lab, masters));
+    List<String> gone = lab.members().stream().filter(old -> !names.contains(old)).toList();
+    checks.add(
+        LeftTasks.check(
+            List.of(LeftTasks.wiping(gone), "Put the new masters into the site file"), tasks));
     checks.add(
         Check.equal(
             "secrets left here",
@@ -117,7 +122,7 @@ public final class TotalLossDrill {
     return checks;
   }
 
-  private void recover(List<LabHost> masters, List<String> killAt) throws IOException {
+  private OutageLab.Typed recover(List<LabHost> masters, List<String> killAt) throws IOException {
     String ssh = " --ssh-config " + lab.lab().sshConfig();
     String screen = lab.type("recover diagnose site.yaml" + ssh).screen();
     String command =
@@ -145,6 +150,8 @@ public final class TotalLossDrill {
         command = "recover resume " + runs.findFirst().orElseThrow().getFileName() + ssh;
       }
     }
-    OutageLab.require(lab.type(command));
+    OutageLab.Typed last = lab.type(command);
+    OutageLab.require(last);
+    return last;
   }
 }

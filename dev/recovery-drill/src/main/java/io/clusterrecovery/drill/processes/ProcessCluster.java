@@ -2,6 +2,7 @@ package io.clusterrecovery.drill.processes;
 
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.EtcdLog;
+import io.clusterrecovery.drill.LeftTasks;
 import io.clusterrecovery.drill.LostCluster;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.testkit.AwsSimulator;
@@ -95,6 +96,15 @@ public final class ProcessCluster implements LostCluster {
     new EtcdLog(lines(0, "etcd.log")).joined().forEach(url -> changes.add("etcd: added " + url));
     started().changes().forEach(call -> changes.add("AWS: " + call));
     return changes;
+  }
+
+  /** An older etcd cannot bump revisions. */
+  @Override
+  public List<String> tasksLeft() {
+    String wiping = LeftTasks.wiping(List.of("master-1", "master-2"));
+    return masters.programs().raisesRevisions()
+        ? List.of(wiping)
+        : List.of(wiping, LeftTasks.RESTART_WATCHERS);
   }
 
   private List<String> lines(int host, String name) {

@@ -12,6 +12,7 @@ import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.DrillArguments;
 import io.clusterrecovery.drill.DrillReport;
 import io.clusterrecovery.drill.Exit;
+import io.clusterrecovery.drill.LeftTasks;
 import io.clusterrecovery.examples.LibraryLogs;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +99,11 @@ public final class ProcessDrill {
 
   private Exit reported(Report run) {
     Exit recovered = Exit.of(run.outcome());
-    List<Check> found = recovered == Exit.HELD ? cluster.checks() : List.of();
+    List<Check> found = new ArrayList<>();
+    if (recovered == Exit.HELD) {
+      found.addAll(cluster.checks());
+      found.add(LeftTasks.check(cluster.tasksLeft(), run.remaining()));
+    }
     DrillReport report =
         new DrillReport("processes", Map.of("java", Runtime.version().toString()), run, found);
     report.write(folder.resolve("report.json"));

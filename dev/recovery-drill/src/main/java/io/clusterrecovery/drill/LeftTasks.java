@@ -1,0 +1,45 @@
+package io.clusterrecovery.drill;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Compares the tasks on a last screen with those that the drill knows to be left. */
+public final class LeftTasks {
+  /** Left after a restore that does not bump revisions. */
+  public static final String RESTART_WATCHERS = "Restart the ";
+
+  public static final String DEGRADED_OPERATOR =
+      "Solve the problem that the check 'cluster-operators' has found";
+  public static final String DEAD_WORKER = "The node worker-0 is down.";
+  public static final String OLD_MACHINES = "The nodes of these Machines are gone";
+
+  private LeftTasks() {}
+
+  /** {@return the beginning of the task to wipe the hosts of these members} */
+  public static String wiping(List<String> members) {
+    return "Keep the old hosts of %s off the network".formatted(String.join(" and ", members));
+  }
+
+  /**
+   * {@return a check that fails for a task that is missing, and for any further one}
+   *
+   * @param left the beginning of each task that is really left
+   */
+  public static Check check(List<String> left, List<String> printed) {
+    List<String> further = new ArrayList<>(printed);
+    List<String> missing = new ArrayList<>();
+    for (String start : left) {
+      further.stream()
+          .filter(task -> task.startsWith(start))
+          .findFirst()
+          .ifPresentOrElse(further::remove, () -> missing.add(start));
+    }
+    boolean ok = further.isEmpty() && missing.isEmpty();
+    return new Check(
+        "remaining-tasks",
+        ok,
+        ok
+            ? "%s listed, and %<s really left".formatted(left.size())
+            : "listed, but not left: %s; left, but not listed: %s".formatted(further, missing));
+  }
+}

@@ -1,0 +1,56 @@
+package io.clusterrecovery.drill.outages;
+
+import io.clusterrecovery.drill.Check;
+import io.clusterrecovery.drill.LeftTasks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** The tasks that are really left after a command in the lab of an outage. */
+final class OutageTasks {
+  private static final Pattern LOST = Pattern.compile("--lost[\\s\\\\]+(\\S+)");
+
+  /** Tasks that are true in OpenShift's untidy lab. Only some commands look at their subjects. */
+  private static final List<String> OF_OPENSHIFT =
+      List.of(
+          LeftTasks.DEGRADED_OPERATOR,
+          LeftTasks.DEAD_WORKER,
+          LeftTasks.OLD_MACHINES,
+          LeftTasks.RESTART_WATCHERS,
+          "etcd's operator may still restart the members",
+          "Add master-3 to the API's load balancers");
+
+  private OutageTasks() {}
+
+  /** {@return whether a command has ended with the tasks that are left} */
+  static Check check(Outage outage, String command, List<String> printed) {
+    List<String> optional = outage.name().startsWith("openshift") ? OF_OPENSHIFT : List.of();
+    Predicate<String> counts = task -> optional.stream().noneMatch(task::startsWith);
+    return LeftTasks.check(
+        after(command).stream().filter(counts).toList(), printed.stream().filter(counts).toList());
+  }
+
+  /** {@return their beginnings} A rewind, an added master and a replaced member leave none. */
+  private static List<String> after(String command) {
+    List<String> left = new ArrayList<>();
+    LOST.matcher(command)
+        .results()
+        .map(lost -> List.of(lost.group(1).split(",", -1)))
+        .forEach(
+            lost -> {
+              left.add(LeftTasks.wiping(lost));
+              if (!command.contains("--new")) {
+                left.add("Add new masters in place of " + String.join(", ", lost));
+              }
+            });
+    if (command.contains("--own-data")) {
+      left.add(LeftTasks.RESTART_WATCHERS);
+    }
+    if (command.startsWith("recover renew")) {
+      left.addAll(
+          List.of("Replace your copies of /etc/kubernetes/admin.conf", "Check the workers."));
+    }
+    return left;
+  }
+}
