@@ -64,7 +64,7 @@
       <artifactId>recovery-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- These two are compared, so they are built before. Nothing of them is in the class path. -->
+    <!-- These three are compared, so they are built before. Nothing of them is in the class path. -->
     <dependency>
       <groupId>io.clusterrecovery</groupId>
       <artifactId>recovery-temporal</artifactId>
@@ -81,6 +81,19 @@
     <dependency>
       <groupId>io.clusterrecovery</groupId>
       <artifactId>recovery-cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterrecovery</groupId>
+      <artifactId>recovery-testkit-memory</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

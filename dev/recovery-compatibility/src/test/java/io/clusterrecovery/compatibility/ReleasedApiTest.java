@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What callers could use when it was released keeps working, whether their code is compiled again
  * or only run. Packages named {@code internal} promise nothing.
  */
+@Tag("core")
 @Tag("released")
 class ReleasedApiTest {
 
@@ -31,9 +32,13 @@ class ReleasedApiTest {
   @TempDir Path folder;
 
   static Stream<Arguments> releasedModules() {
-    return Stream.concat(
-        modules(Release.FIRST, "api ssh etcd k8s aws otel testkit"),
-        modules(Release.SECOND, "api ssh etcd k8s aws otel testkit site temporal cli"));
+    return Stream.of(
+            modules(Release.FIRST, "api ssh etcd k8s aws otel testkit"),
+            modules(Release.SECOND, "api ssh etcd k8s aws otel testkit site temporal cli"),
+            modules(
+                Release.THIRD,
+                "api ssh etcd k8s aws otel testkit site temporal cli backup testkit-memory"))
+        .flatMap(modules -> modules);
   }
 
   private static Stream<Arguments> modules(Release release, String names) {

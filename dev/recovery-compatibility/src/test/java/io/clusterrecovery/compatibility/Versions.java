@@ -21,7 +21,7 @@ final class Versions {
   static Version released(Release release, String module) {
     List<Path> jars = release.jars();
     List<Path> libraries =
-        classPath().stream().filter(entry -> !isModule(entry, "[a-z0-9]+")).toList();
+        classPath().stream().filter(entry -> !isModule(entry, "[a-z0-9-]+")).toList();
     return new Version(
         only(jars, module), Stream.of(jars, libraries).flatMap(List::stream).toList());
   }

@@ -19,9 +19,9 @@ import picocli.CommandLine;
 final class ReleasedRecover implements AutoCloseable {
   private final URLClassLoader classes;
 
-  ReleasedRecover() throws IOException, ClassNotFoundException {
+  ReleasedRecover(Release release) throws IOException, ClassNotFoundException {
     List<URL> jars = new ArrayList<>();
-    for (Path jar : Release.SECOND.jars()) {
+    for (Path jar : release.jars()) {
       jars.add(jar.toUri().toURL());
     }
     classes = new URLClassLoader(jars.toArray(URL[]::new), new OnlyPicocli());

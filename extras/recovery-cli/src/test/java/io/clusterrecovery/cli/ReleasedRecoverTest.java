@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Outcome;
 import io.clusterrecovery.cli.site.SiteFile;
+import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -14,23 +15,32 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Scripts and site files that were written for the released command work with today's. */
+@Tag("core")
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ParameterizedClass
+@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
 class ReleasedRecoverTest {
   /** The shortest lines of each command, to which each of its options is added. */
   private static final List<String> SHORTEST =
@@ -47,6 +57,24 @@ class ReleasedRecoverTest {
           "rollback 20261123-010203",
           "report",
           "report 20261123-010203",
+          "diagnose master-0",
+          "save master-0 snapshot.db",
+          "rehearse master-0 snapshot.db",
+          "plan master-0 --survivor a --database-copy",
+          "run master-0 --survivor a --database-copy",
+          "add master-0 a,b",
+          "add master-0 --new a=10.0.0.13",
+          "remove master-0 a,b",
+          "replace master-0 a,b",
+          "renew master-0",
+          "renew master-0 a,b",
+          "rewind master-0 --snapshot snapshot.db",
+          "backup take site.yaml",
+          "backup list site.yaml",
+          "backup verify site.yaml",
+          "backup verify site.yaml name",
+          "backup prune site.yaml --keep 7",
+          "backup prune site.yaml --keep-within 30d",
           "generate-completion",
           "help",
           "help run");
@@ -74,12 +102,15 @@ class ReleasedRecoverTest {
       backups: backups
       """;
 
+  @Parameter Release release = Release.SECOND;
+
+  @SuppressWarnings("NullAway.Init") // Set before the tests of each release.
   private ReleasedRecover released;
+
   private Path folder;
 
   @BeforeAll
-  void load(@TempDir Path typedIn) throws Exception {
-    released = new ReleasedRecover();
+  void writeFiles(@TempDir Path typedIn) throws Exception {
     folder = typedIn;
     try (InputStream snapshot = requireNonNull(getClass().getResourceAsStream("/snapshot.db.gz"))) {
       Files.copy(snapshot, folder.resolve("snapshot.db.gz"));
@@ -88,7 +119,12 @@ class ReleasedRecoverTest {
     Files.writeString(folder.resolve("wrong.yaml"), "platform: other\n" + SITE);
   }
 
-  @AfterAll
+  @BeforeParameterizedClassInvocation
+  void load(Release each) throws Exception {
+    released = new ReleasedRecover(each);
+  }
+
+  @AfterParameterizedClassInvocation
   void unload() throws IOException {
     released.close();
   }
@@ -96,32 +132,37 @@ class ReleasedRecoverTest {
   @Test
   void parse_eachReleasedCommandAndOption_isTaken() throws Exception {
     List<String> lines = new ArrayList<>(List.of("--help", "-h", "--version", "-V"));
-    for (CommandLine command : released.commandLine(folder).getSubcommands().values()) {
-      lines.addAll(linesOf(command));
-    }
+    CommandLine was = released.commandLine(folder);
+    was.getSubcommands().values().forEach(command -> lines.addAll(linesOf(was, command)));
 
+    CommandLine today = Recover.commandLine(folder);
     assertThat(lines)
-        .allSatisfy(line -> assertThat(mistake(Recover.commandLine(folder), line)).isEmpty());
+        .as("lines of %s", release)
+        .allSatisfy(line -> assertThat(mistake(today, line)).isEmpty());
   }
 
   /** {@return lines that the released command takes, with each name of each option} */
-  private List<String> linesOf(CommandLine command) throws ReflectiveOperationException {
+  private static List<String> linesOf(CommandLine recover, CommandLine command) {
+    if (!command.getSubcommands().isEmpty()) {
+      return command.getSubcommands().values().stream()
+          .flatMap(each -> linesOf(recover, each).stream())
+          .toList();
+    }
+    String typed = command.getCommandSpec().qualifiedName() + " ";
     List<String> shortest =
         SHORTEST.stream()
-            .filter(line -> line.split(" ", 2)[0].equals(command.getCommandName()))
+            .filter(line -> ("recover " + line + " ").startsWith(typed))
+            .filter(line -> mistake(recover, line).isEmpty())
             .toList();
     List<String> lines = new ArrayList<>(shortest);
     for (OptionSpec option : command.getCommandSpec().options()) {
       for (String name : option.names()) {
-        for (String line : shortest) {
-          for (String value : valuesOf(option)) {
-            if (mistake(released.commandLine(folder), line + " " + name + value).isEmpty()) {
-              lines.add(line + " " + name + value);
-            }
-          }
-        }
+        shortest.stream()
+            .flatMap(line -> valuesOf(option).stream().map(value -> line + " " + name + value))
+            .filter(line -> mistake(recover, line).isEmpty())
+            .forEach(lines::add);
         assertThat(lines)
-            .as("lines of '%s' with %s", command.getCommandName(), name)
+            .as("lines of %swith %s", typed, name)
             .anyMatch(line -> List.of(line.split("[ =]", -1)).contains(name));
       }
     }
@@ -135,9 +176,15 @@ class ReleasedRecoverTest {
     if (option.type() == Duration.class) {
       return List.of("=72h", "=3d", " 1h30m", " 90S");
     }
-    return option.type() == Map.class
-        ? List.of("=master-3=10.0.0.13", " ip-10-0-0-14.ec2.internal=fd00::14")
-        : List.of("=word", " word");
+    Object[] names = option.auxiliaryTypes()[0].getEnumConstants();
+    if (names != null) {
+      String time = option.type() == Map.class ? "=5m" : "";
+      return Stream.of(names)
+          .map(each -> "=" + each.toString().toLowerCase(Locale.ROOT) + time)
+          .toList();
+    }
+    return List.of(
+        "=word", " word", "=7", "=master-3=10.0.0.13", " ip-10-0-0-14.ec2.internal=fd00::14");
   }
 
   private static Optional<String> mistake(CommandLine command, String line) {
@@ -183,7 +230,9 @@ class ReleasedRecoverTest {
                     .isEqualTo(outcomes.getMethod("exitStatus").invoke(was)));
   }
 
-  /** {@link ReleasedRunIT} compares the commands that need a cluster. */
+  /**
+   * {@link ReleasedRunIT} and {@link ReleasedRemediesIT} compare the commands that need a cluster.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {"inspect --json snapshot.db.gz", "diff --json snapshot.db.gz snapshot.db.gz"})

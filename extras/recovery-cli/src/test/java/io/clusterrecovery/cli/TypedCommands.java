@@ -43,13 +43,17 @@ final class TypedCommands implements AutoCloseable {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);
     List<String> all = new ArrayList<>(List.of(arguments));
-    if (!all.contains("report")) {
+    if (usesSsh(arguments)) {
       all.add("--ssh-config=" + lab.sshConfig());
     }
     return Recover.commandLine(folder)
         .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(err, true))
         .execute(all.toArray(String[]::new));
+  }
+
+  static boolean usesSsh(String... arguments) {
+    return Stream.of(arguments).noneMatch(List.of("report", "list", "prune")::contains);
   }
 
   /** {@return what the last command printed} */

@@ -9,20 +9,18 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.when;
 
-import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.JournalStore;
 import io.clusterrecovery.Outcome;
-import io.clusterrecovery.Plan;
-import io.clusterrecovery.Prepared;
-import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Report;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.temporal.JdbcJournal;
+import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -40,6 +38,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -116,6 +115,32 @@ class JdbcJournalIT {
     JdbcJournal.createTable(modest);
 
     assertThat(JdbcJournal.in(modest, "a").append(0, "begun")).isTrue();
+  }
+
+  @Test
+  @Tag("released")
+  void resume_tableAndRunOfARelease_isDone() throws Exception {
+    server.execute("DROP TABLE cluster_recovery_journal");
+    List<URL> classes = new ArrayList<>();
+    classes.add(TwoChanges.class.getProtectionDomain().getCodeSource().getLocation());
+    for (Path jar : Release.THIRD.jars()) {
+      classes.add(jar.toUri().toURL());
+    }
+    Object run;
+    try (URLClassLoader released =
+        new URLClassLoader(classes.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+      run =
+          released
+              .loadClass(TwoChanges.class.getName())
+              .getMethod("begin", DataSource.class)
+              .invoke(null, server.database());
+    }
+
+    JdbcJournal.createTable(server.database());
+    Report report = book("today", () -> {}).resume().orThrow();
+
+    assertThat(report.run().toString()).isEqualTo(run);
+    assertThat(done).containsExactly("today: first", "today: second");
   }
 
   @Test
@@ -234,37 +259,6 @@ class JdbcJournalIT {
   }
 
   private Runbook book(String worker, Runnable duringTheFirstChange) {
-    Change first = Change.of("first", "change", "a", "old", "new");
-    Change second = Change.of("second", "change", "b", "old", "new");
-    Runbook.Builder book = Runbook.named("two changes").journal(journal("a"));
-    book.step(
-        "change",
-        new RecoveryStep<Boolean>() {
-          @Override
-          public String operation() {
-            return "change";
-          }
-
-          @Override
-          public Prepared<Boolean> prepare(RunContext run) {
-            return new Prepared<>(
-                Plan.of("change", "a and b").change(first).change(second).build(),
-                acting -> {
-                  acting.change(
-                      first,
-                      () -> {
-                        duringTheFirstChange.run();
-                        done.add(worker + ": first");
-                      });
-                  acting.change(
-                      second,
-                      () -> {
-                        done.add(worker + ": second");
-                      });
-                  return true;
-                });
-          }
-        });
-    return book.build();
+    return TwoChanges.book(journal("a"), worker, duringTheFirstChange, done);
   }
 }

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /** A release of the SDK. A test that uses its jars has the tag {@code released}. */
 public enum Release {
   FIRST("309d744"),
-  SECOND("f5fb106d");
+  SECOND("f5fb106d"),
+  THIRD("cc16eef2");
 
   private static final Path SCRIPT = Checkout.file("bin/released-jars");
 

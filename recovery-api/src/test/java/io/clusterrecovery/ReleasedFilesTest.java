@@ -16,11 +16,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Journals, plans and reports that release f5fb106d wrote. The files are never made anew. */
-class SecondReleaseFilesTest {
+/** Journals, plans and reports that releases wrote. The files are never made anew. */
+@ParameterizedClass
+@ValueSource(strings = {"f5fb106d", "cc16eef2"})
+class ReleasedFilesTest {
   private static final Pattern FIELD = Pattern.compile("\"(\\w+)\" ?:");
 
+  @Parameter String release = "";
   @TempDir Path folder = Path.of("");
   private final World world = new World();
   private final List<String> tokens = new ArrayList<>();
@@ -147,10 +153,9 @@ class SecondReleaseFilesTest {
     return Files.writeString(folder.resolve(name), text(name));
   }
 
-  private static String text(String name) throws IOException {
-    String file = "f5fb106d/" + name;
-    try (InputStream in =
-        requireNonNull(SecondReleaseFilesTest.class.getResourceAsStream(file), file)) {
+  private String text(String name) throws IOException {
+    String file = release + "/" + name;
+    try (InputStream in = requireNonNull(ReleasedFilesTest.class.getResourceAsStream(file), file)) {
       return new String(in.readAllBytes(), UTF_8);
     }
   }
