@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * happens meanwhile. As the old data comes back each time, one host serves for all.
  */
 // Takes about 45 s: one host is restored once for each thing that happens meanwhile.
+@Tag("core")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SystemdOwnDataIT {
   private static final String MARK = "/root/mark";

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A platform that a caller wrote for a release works with today's. */
+@Tag("core")
 @Tag("released")
 class OwnPlatformTest {
   private static final String SOURCE =

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The whole recovery, with fewer objects than the drill's own default. */
 // Takes about 280 s: a whole recovery is killed and resumed at three points.
+@Tag("core")
 @Tag("released")
 class DrillIT {
 

@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Test classes that run in one JVM: one class, or those of a module that share a lab. */
 record Batch(List<LabClass> classes) {
@@ -32,6 +34,27 @@ record Batch(List<LabClass> classes) {
             Comparator.comparingDouble(
                 each -> -lastTime.getOrDefault(each.name(), each.declaredSeconds())))
         .toList();
+  }
+
+  /**
+   * Divides batches into parts of about the same declared time, so every machine gets the same.
+   *
+   * @param headStart seconds for which the first part is busy with other work
+   */
+  static List<List<Batch>> divide(List<Batch> batches, int count, double headStart) {
+    double[] seconds = new double[count];
+    seconds[0] = headStart;
+    List<List<Batch>> parts = Stream.<List<Batch>>generate(ArrayList::new).limit(count).toList();
+    for (Batch batch : longestFirst(batches, Map.of())) {
+      int shortest =
+          IntStream.range(0, count)
+              .boxed()
+              .min(Comparator.comparingDouble(each -> seconds[each]))
+              .orElseThrow();
+      seconds[shortest] += batch.declaredSeconds();
+      parts.get(shortest).add(batch);
+    }
+    return parts;
   }
 
   BuiltModule module() {

@@ -70,6 +70,7 @@ final class LabTests {
         SlowRule.printUnexplained(times, screen);
       }
     }
+    selection.slice(classes).ifPresent(slice -> slice.printLeftOut(screen));
     progress.printFailed();
     return progress.allHeld();
   }

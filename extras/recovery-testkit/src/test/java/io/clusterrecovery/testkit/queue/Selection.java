@@ -2,12 +2,10 @@ package io.clusterrecovery.testkit.queue;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Decides which test classes a run has.
@@ -17,11 +15,18 @@ import java.util.stream.IntStream;
  * @param only simple names of the classes to run; empty for all
  * @param shard which part of the classes runs, from 1 to {@code shards}
  * @param hostTests whether only the SSH and systemd tests run, as on a second host system
+ * @param turn chooses the {@link Slice} that runs beside the core; empty to run all
  */
 record Selection(
-    boolean full, Set<String> without, Set<String> only, int shard, int shards, boolean hostTests) {
+    boolean full,
+    Set<String> without,
+    Set<String> only,
+    int shard,
+    int shards,
+    boolean hostTests,
+    Optional<Integer> turn) {
   Selection(boolean full, Set<String> without, Set<String> only, int shard, int shards) {
-    this(full, without, only, shard, shards, false);
+    this(full, without, only, shard, shards, false, Optional.empty());
   }
 
   /** The first shard also analyses the code and runs the quick tests, on both cores. */
@@ -36,7 +41,8 @@ record Selection(
         words("only"),
         Integer.parseInt(shard[0]),
         Integer.parseInt(shard[1]),
-        Boolean.getBoolean("hostTests"));
+        Boolean.getBoolean("hostTests"),
+        Optional.ofNullable(Integer.getInteger("slice")));
   }
 
   private static Set<String> words(String property) {
@@ -45,24 +51,18 @@ record Selection(
         .collect(Collectors.toSet());
   }
 
-  /** Every machine gets the same shards: they depend only on the times that classes declare. */
   List<Batch> batches(List<LabClass> classes) {
-    double[] seconds = new double[shards];
-    seconds[0] = hostTests ? 0 : SECONDS_BEFORE_THE_FIRST_SHARD;
-    List<Batch> mine = new ArrayList<>();
-    List<Batch> all = Batch.of(classes.stream().filter(this::includes).toList());
-    for (Batch batch : Batch.longestFirst(all, Map.of())) {
-      int shortest =
-          IntStream.range(0, shards)
-              .boxed()
-              .min(Comparator.comparingDouble(each -> seconds[each]))
-              .orElseThrow();
-      seconds[shortest] += batch.declaredSeconds();
-      if (shortest == shard - 1) {
-        mine.add(batch);
-      }
-    }
-    return mine;
+    List<LabClass> chosen = slice(classes).map(Slice::chosen).orElseGet(() -> included(classes));
+    return Batch.divide(Batch.of(chosen), shards, hostTests ? 0 : SECONDS_BEFORE_THE_FIRST_SHARD)
+        .get(shard - 1);
+  }
+
+  Optional<Slice> slice(List<LabClass> classes) {
+    return turn.map(number -> Slice.of(included(classes), number));
+  }
+
+  private List<LabClass> included(List<LabClass> classes) {
+    return classes.stream().filter(this::includes).toList();
   }
 
   /** What the names of this run's files end with, so that a second run keeps those of the first. */

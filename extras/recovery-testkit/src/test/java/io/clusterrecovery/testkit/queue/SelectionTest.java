@@ -1,9 +1,12 @@
 package io.clusterrecovery.testkit.queue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SelectionTest {
-  private static final Selection CI = new Selection(false, Set.of(), Set.of(), 1, 1);
+  private static final Selection ALL = new Selection(false, Set.of(), Set.of(), 1, 1);
   private static final BuiltModule MODULE = new BuiltModule(Path.of("recovery-sample"));
 
   private static final List<LabClass> CLASSES =
@@ -76,11 +79,11 @@ class SelectionTest {
 
     assertThat(sharded)
         .isNotEmpty()
-        .containsExactlyInAnyOrderElementsOf(all.stream().filter(CI::includes).toList());
+        .containsExactlyInAnyOrderElementsOf(all.stream().filter(ALL::includes).toList());
   }
 
   @Test
-  void includes_testsOfTheFivePromises_runInCi() throws IOException {
+  void core_ofThisProject_hasThePromisesEachPlatformAndTheApiCheck() throws IOException {
     List<String> promised =
         Files.readAllLines(Checkout.file("docs/reliability.md")).stream()
             .filter(line -> line.matches("\\| [1-5]\\b.*"))
@@ -89,13 +92,56 @@ class SelectionTest {
             .toList();
 
     assertThat(promised).hasSizeGreaterThanOrEqualTo(5);
-    assertThat(classesOfThisProject().stream().filter(CI::includes).map(LabClass::simpleName))
-        .containsAll(promised);
+    assertThat(core().stream().map(LabClass::simpleName))
+        .containsAll(promised)
+        .contains("DrillIT", "RecoverIT", "RecoverOpenShift4IT", "OpenShift41ScriptsIT")
+        .contains("SimulatedRecoveryTest", "ReleasedApiTest", "ReleasedRecoverTest");
+  }
+
+  @Test
+  void core_ofThisProject_fitsIntoCi() throws IOException {
+    assertThat(new Batch(core()).declaredSeconds()).isLessThanOrEqualTo(2_400);
+  }
+
+  @Test
+  void batches_consecutiveTurns_haveTheCoreAlwaysAndEachOtherClassOnce() throws IOException {
+    List<LabClass> all = classesOfThisProject().stream().filter(ALL::includes).toList();
+    List<LabClass> core = core();
+    List<LabClass> ran = new ArrayList<>(core);
+
+    for (int turn = 1_000; turn < 1_000 + Slice.of(all, 0).count(); turn++) {
+      List<LabClass> run =
+          new Selection(false, Set.of(), Set.of(), 1, 1, false, Optional.of(turn))
+              .batches(all).stream().flatMap(batch -> batch.classes().stream()).toList();
+      assertThat(run).containsAll(core);
+      run.stream().filter(each -> !core.contains(each)).forEach(ran::add);
+    }
+
+    assertThat(ran).containsExactlyInAnyOrderElementsOf(all);
+  }
+
+  @Test
+  void printLeftOut_twoSlices_namesTheOtherOne() {
+    String slow = "// Takes about 500 s: it has to.";
+    ByteArrayOutputStream screen = new ByteArrayOutputStream();
+
+    Slice.of(List.of(type("CoreIT", "@Tag(\"core\")"), type("OneIT", slow), type("TwoIT", slow)), 7)
+        .printLeftOut(new PrintStream(screen, true, UTF_8));
+
+    assertThat(screen.toString(UTF_8))
+        .contains("slice 1 (of 0 to 1)")
+        .endsWith(" recovery-sample: OneIT\n");
+  }
+
+  private static List<LabClass> core() throws IOException {
+    return classesOfThisProject().stream()
+        .filter(each -> ALL.includes(each) && each.isTagged(Slice.CORE))
+        .toList();
   }
 
   @Test
   void includes_hostTests_areThoseOfSshAndSystemd() throws IOException {
-    Selection hosts = new Selection(true, Set.of(), Set.of(), 1, 1, true);
+    Selection hosts = new Selection(true, Set.of(), Set.of(), 1, 1, true, Optional.empty());
 
     assertThat(classesOfThisProject().stream().filter(hosts::includes).map(LabClass::simpleName))
         .contains(

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Dhistory=SEED}.
  */
 // Takes about 90 s: with all rounds, it makes 1,500 histories.
+@Tag("core")
 @Tag("rounds")
 class SimulatedRecoveryTest {
   /** Only ends a run that hangs: a slow machine makes the same histories as a fast one. */
