@@ -209,5 +209,9 @@ public enum Code {
   /** The backup comes from a member that could not prove that its data was current. */
   BACKUP_STALE,
   /** etcd has no keys, lacks the pinned cluster, or is behind its newest backup. */
-  ETCD_DATA_LOST
+  ETCD_DATA_LOST,
+  /** The hosts have the data of different clusters, and nobody has said which one to keep. */
+  TWO_CLUSTERS,
+  /** A host that is to join and a member do not reach or do not accept each other. */
+  PEER_CONNECTION_FAILED
 }

@@ -55,7 +55,9 @@ public record Cause(
     /** The address that nodes and users have for the API does not answer. */
     DEAD_ENDPOINT,
     /** An admission webhook fails closed, and nothing serves it. */
-    BLOCKING_WEBHOOK
+    BLOCKING_WEBHOOK,
+    /** A member and its peers do not accept each other's certificates. */
+    PEER_REJECTED
   }
 
   @Override

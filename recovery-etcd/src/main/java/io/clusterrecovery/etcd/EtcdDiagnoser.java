@@ -16,12 +16,15 @@ import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +39,13 @@ public final class EtcdDiagnoser {
   private final List<HostToObserve> hosts;
   private final Set<String> lost;
   private final Optional<Path> snapshot;
+  private final ToLongFunction<Instant> backup;
 
   private EtcdDiagnoser(Builder settings) {
     this.method = settings.method;
     this.hosts = List.copyOf(settings.hosts);
     this.lost = Set.copyOf(settings.lost);
+    this.backup = Objects.requireNonNullElse(settings.backup, since -> 0);
     this.snapshot = Optional.ofNullable(settings.snapshot);
   }
 
@@ -72,7 +77,7 @@ public final class EtcdDiagnoser {
         snapshot.map(file -> SnapshotInspection.of(file, hashed -> {}));
     inspected.ifPresent(read -> read.snapshot().release());
     return DiagnosisRules.decide(
-        new ClusterObserver(method, service, hosts).observe(lost, inspected));
+        new ClusterObserver(method, service, hosts).observe(lost, inspected).withBackup(backup));
   }
 
   @Override
@@ -86,6 +91,7 @@ public final class EtcdDiagnoser {
     private final List<HostToObserve> hosts = new ArrayList<>();
     private final Set<String> lost = new HashSet<>();
     private @Nullable Path snapshot;
+    private @Nullable ToLongFunction<Instant> backup;
 
     private Builder(RestoreMethod method) {
       this.method = method;
@@ -137,6 +143,17 @@ public final class EtcdDiagnoser {
     /** Sets the newest snapshot that you have, so that the advice can compare and use it. */
     public Builder snapshot(Path file) {
       this.snapshot = SetOnce.value("snapshot", this.snapshot, file);
+      return this;
+    }
+
+    /**
+     * Lets the advice compare the newest backup with the other sources.
+     *
+     * @param revisionSince gives that backup's revision if it was taken after a time, and otherwise
+     *     0; called when the hosts have answered
+     */
+    public Builder backup(ToLongFunction<Instant> revisionSince) {
+      this.backup = SetOnce.value("backup", this.backup, revisionSince);
       return this;
     }
 

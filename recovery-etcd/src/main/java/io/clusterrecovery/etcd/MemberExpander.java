@@ -15,6 +15,8 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.growth.GrowthPlanner;
 import io.clusterrecovery.etcd.internal.growth.GrowthSettings;
 import io.clusterrecovery.etcd.internal.growth.MemberToAdd;
+import io.clusterrecovery.etcd.internal.history.HistoryGuard;
+import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Asks every voter: all must be healthy and show the same member list, and no other change
  *       may be in progress. Checks from a new host that each member's certificate matches its peer
  *       URL. Checks the version and the quota of each new host's etcd, if its starter tells them.
+ *       Tries the peers' connection with that etcd's certificates, and compares any data on the
+ *       hosts with the cluster, as {@link HistoryCheck} does.
  *   <li>Removes the failed members that you want to replace, if they do not answer any more.
  *   <li>For each new member in turn: adds it as a learner, which does not count for quorum; starts
  *       etcd on its host; promotes it once it is in sync, if its version and quota fit and its peer
@@ -85,6 +89,15 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     return RunContext.standalone().carryOut(this, accepted);
   }
 
+  /**
+   * {@return the refusals that this growth would meet after a removal} Ask before that removal, so
+   * that no member leaves without a successor. The plan has no changes. It does not judge the old
+   * data of the new hosts.
+   */
+  public Plan planAfter(MemberRetirer removal, RunContext run) {
+    return new GrowthPlanner(settings, operation(), run).afterRemovalOf(removal::removes);
+  }
+
   @Override
   public String operation() {
     return "grow etcd";
@@ -119,6 +132,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     private final Map<String, RemoteHost> hosts = new LinkedHashMap<>();
     private final List<RemoteHost> probeHosts = new ArrayList<>();
     private @Nullable MemberStarter starter;
+    private @Nullable String keep;
     private @Nullable Duration syncLimit;
     private @Nullable Duration stallLimit;
     private @Nullable Duration returnLimit;
@@ -202,6 +216,16 @@ public final class MemberExpander implements RecoveryStep<Membership> {
     }
 
     /**
+     * Keeps this member's cluster, and gives up any other cluster whose data is on the given hosts.
+     * Name the member at the first endpoint, or one of {@link #hostOf}. Shown in plan and report,
+     * if it decides.
+     */
+    public Builder keepClusterOf(String member) {
+      this.keep = SetOnce.value("keepClusterOf", this.keep, MemberName.require(member));
+      return this;
+    }
+
+    /**
      * Sets how etcd is started on the new hosts; the systemd unit {@code etcd} by default.
      *
      * @throws IllegalStateException if it was already set
@@ -268,9 +292,20 @@ public final class MemberExpander implements RecoveryStep<Membership> {
               Map.copyOf(hosts),
               List.copyOf(probeHosts),
               how,
+              how instanceof RestoreMethod method ? Optional.of(guard(method)) : Optional.empty(),
               syncLimit == null ? DEFAULT_SYNC_LIMIT : syncLimit,
               stallLimit == null ? DEFAULT_STALL_LIMIT : stallLimit,
               returnLimit == null ? DEFAULT_RETURN_LIMIT : returnLimit));
+    }
+
+    private HistoryGuard guard(RestoreMethod method) {
+      List<KnownHost> known = new ArrayList<>();
+      hosts.forEach((member, host) -> known.add(KnownHost.of(member, KnownHost.Part.STAYS, host)));
+      probeHosts.forEach(
+          host ->
+              known.add(
+                  new KnownHost(Optional.empty(), KnownHost.Part.STAYS, host, Optional.empty())));
+      return new HistoryGuard(SupervisedEtcd.historiesOf(method), known, Optional.ofNullable(keep));
     }
 
     @Override

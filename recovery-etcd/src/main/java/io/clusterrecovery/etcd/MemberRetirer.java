@@ -12,15 +12,20 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.growth.MemberRetirement;
 import io.clusterrecovery.etcd.internal.growth.MemberRetirement.Leaving;
+import io.clusterrecovery.etcd.internal.history.HistoryGuard;
+import io.clusterrecovery.etcd.internal.history.KnownHost;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes members out of a cluster that has quorum, whether they work or not.
  *
  * <ol>
+ *   <li>Compares the data on the given hosts with the cluster, as {@link HistoryCheck} does.
  *   <li>Refuses unless the healthy voters that stay are a majority of the voters that stay.
  *   <li>Removes each member, dead ones first, and disarms its alarms.
  *   <li>Fences its host, if that was given and answers. The data stays there.
@@ -58,6 +63,10 @@ public final class MemberRetirer implements RecoveryStep<Membership> {
     return RunContext.standalone().carryOut(this);
   }
 
+  boolean removes(EtcdMember member) {
+    return retirement.removes(member);
+  }
+
   @Override
   public String operation() {
     return OPERATION;
@@ -87,6 +96,8 @@ public final class MemberRetirer implements RecoveryStep<Membership> {
     private final EtcdCluster cluster;
     private final RestoreMethod method;
     private final List<Leaving> leaving = new ArrayList<>();
+    private final List<KnownHost> staying = new ArrayList<>();
+    private @Nullable String keep;
 
     private Builder(EtcdCluster cluster, RestoreMethod method) {
       this.cluster = cluster;
@@ -114,10 +125,39 @@ public final class MemberRetirer implements RecoveryStep<Membership> {
       return this;
     }
 
+    /**
+     * Gives the host of a member that stays. The SDK reads its data and its records of restores.
+     */
+    public Builder hostOf(String member, RemoteHost host) {
+      staying.add(
+          KnownHost.of(
+              MemberName.require(member), KnownHost.Part.STAYS, requireNonNull(host, "host")));
+      return this;
+    }
+
+    /**
+     * Keeps this member's cluster, and gives up any other cluster whose data is on the given hosts.
+     * Name the member at the first endpoint, or one of {@link #hostOf}. Shown in plan and report,
+     * if it decides.
+     */
+    public Builder keepClusterOf(String member) {
+      this.keep = SetOnce.value("keepClusterOf", this.keep, MemberName.require(member));
+      return this;
+    }
+
     /** {@return the operation} Does no I/O. */
     public MemberRetirer build() {
       return new MemberRetirer(
-          new MemberRetirement(EtcdEndpoints.of(cluster), method, List.copyOf(leaving), OPERATION));
+          new MemberRetirement(
+              EtcdEndpoints.of(cluster),
+              method,
+              List.copyOf(leaving),
+              Optional.of(
+                  new HistoryGuard(
+                      SupervisedEtcd.historiesOf(method),
+                      List.copyOf(staying),
+                      Optional.ofNullable(keep))),
+              OPERATION));
     }
 
     @Override

@@ -32,11 +32,22 @@ public final class OpenShift4 {
    */
   public static RecoveryStep<Membership> memberReset(
       EtcdCluster cluster, String name, URI peerUrl, RemoteHost host) {
+    return memberReset(cluster, name, peerUrl, host, HistoryCheck.by(scripts()).build());
+  }
+
+  /**
+   * {@return the same step}
+   *
+   * @param others the other hosts, and the cluster to keep if there are two
+   */
+  public static RecoveryStep<Membership> memberReset(
+      EtcdCluster cluster, String name, URI peerUrl, RemoteHost host, HistoryCheck others) {
     return new MemberReset(
         EtcdEndpoints.of(requireNonNull(cluster, "cluster")),
         scripts(),
         MemberName.require(name),
         Urls.requireWithPort(peerUrl),
-        requireNonNull(host, "host"));
+        requireNonNull(host, "host"),
+        others.guard());
   }
 }

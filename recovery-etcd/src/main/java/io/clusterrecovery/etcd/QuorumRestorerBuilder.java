@@ -60,6 +60,7 @@ public final class QuorumRestorerBuilder {
   private boolean damageRequired;
   private final List<RemoteHost> apiHosts = new ArrayList<>();
   private @Nullable String memberName;
+  private @Nullable String keep;
   private @Nullable URI peerUrl;
   private @Nullable RestoreMethod method;
 
@@ -111,8 +112,8 @@ public final class QuorumRestorerBuilder {
    * Restores from a copy of the survivor's database, where {@link #fromOwnData} is refused: its log
    * is damaged, or its version of etcd breaks data with {@code --force-new-cluster}. The SDK stops
    * etcd, checks the copy's pages on this machine, and bumps revisions. Writes that were only in
-   * the log are lost. A damaged survivor is refused if another voter has sound data. Under systemd
-   * and with kubeadm only.
+   * the log are lost. A damaged survivor is refused if another voter has sound data that is as new.
+   * Under systemd and with kubeadm only.
    */
   public QuorumRestorerBuilder fromDatabaseCopy() {
     this.databaseCopy = true;
@@ -268,6 +269,16 @@ public final class QuorumRestorerBuilder {
       throw new IllegalArgumentException(
           "memberAt(…) was called for member '%s' already".formatted(name));
     }
+    return this;
+  }
+
+  /**
+   * Keeps this member's cluster, and gives up any other cluster whose data is on the given hosts.
+   * Name the survivor, or a {@link #memberHost} of its cluster. Shown in plan and report, if it
+   * decides.
+   */
+  public QuorumRestorerBuilder keepClusterOf(String member) {
+    this.keep = SetOnce.value("keepClusterOf", this.keep, MemberName.require(member));
     return this;
   }
 
@@ -451,7 +462,8 @@ public final class QuorumRestorerBuilder {
             safetyFolder == null ? defaultFolder() : safetyFolder,
             withoutSafetySnapshots,
             healthyLimit,
-            new RestoreKind(rewind, databaseCopy, damageRequired, emptyHost),
+            new RestoreKind(
+                rewind, databaseCopy, damageRequired, emptyHost, Optional.ofNullable(keep)),
             SupervisedEtcd.serviceOf(requireNonNull(method)),
             apiHosts.isEmpty() ? List.of(survivor) : List.copyOf(apiHosts)),
         holdPolicy,

@@ -2,11 +2,16 @@ package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.Supervised;
+import io.clusterrecovery.etcd.internal.history.HistoryObserver;
 import java.util.Optional;
 
 /** A platform on which the SDK knows what starts etcd: the base of its diagnosis and remedies. */
 abstract class SupervisedEtcd {
   abstract EtcdService service();
+
+  static HistoryObserver historiesOf(RestoreMethod method) {
+    return new HistoryObserver(method, serviceOf(method));
+  }
 
   /** {@return how etcd is supervised on the hosts of a method, if the SDK knows that} */
   static Optional<EtcdService> serviceOf(RestoreMethod method) {

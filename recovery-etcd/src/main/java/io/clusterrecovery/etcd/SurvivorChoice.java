@@ -4,8 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorObserver;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorRules;
+import io.clusterrecovery.etcd.internal.sources.Candidate;
+import io.clusterrecovery.etcd.internal.sources.SurvivorObserver;
+import io.clusterrecovery.etcd.internal.sources.SurvivorRules;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.nio.file.Path;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If an etcd does not answer, reads the same from its files: its database page by page, and
  *       the newest file of its write-ahead log (normally 64 MB), which contains the commit index
  *       (etcd, {@code server/storage/wal}). Deletes its copy of that file afterwards.
- *   <li>Recommends the voter with the highest commit index, because it has the most writes that a
- *       restore from own data keeps. Never recommends a learner, and recommends no survivor if the
+ *   <li>Recommends the source that restores most: a voter's own data, a copy of a damaged voter's
+ *       database, or the snapshot. Never recommends a learner, and recommends no survivor if the
  *       candidates belong to different clusters.
  * </ol>
  *
@@ -62,7 +63,9 @@ public final class SurvivorChoice {
     Optional<Snapshot> inspected = Optional.ofNullable(snapshot).map(Snapshot::inspect);
     // The comparison needs only the figures.
     inspected.ifPresent(Snapshot::release);
-    List<SurvivorState> states = Concurrently.map(candidates, each -> each.state(method));
+    List<Candidate> states =
+        Concurrently.map(
+            candidates, each -> each.observe(method, SupervisedEtcd.serviceOf(method)));
     return SurvivorRules.advice(states, inspected);
   }
 

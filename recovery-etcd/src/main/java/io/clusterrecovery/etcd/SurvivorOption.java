@@ -9,7 +9,8 @@ import java.util.Optional;
  * One choice for a restore, a member's data or a snapshot, and what that choice would lose.
  *
  * @param name the member's name, or {@code snapshot}
- * @param what {@code voter}, {@code learner}, or the path of the snapshot
+ * @param what {@code voter}, {@code learner}, {@code database copy} for a member whose log is of no
+ *     use, or the path of the snapshot
  * @param commitIndex the highest raft index that is known to be committed
  * @param revision its newest revision
  * @param newest the newest time in it, if any can be read

@@ -5,6 +5,7 @@ import io.clusterrecovery.site.MasterChange;
 import io.clusterrecovery.site.Remedy;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,9 +32,11 @@ final class AddCommand extends RemedyCommand {
       description = "A newly installed host." + RemedyArguments.FURTHER)
   List<String> fresh = List.of();
 
+  @Mixin KeepOption keep = new KeepOption();
+
   @Override
   Remedy remedy(ClusterDescription cluster) {
-    MasterChange change = MasterChange.of(cluster);
+    MasterChange change = keep.applyTo(MasterChange.of(cluster));
     names.forEach(change::add);
     RemedyArguments.masters(fresh).forEach(change::add);
     return change.build();

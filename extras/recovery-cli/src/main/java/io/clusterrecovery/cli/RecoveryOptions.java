@@ -99,7 +99,8 @@ final class RecoveryOptions {
    * @throws IllegalArgumentException if options and cluster do not fit
    */
   ClusterRestore of(ClusterDescription cluster) {
-    ClusterRestore restoring = ClusterRestore.of(cluster).lost(lost.toArray(String[]::new));
+    ClusterRestore restoring =
+        restore.keep.applyTo(ClusterRestore.of(cluster)).lost(lost.toArray(String[]::new));
     Optional.ofNullable(restore.survivor).ifPresent(restoring::survivor);
     restoring.masters(RemedyArguments.masters(fresh).toArray(Master[]::new));
     if (staticResources != null) {

@@ -5,6 +5,7 @@ import io.clusterrecovery.site.MasterChange;
 import io.clusterrecovery.site.Remedy;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -25,9 +26,11 @@ final class RemoveCommand extends RemedyCommand {
       description = "A master to remove.")
   List<String> names = List.of();
 
+  @Mixin KeepOption keep = new KeepOption();
+
   @Override
   Remedy remedy(ClusterDescription cluster) {
-    MasterChange change = MasterChange.of(cluster);
+    MasterChange change = keep.applyTo(MasterChange.of(cluster));
     names.forEach(change::remove);
     return change.build();
   }

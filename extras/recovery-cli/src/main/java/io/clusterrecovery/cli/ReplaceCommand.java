@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,9 +48,11 @@ final class ReplaceCommand extends RemedyCommand {
       description = "On OpenShift, let the Machine API make the new masters.")
   boolean replaceMachines;
 
+  @Mixin KeepOption keep = new KeepOption();
+
   @Override
   Remedy remedy(ClusterDescription cluster) {
-    MasterChange change = MasterChange.of(cluster);
+    MasterChange change = keep.applyTo(MasterChange.of(cluster));
     if (replaceMachines) {
       if (!fresh.isEmpty()) {
         throw new IllegalArgumentException("give --new or --replace-machines, not both");

@@ -16,6 +16,8 @@ final class RestoreOptions {
       description = "The master to restore on, if several are left.")
   @Nullable String survivor;
 
+  @Mixin KeepOption keep = new KeepOption();
+
   @Mixin BackupOptions backup = new BackupOptions();
 
   @Option(

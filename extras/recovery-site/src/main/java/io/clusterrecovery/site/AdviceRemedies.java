@@ -4,7 +4,9 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.Snapshot;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +40,7 @@ record AdviceRemedies(
     }
     return switch (advice.action()) {
       case RENEW -> Optional.of(Remedy.renewing(cluster, advice.hosts().toArray(String[]::new)));
-      case ADD, REPLACE, REMOVE -> Optional.of(change(advice));
+      case ADD, REPLACE, REMOVE -> Optional.of(change(advice, found));
       case RESTORE_OWN_DATA -> Optional.of(restore(advice, QuorumRestorerBuilder::fromOwnData));
       case RESTORE_DATABASE_COPY ->
           Optional.of(restore(advice, QuorumRestorerBuilder::fromDatabaseCopy));
@@ -48,8 +50,21 @@ record AdviceRemedies(
     };
   }
 
-  private Remedy change(Advice advice) {
+  /** {@return a member of the cluster that a person keeps by letting a dropped host join} */
+  private static Optional<String> kept(Advice advice, EtcdDiagnosis found) {
+    return found.members().stream()
+        .filter(
+            any ->
+                advice.needs() == Advice.Need.CHOICE
+                    && found.situation() == Situation.MINORITY_BROKEN)
+        .filter(member -> member.etcd() == MemberHealth.Etcd.SERVING)
+        .map(MemberHealth::name)
+        .findFirst();
+  }
+
+  private Remedy change(Advice advice, EtcdDiagnosis found) {
     MasterChange change = MasterChange.of(cluster);
+    kept(advice, found).ifPresent(change::keepClusterOf);
     for (String name : advice.hosts()) {
       Optional<Master> fresh =
           Optional.of(cluster.host(name).master())
@@ -119,6 +134,8 @@ record AdviceRemedies(
         needsHost
             ? advice.hosts().stream().flatMap(any -> Stream.of("--new", "NAME=ADDRESS")).toList()
             : fresh(advice);
+    List<String> options = new ArrayList<>(fresh);
+    kept(advice, found).ifPresent(name -> options.addAll(List.of("--keep-cluster-of", name)));
     List<String> same =
         advice.hosts().stream()
             .filter(name -> !needsHost && !advice.reinstalled().contains(name))
@@ -130,8 +147,8 @@ record AdviceRemedies(
               advice.hosts().size() == cluster.hosts().size() ? List.of() : List.of(hosts),
               List.of());
       case ADD ->
-          recover("add", same.isEmpty() ? List.of() : List.of(String.join(",", same)), fresh);
-      case REPLACE -> recover("replace", List.of(hosts), fresh);
+          recover("add", same.isEmpty() ? List.of() : List.of(String.join(",", same)), options);
+      case REPLACE -> recover("replace", List.of(hosts), options);
       case REMOVE -> recover("remove", List.of(hosts), List.of());
       case RESTORE_OWN_DATA -> recover("run", List.of("--own-data"), restoreOptions(advice));
       case RESTORE_DATABASE_COPY ->

@@ -121,6 +121,14 @@ public final class ClusterDescription implements AutoCloseable {
     return connections;
   }
 
+  /** {@return the host of a member that a refusal has named, or else as {@link #host}} */
+  ClusterHost hostOrMember(String name) {
+    return etcdHosts().stream()
+        .filter(host -> host.member().equals(name))
+        .findFirst()
+        .orElseGet(() -> host(name));
+  }
+
   List<ClusterHost> etcdHosts() {
     return hosts().stream().filter(host -> host.runs(ClusterHost.Role.ETCD)).toList();
   }

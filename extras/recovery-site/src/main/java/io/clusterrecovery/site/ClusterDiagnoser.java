@@ -57,6 +57,13 @@ public final class ClusterDiagnoser {
     NewestBackup newest = new NewestBackup(cluster);
     EtcdDiagnoser.Builder etcd = EtcdDiagnoser.on(method()).lost(lost.toArray(String[]::new));
     snapshot.ifPresent(etcd::snapshot);
+    etcd.backup(
+        since ->
+            newest
+                .await(notes)
+                .filter(found -> found.time().isAfter(since))
+                .map(BackupFinder.Found::revision)
+                .orElse(0L));
     for (ClusterHost host : cluster.hosts()) {
       Master master = host.master();
       Supplier<List<Cause>> api = () -> apiCauses(host, notes);

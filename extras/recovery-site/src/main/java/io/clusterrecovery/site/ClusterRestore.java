@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class ClusterRestore {
   private final List<Master> fresh = new ArrayList<>();
   private final List<ClusterHost> unchecked = new ArrayList<>();
   private @Nullable ClusterHost survivor;
+  private @Nullable ClusterHost kept;
   private @Nullable Path staticResources;
   private Consumer<QuorumRestorerBuilder> restoring = restorer -> {};
   private FirstMaster.@Nullable Factory firstMaster;
@@ -112,6 +114,15 @@ public final class ClusterRestore {
     return this;
   }
 
+  /**
+   * Keeps this master's cluster, and gives up any other cluster whose data is on the hosts. Without
+   * this, two clusters refuse the restore, unless the SDK can tell that one is obsolete.
+   */
+  public ClusterRestore keepClusterOf(String name) {
+    kept = SetOnce.value("keepClusterOf", kept, cluster.hostOrMember(name));
+    return this;
+  }
+
   /** Leaves the other hosts fenced. {@link MasterChange#add(String)} lets them join later. */
   public ClusterRestore withoutRejoin() {
     rejoining = false;
@@ -147,6 +158,10 @@ public final class ClusterRestore {
           fresh.subList(1, fresh.size()));
     }
     ClusterHost on = chosen();
+    if (kept != null && lost.contains(kept)) {
+      throw new IllegalArgumentException(
+          kept.name() + " is lost, so its cluster cannot be kept. Name a master that is left");
+    }
     List<ClusterHost> remaining =
         cluster.etcdHosts().stream()
             .filter(host -> !host.equals(on) && !lost.contains(host))
@@ -168,7 +183,8 @@ public final class ClusterRestore {
                 rejoins ? remaining : List.of(),
                 List.of(),
                 List.copyOf(fresh),
-                places)
+                places,
+                kept != null)
             .builder(platform)
             .remaining(SiteAssembly.masters(remaining).toArray(Master[]::new));
     return built(site, platform, fresh);
@@ -176,15 +192,15 @@ public final class ClusterRestore {
 
   private RecoverySite built(
       RecoverySiteBuilder site, SitePlatform platform, List<Master> joining) {
-    List<String> members =
-        unchecked.stream()
-            .map(
-                host ->
-                    host.member().equals(host.name())
-                        ? platform.memberName(host.name())
-                        : host.member())
-            .toList();
-    site.restoring(restoring.andThen(restorer -> members.forEach(restorer::acceptUncheckedHost)));
+    Function<ClusterHost, String> member =
+        host ->
+            host.member().equals(host.name()) ? platform.memberName(host.name()) : host.member();
+    List<String> members = unchecked.stream().map(member).toList();
+    Optional<String> keep = Optional.ofNullable(kept).map(member);
+    site.restoring(
+        restoring
+            .andThen(restorer -> members.forEach(restorer::acceptUncheckedHost))
+            .andThen(restorer -> keep.ifPresent(restorer::keepClusterOf)));
     if (replacingMachines) {
       site.replacingMachines();
     } else if (joining.isEmpty()) {

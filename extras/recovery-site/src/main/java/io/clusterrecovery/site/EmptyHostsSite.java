@@ -41,7 +41,8 @@ record EmptyHostsSite(ClusterDescription cluster, List<ClusterHost> lost, List<M
             List.of(),
             List.of(),
             fresh.subList(1, fresh.size()),
-            places.subList(1, places.size()))
+            places.subList(1, places.size()),
+            false)
         .builder(first.platform(), Optional.of(first));
   }
 

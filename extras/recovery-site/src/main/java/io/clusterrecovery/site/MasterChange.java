@@ -7,10 +7,13 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,11 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a change of the masters while etcd has quorum. Nothing is restored.
  *
  * <ol>
+ *   <li>Compares the data on all hosts, as {@link HistoryCheck} does, and checks that each host
+ *       that is to join will be able to.
  *   <li>Removes the members that leave, and fences their hosts where these answer.
  *   <li>Lets described hosts join again with empty data. Their nodes and certificates stay.
  *   <li>Lets new masters join, with their certificate requests, DNS records and load balancer
@@ -42,6 +48,7 @@ public final class MasterChange {
   private final List<Master> added = new ArrayList<>();
   private final List<ClusterHost> byMachines = new ArrayList<>();
   private final List<String> words = new ArrayList<>();
+  private @Nullable ClusterHost kept;
 
   private MasterChange(ClusterDescription cluster) {
     this.cluster = cluster;
@@ -109,6 +116,15 @@ public final class MasterChange {
     return this;
   }
 
+  /**
+   * Keeps this master's cluster, and gives up any other cluster whose data is on the hosts. Without
+   * this, two clusters refuse the change, unless the SDK can tell that one is obsolete.
+   */
+  public MasterChange keepClusterOf(String name) {
+    kept = SetOnce.value("keepClusterOf", kept, cluster.hostOrMember(name));
+    return this;
+  }
+
   private ClusterHost host(String verb, String name) {
     ClusterHost host = cluster.host(name);
     if (!host.runs(ClusterHost.Role.ETCD)) {
@@ -130,7 +146,8 @@ public final class MasterChange {
    * {@return the remedy} Connects to the masters, to find one whose etcd answers.
    *
    * @throws IllegalArgumentException if the settings do not fit the cluster
-   * @throws RefusedException if no etcd that stays answers, or the platform has no such remedy
+   * @throws RefusedException if no etcd that stays answers, the {@link HistoryCheck} refuses, or
+   *     the platform has no such remedy
    */
   public Remedy build() {
     List<ClusterHost> others = cluster.etcdHosts().stream().filter(host -> !changes(host)).toList();
@@ -157,7 +174,8 @@ public final class MasterChange {
     }
     List<ClusterHost> answering = answering(fresh);
     List<ClusterHost> staying = others.stream().filter(answering::contains).toList();
-    ClusterHost working = working(staying);
+    HistoryCheck histories = histories(answering, fresh);
+    ClusterHost working = working(staying, histories);
     requireAnswering(answering);
     List<ClusterHost> gone = leaving.stream().filter(host -> !rejoining.contains(host)).toList();
     RecoverySiteBuilder site =
@@ -169,16 +187,21 @@ public final class MasterChange {
                 List.copyOf(rejoining),
                 gone.stream().filter(answering::contains).toList(),
                 fresh,
-                List.copyOf(successors.keySet()))
+                List.copyOf(successors.keySet()),
+                kept != null)
             .builder(platform);
     RecoverySite built =
         (fresh.isEmpty() ? site.withoutNewMasters() : site.masters(fresh.toArray(Master[]::new)))
             .build();
+    MemberRetirer retirer = retirer(built, answering);
     RecoveryStep<RestoreResult> first =
-        new MasterRemoval(retirer(built, platform, answering), List.copyOf(rejoining));
+        new MasterRemoval(
+            retirer,
+            List.copyOf(rejoining),
+            new LaterGrowth(built, platform, SiteAssembly.masters(rejoining), fresh));
     return new Remedy(
         String.join(", ", words),
-        name -> built.parts().startingWith(first).build().runbook(name),
+        name -> built.parts().startingWith(first).check(histories).build().runbook(name),
         cluster.connect(working.name()),
         Optional.empty());
   }
@@ -198,7 +221,9 @@ public final class MasterChange {
           "Replace the master, or follow 'Managing control plane machines' in OpenShift's documentation.");
     }
     List<ClusterHost> answering = answering(fresh);
-    ClusterHost working = working(others.stream().filter(answering::contains).toList());
+    // The operator sets a new host up, and the SDK may have no login there.
+    HistoryCheck histories = histories(answering, List.of());
+    ClusterHost working = working(others.stream().filter(answering::contains).toList(), histories);
     requireAnswering(answering);
     List<EtcdMember> members = EtcdMember.listedBy(cluster.etcd(working.name()));
     List<ClusterHost> staying =
@@ -216,7 +241,7 @@ public final class MasterChange {
         platform.change(
             cluster,
             new OperatedPlatform.Request(
-                staying, gone, List.copyOf(rejoining), fresh, !byMachines.isEmpty())),
+                staying, gone, List.copyOf(rejoining), fresh, !byMachines.isEmpty(), histories)),
         cluster.connect(working.name()),
         Optional.empty());
   }
@@ -247,9 +272,29 @@ public final class MasterChange {
     }
   }
 
-  private ClusterHost working(List<ClusterHost> staying) {
+  private HistoryCheck histories(List<ClusterHost> answering, List<Master> fresh) {
+    HistoryCheck.Builder check =
+        HistoryCheck.by(cluster.platform().method(cluster.site().platformSettings()));
+    for (ClusterHost host : answering) {
+      RemoteHost remote = cluster.connect(host.name());
+      if (leaving.contains(host)) {
+        check.leaving(host.member(), remote);
+      } else if (changes(host)) {
+        check.rejoining(host.member(), remote);
+      } else {
+        check.staying(host.member(), remote, () -> cluster.etcd(host.name()));
+      }
+    }
+    fresh.forEach(master -> check.joining(master.name(), cluster.connections().host(master)));
+    Optional.ofNullable(kept).map(ClusterHost::member).ifPresent(check::keepClusterOf);
+    return check.build();
+  }
+
+  /** {@return a master of the cluster that is kept, whose etcd answers} */
+  private ClusterHost working(List<ClusterHost> staying, HistoryCheck histories) {
+    List<ClusterHost> usable = histories.check().stream().map(cluster::hostOrMember).toList();
     List<String> failures = new ArrayList<>();
-    for (ClusterHost host : staying) {
+    for (ClusterHost host : usable.isEmpty() ? staying : usable) {
       try {
         EtcdMember.listedBy(cluster.etcd(host.name()));
         return host;
@@ -263,9 +308,8 @@ public final class MasterChange {
         "A change of masters needs quorum. 'recover diagnose' shows how to get it back.");
   }
 
-  private MemberRetirer retirer(
-      RecoverySite site, SitePlatform platform, List<ClusterHost> answering) {
-    MemberRetirer.Builder retirer = MemberRetirer.on(site.etcd(), platform.restoreMethod(site));
+  private MemberRetirer retirer(RecoverySite site, List<ClusterHost> answering) {
+    MemberRetirer.Builder retirer = site.parts().retirer();
     for (ClusterHost host : leaving) {
       URI peerUrl = cluster.connections().peerUrl(host, host.master());
       if (answering.contains(host)) {

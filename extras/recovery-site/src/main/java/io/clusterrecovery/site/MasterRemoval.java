@@ -19,8 +19,9 @@ import java.util.Optional;
  *
  * @param rejoining the hosts that a later step empties; the first plan must say so
  */
-record MasterRemoval(MemberRetirer retirer, List<ClusterHost> rejoining)
+record MasterRemoval(MemberRetirer retirer, List<ClusterHost> rejoining, LaterGrowth growth)
     implements RecoveryStep<RestoreResult> {
+  private static final String REMOVED_AT = "removedAt";
   private static final SafetySnapshot NONE =
       new SafetySnapshot(Optional.empty(), 0, "nothing is restored");
 
@@ -39,6 +40,9 @@ record MasterRemoval(MemberRetirer retirer, List<ClusterHost> rejoining)
     Prepared<Membership> removal = retirer.prepare(run);
     Plan.Builder plan =
         Plan.of(removal.plan().operation(), removal.plan().target()).addAll(removal.plan());
+    if (run.remembered(REMOVED_AT).isEmpty() && removal.plan().refusals().isEmpty()) {
+      growth.refusalsAfter(retirer, run).forEach(plan::refuse);
+    }
     rejoining.forEach(
         host ->
             plan.warn(
@@ -49,7 +53,7 @@ record MasterRemoval(MemberRetirer retirer, List<ClusterHost> rejoining)
         acting -> {
           Membership left = removal.act().apply(acting);
           Instant at =
-              Instant.parse(acting.once("removedAt", () -> acting.clock().now().toString()));
+              Instant.parse(acting.once(REMOVED_AT, () -> acting.clock().now().toString()));
           return new RestoreResult(
               acting.runId(),
               left.clusterId(),

@@ -134,8 +134,13 @@ final class OpenShift4Type implements PlatformType, OperatedPlatform {
                 resets.put(
                     host.master(),
                     OpenShift4.memberReset(
-                        etcd, host.member(), peerUrl.apply(host), cluster.connect(host.name()))));
-    return new OperatorChange(
+                        etcd,
+                        host.member(),
+                        peerUrl.apply(host),
+                        cluster.connect(host.name()),
+                        request.histories())));
+    OperatorChange change =
+        new OperatorChange(
             client,
             etcd,
             SiteAssembly.masters(request.staying()),
@@ -143,8 +148,8 @@ final class OpenShift4Type implements PlatformType, OperatedPlatform {
             resets,
             request.fresh(),
             request.byMachines(),
-            cluster.connections().limits())
-        ::runbook;
+            cluster.connections().limits());
+    return name -> change.runbook(name, request.histories());
   }
 
   @Override

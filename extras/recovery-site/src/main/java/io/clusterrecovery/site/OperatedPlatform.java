@@ -2,6 +2,7 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Runbook;
+import io.clusterrecovery.etcd.HistoryCheck;
 import java.util.List;
 import java.util.function.Function;
 
@@ -18,13 +19,15 @@ interface OperatedPlatform {
    * @param emptied masters whose hosts join again with empty data
    * @param fresh new hosts that the caller has made
    * @param byMachines whether the Machine API makes the successors of those that are gone
+   * @param histories compares the data on all hosts that answer
    */
   record Request(
       List<ClusterHost> staying,
       List<ClusterHost> gone,
       List<ClusterHost> emptied,
       List<Master> fresh,
-      boolean byMachines) {}
+      boolean byMachines,
+      HistoryCheck histories) {}
 
   /** {@return what makes the runbook of that change, from its name} */
   Function<String, Runbook.Builder> change(ClusterDescription cluster, Request request);

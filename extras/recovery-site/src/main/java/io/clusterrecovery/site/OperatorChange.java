@@ -6,6 +6,7 @@ import io.clusterrecovery.Results;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.StepRef;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.EtcdSecrets;
@@ -67,13 +68,14 @@ record OperatorChange(
   }
 
   /** {@return the runbook whose first step finds out when the masters failed} */
-  Runbook.Builder runbook(String name) {
+  Runbook.Builder runbook(String name, HistoryCheck histories) {
     Runbook.Builder book = Runbook.named(name);
     FailureTime time = new FailureTime(client, names(failed), !fresh.isEmpty());
     StepRef<Instant> start =
         book.step(
             failed.isEmpty() ? "check the cluster" : REMOVE,
-            new ChangeStart(new FailedMembers(etcd, failed), time, this::laterSteps, tasks()));
+            new ChangeStart(
+                new FailedMembers(etcd, failed), time, at -> laterSteps(at, histories), tasks()));
     addRest(
         book,
         new Steps() {
@@ -134,9 +136,11 @@ record OperatorChange(
     book.describe(GROW, GROWTH_INTENT.formatted(fresh.isEmpty() ? "each master" : joined(fresh)));
   }
 
-  /** {@return the later steps whose refusals can be known before the first change} */
-  private List<RecoveryStep<?>> laterSteps(Instant at) {
-    List<RecoveryStep<?>> steps = new ArrayList<>();
+  /**
+   * {@return the check, and the later steps whose refusals can be known before the first change}
+   */
+  private List<RecoveryStep<?>> laterSteps(Instant at, HistoryCheck histories) {
+    List<RecoveryStep<?>> steps = new ArrayList<>(List.of(histories));
     if (!failed.isEmpty()) {
       steps.add(nodeRemoval(at));
     }

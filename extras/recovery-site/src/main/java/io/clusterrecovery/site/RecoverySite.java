@@ -108,6 +108,7 @@ public final class RecoverySite implements AutoCloseable {
                 MemberExpander.on(settings.etcd()),
                 MemberExpander.Builder::syncLimit)
             .probeFrom(host(settings.survivor()));
+    settings.keptMember().ifPresent(expander::keepClusterOf);
     for (Master master : masters) {
       String member = settings.memberName(master);
       expander.add(member, settings.peerUrl(master), host(master));

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param lost masters that are gone
  * @param fresh the new masters
  * @param places the masters whose records and peer URLs new masters take, in the same order
+ * @param chosen whether a person has said which cluster to keep
  */
 record SiteAssembly(
     ClusterDescription cluster,
@@ -28,7 +29,8 @@ record SiteAssembly(
     List<ClusterHost> rejoining,
     List<ClusterHost> retired,
     List<Master> fresh,
-    List<ClusterHost> places) {
+    List<ClusterHost> places,
+    boolean chosen) {
 
   /**
    * {@return the site, without its new masters and the source of a restore} Connects to the
@@ -57,7 +59,8 @@ record SiteAssembly(
                     .filter(host -> !host.runs(Role.ETCD) && !lost.contains(host))
                     .toList()),
             isStacked(cluster, survivor),
-            first);
+            first,
+            chosen);
     RecoverySiteBuilder site =
         RecoverySite.on(platform)
             .layout(layout)

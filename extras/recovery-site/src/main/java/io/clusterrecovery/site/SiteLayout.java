@@ -19,6 +19,7 @@ import java.util.function.Function;
  * @param apiHosts the hosts with an API server and without etcd
  * @param stacked whether the hosts of etcd run API servers, and are nodes
  * @param first sets the survivor up, if that is an empty host
+ * @param chosen whether a person has said to keep the survivor's cluster, and to give up any other
  */
 record SiteLayout(
     Function<Master, Optional<String>> members,
@@ -28,7 +29,8 @@ record SiteLayout(
     List<Master> retired,
     List<Master> apiHosts,
     boolean stacked,
-    Optional<FirstMaster> first) {
+    Optional<FirstMaster> first,
+    boolean chosen) {
 
   /** Masters that are nodes and members by one name; those that remain stay fenced. */
   static final SiteLayout USUAL =
@@ -40,7 +42,8 @@ record SiteLayout(
           List.of(),
           List.of(),
           true,
-          Optional.empty());
+          Optional.empty(),
+          false);
 
   boolean hasKubernetes() {
     return stacked || !apiHosts.isEmpty();

@@ -12,6 +12,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdBackup;
 import io.clusterrecovery.etcd.EtcdStore;
+import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.QuorumRestorer;
@@ -50,6 +51,9 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     LostMastersRecoveryBuilder<RestoreResult> recovery =
         etcdParts(LostMastersRecovery.restoring(restorer()));
     layout().first().ifPresent(first -> addSetUp(recovery, first));
+    if (!settings.masters().there().isEmpty()) {
+      recovery.check(newHostsData());
+    }
     if (layout().hasKubernetes()) {
       recovery
           .beforeRelease(ReleaseCheck.on(settings.kubernetes(), lostNames().toArray(String[]::new)))
@@ -254,9 +258,33 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     return layout().first().isPresent() && lost.address().equals(settings.survivor().address());
   }
 
+  /** {@return a builder of a removal through the survivor} */
+  MemberRetirer.Builder retirer() {
+    MemberRetirer.Builder retirer =
+        MemberRetirer.on(settings.etcd(), settings.platform().restoreMethod(site))
+            .hostOf(settings.memberName(settings.survivor()), site.host(settings.survivor()));
+    settings.keptMember().ifPresent(retirer::keepClusterOf);
+    return retirer;
+  }
+
+  /** A host that is given as new may have data, which the growth would move aside. */
+  private HistoryCheck newHostsData() {
+    HistoryCheck.Builder check =
+        HistoryCheck.by(settings.platform().restoreMethod(site))
+            .staying(
+                settings.memberName(settings.survivor()),
+                site.host(settings.survivor()),
+                settings::etcd);
+    settings
+        .masters()
+        .there()
+        .forEach(master -> check.joining(settings.memberName(master), site.host(master)));
+    settings.keptMember().ifPresent(check::keepClusterOf);
+    return check.build();
+  }
+
   private Rejoin rejoin() {
-    MemberRetirer.Builder fencing =
-        MemberRetirer.on(settings.etcd(), settings.platform().restoreMethod(site));
+    MemberRetirer.Builder fencing = retirer();
     layout()
         .rejoining()
         .forEach(

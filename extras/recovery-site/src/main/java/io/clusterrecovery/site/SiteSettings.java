@@ -64,6 +64,11 @@ record SiteSettings(
   }
 
   /** {@return the name of etcd's member on that master} */
+  /** {@return the survivor's member, if a person has said to keep its cluster} */
+  Optional<String> keptMember() {
+    return Optional.of(survivor).filter(any -> layout.chosen()).map(this::memberName);
+  }
+
   String memberName(Master master) {
     return layout.members().apply(master).orElseGet(() -> platform.memberName(master.name()));
   }

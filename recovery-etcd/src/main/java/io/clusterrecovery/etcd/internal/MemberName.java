@@ -13,6 +13,11 @@ public final class MemberName {
 
   private MemberName() {}
 
+  /** {@return names as a sentence has them: "a, b and c"} */
+  public static String inWords(List<String> names) {
+    return String.join(", ", names).replaceFirst(", ([^,]*)$", " and $1");
+  }
+
   /** {@return a name that can stand in {@code initial-cluster}} */
   public static String require(String name) {
     if (!FORM.matcher(name).matches()) {

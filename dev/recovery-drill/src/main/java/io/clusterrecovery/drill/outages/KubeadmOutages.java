@@ -100,6 +100,13 @@ public final class KubeadmOutages {
             "recover renew",
             lab -> lab.whileStopped(EXPIRE, 0)),
         Outage.of(
+                "kubeadm-expired-without-data",
+                ONE_MASTER,
+                "recover renew",
+                KubeadmOutages::expireWithoutData)
+            .mendedBy(KubeadmOutages::renewWithoutStart)
+            .losingChanges(),
+        Outage.of(
             "kubeadm-webhook",
             ONE_MASTER,
             "policy.example.com",
@@ -125,6 +132,17 @@ public final class KubeadmOutages {
     lab.on(
         "kubeadm reset --force --skip-phases=remove-etcd-member; rm -rf /var/lib/etcd/* /var/lib/cluster-recovery",
         2);
+  }
+
+  private static void expireWithoutData(OutageLab lab) {
+    lab.stop(0);
+    lab.on(EXPIRE + "rm -r " + MEMBER, 0);
+  }
+
+  /** A start would found an empty cluster. */
+  private static void renewWithoutStart(OutageLab lab) {
+    lab.recover("renew master-0");
+    lab.on("! systemctl is-active kubelet && test ! -e " + MEMBER, 0);
   }
 
   private static void foundAnew(OutageLab lab) {

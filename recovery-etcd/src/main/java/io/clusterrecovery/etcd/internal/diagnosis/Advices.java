@@ -23,7 +23,7 @@ final class Advices {
     return new Advice(action, text, hosts, List.of(), List.of(), List.of(), commands, needs);
   }
 
-  static Advice joining(Action action, String text, List<MemberLook> hosts) {
+  static Advice joining(Action action, String text, List<MemberLook> hosts, Need needs) {
     return new Advice(
         action,
         text,
@@ -32,7 +32,7 @@ final class Advices {
         reinstalled(hosts),
         List.of(),
         List.of(),
-        Need.NOTHING);
+        needs);
   }
 
   static List<String> reinstalled(List<MemberLook> hosts) {

@@ -7,12 +7,12 @@ import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
+import io.clusterrecovery.etcd.internal.history.Histories;
+import io.clusterrecovery.etcd.internal.history.Side;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Situations with two histories, of which a person keeps one: pure functions of what was seen. */
 record ChoiceRules(ClusterLook seen, Roster roster) {
@@ -21,18 +21,42 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
   record Choice(Situation situation, String summary, List<Advice> advice) {}
 
   Optional<Choice> choice() {
-    List<List<MemberLook>> clusters = Sides.byCluster(roster.looks());
-    if (clusters.size() > 1) {
-      return Optional.of(between(clusters));
-    }
-    if (clusters.size() == 1 && isFoundedAnew(clusters.get(0))) {
-      return Optional.of(empty(clusters.get(0)));
-    }
-    return disagreement();
+    List<Side> clusters = Histories.sides(roster.histories());
+    Optional<Choice> choice =
+        clusters.size() > 1
+            ? Optional.of(between(clusters))
+            : clusters.stream()
+                .filter(this::isFoundedAnew)
+                .findFirst()
+                .map(this::empty)
+                .or(this::disagreement);
+    return choice.map(this::unlessIncomplete);
+  }
+
+  /** A side whose answers are missing could be shown as less than it is. */
+  private Choice unlessIncomplete(Choice choice) {
+    List<MemberLook> slow = roster.those(MemberLook::isIncomplete);
+    return slow.isEmpty()
+        ? choice
+        : new Choice(
+            choice.situation(),
+            choice.summary(),
+            List.of(
+                Advices.of(
+                    Action.WAIT,
+                    "etcd on %s has not answered each question in time. Give up no data until the SDK has seen all sides. If this stays so, stop etcd there, so that the SDK reads its files."
+                        .formatted(words(slow)),
+                    Roster.names(slow),
+                    Need.NOTHING)));
+  }
+
+  private List<MemberLook> hosts(Side side) {
+    return roster.those(look -> side.names().contains(look.name()));
   }
 
   /** Without the installer's objects, or in the place of the snapshot's cluster. */
-  private boolean isFoundedAnew(List<MemberLook> side) {
+  private boolean isFoundedAnew(Side cluster) {
+    List<MemberLook> side = hosts(cluster);
     View view = side.get(0).view().orElseThrow();
     boolean displaces =
         seen.snapshot()
@@ -46,17 +70,17 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
                     file.members().stream()
                         .anyMatch(entry -> entry.peerUrls().contains(side.get(0).peerUrl())))
             .isPresent();
-    return view.bare() || displaces;
+    return cluster.isBare() || displaces;
   }
 
-  private Choice empty(List<MemberLook> side) {
-    boolean bare = side.get(0).view().orElseThrow().bare();
+  private Choice empty(Side cluster) {
+    List<MemberLook> side = hosts(cluster);
     Advice giveUp =
         discard(
             "To give up the cluster on the hosts (%s), stop it and move its data aside. Then diagnose with --snapshot, or on another master if the old cluster had one."
-                .formatted(describe(side)),
+                .formatted(cluster.describe()),
             side);
-    if (bare) {
+    if (cluster.isBare()) {
       return new Choice(
           Situation.EMPTY_CLUSTER,
           "etcd on %s has probably started without data, and founded a new cluster. It lacks the objects that the installer writes."
@@ -76,19 +100,23 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             giveUp));
   }
 
-  private Choice between(List<List<MemberLook>> clusters) {
+  /** The order is no recommendation, except that an empty or superseded cluster comes last. */
+  private Choice between(List<Side> clusters) {
     List<MemberLook> founded =
-        clusters.stream().filter(this::isFoundedAnew).flatMap(List::stream).toList();
-    List<Advice> advice = new ArrayList<>();
-    for (List<MemberLook> kept : largestFirst(clusters)) {
-      List<MemberLook> others =
-          clusters.stream().filter(side -> !side.equals(kept)).flatMap(List::stream).toList();
-      advice.add(
-          discard(
-              "To keep the cluster on %s (%s), stop etcd on %s and move that data aside."
-                  .formatted(words(kept), describe(kept), words(others)),
-              others));
-    }
+        clusters.stream()
+            .filter(this::isFoundedAnew)
+            .flatMap(side -> hosts(side).stream())
+            .toList();
+    List<Advice> advice =
+        clusters.stream()
+            .sorted(
+                Comparator.comparing(
+                        (Side side) ->
+                            isFoundedAnew(side) || side.whyObsoleteAmong(clusters).isPresent())
+                    .thenComparingLong(side -> -side.revision())
+                    .thenComparingInt(side -> -side.names().size()))
+            .map(kept -> keep(kept, clusters))
+            .toList();
     return founded.isEmpty()
         ? new Choice(
             Situation.TWO_CLUSTERS,
@@ -102,9 +130,25 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             advice);
   }
 
+  private Advice keep(Side kept, List<Side> clusters) {
+    List<MemberLook> others =
+        clusters.stream()
+            .filter(side -> !side.equals(kept))
+            .flatMap(side -> hosts(side).stream())
+            .toList();
+    return discard(
+        "To keep the cluster on %s (%s)%s, stop etcd on %s and move that data aside."
+            .formatted(
+                kept.words(),
+                kept.describe(),
+                kept.whyObsoleteAmong(clusters).map(why -> ", which " + why).orElse(""),
+                words(others)),
+        others);
+  }
+
   private Optional<Choice> disagreement() {
-    List<List<MemberLook>> contents = Sides.byContent(roster.looks());
-    List<String> alarms = Sides.corrupt(roster.looks());
+    List<List<MemberLook>> contents = Contents.sides(roster.looks());
+    List<String> alarms = Contents.corrupt(roster.looks());
     String alarm =
         alarms.isEmpty()
             ? ""
@@ -144,11 +188,8 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             advice));
   }
 
-  /** The order is no recommendation, except that a cluster that seems empty comes last. */
-  private List<List<MemberLook>> largestFirst(List<List<MemberLook>> sides) {
-    return sides.stream()
-        .sorted(Comparator.comparing(this::isFoundedAnew).thenComparing(side -> -side.size()))
-        .toList();
+  private static List<List<MemberLook>> largestFirst(List<List<MemberLook>> sides) {
+    return sides.stream().sorted(Comparator.comparing(side -> -side.size())).toList();
   }
 
   private static Advice discard(String text, List<MemberLook> side) {
@@ -161,16 +202,11 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
   }
 
   private static String describe(List<MemberLook> side) {
-    MemberLook furthest =
-        side.stream().max(Comparator.comparingLong(MemberLook::revision)).orElseThrow();
-    View view = furthest.view().orElseThrow();
-    return Stream.of(
-            view.owner().map(owner -> "id " + owner.clusterId()),
-            Optional.of("revision " + view.revision()),
-            view.hash().map(hash -> "hash " + Integer.toUnsignedString(hash.hash())),
-            view.identity().map(uid -> "kube-system " + uid),
-            Optional.of(side.stream().anyMatch(MemberLook::quorum) ? "serves" : "no quorum"))
-        .flatMap(Optional::stream)
-        .collect(Collectors.joining(", "));
+    return new Side(side.stream().flatMap(look -> look.history().stream()).toList()).describe()
+        + side.get(0)
+            .view()
+            .flatMap(View::hash)
+            .map(hash -> ", hash " + Integer.toUnsignedString(hash.hash()))
+            .orElse("");
   }
 }

@@ -4,9 +4,13 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.health.EtcdOperator;
+import io.clusterrecovery.etcd.internal.history.PastRestore;
+import io.clusterrecovery.etcd.internal.history.Side;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * All that a diagnosis goes by.
@@ -15,6 +19,7 @@ import java.util.Set;
  * @param off the hosts that the caller vouches are off
  * @param renewable whether the SDK can renew the certificates
  * @param operator the operator that adds members, if the platform has one
+ * @param backup the revision of the newest backup of this history; 0 if there is none
  */
 public record ClusterLook(
     List<MemberLook> members,
@@ -22,7 +27,30 @@ public record ClusterLook(
     Set<String> off,
     Optional<Snapshot> snapshot,
     boolean renewable,
-    Optional<EtcdOperator> operator) {
+    Optional<EtcdOperator> operator,
+    long backup) {
+
+  /** A look at a cluster without a backup. */
+  public ClusterLook(
+      List<MemberLook> members,
+      List<Cause> causes,
+      Set<String> off,
+      Optional<Snapshot> snapshot,
+      boolean renewable,
+      Optional<EtcdOperator> operator) {
+    this(members, causes, off, snapshot, renewable, operator, 0);
+  }
+
+  /** {@return this look with the newest backup} One from before a restore is of the old history. */
+  public ClusterLook withBackup(ToLongFunction<Instant> revisionSince) {
+    Instant restored =
+        new Side(Roster.of(members).histories())
+            .restore()
+            .map(PastRestore::verified)
+            .orElse(Instant.MIN);
+    return new ClusterLook(
+        members, causes, off, snapshot, renewable, operator, revisionSince.applyAsLong(restored));
+  }
 
   /** {@return the UID of {@code kube-system} in a snapshot} */
   static Optional<String> identity(Snapshot snapshot) {

@@ -8,12 +8,17 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.client.PeerHandshake;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.history.DescriptionRules;
 import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
@@ -79,38 +84,55 @@ public record ClusterObserver(
             .map(each -> requireNonNull(logins.get(each.name())))
             .toList(),
         SLOW_LOGIN_LIMIT);
-    List<Report> all = done(logins, reports);
+    List<Report> reached = done(logins, reports);
+    Map<String, Refusal> mistaken = mistaken(reached);
+    List<Report> all =
+        reached.stream().filter(report -> !mistaken.containsKey(report.host().name())).toList();
 
     List<MemberLook> looks = new ArrayList<>();
     List<Cause> causes = new ArrayList<>(skew(all).stream().toList());
     all.forEach(report -> causes.addAll(report.causes()));
     Map<String, Optional<EtcdClient.KeyHash>> hashes = hashes(all);
     for (HostToObserve each : hosts) {
-      Optional<Report> report = all.stream().filter(one -> one.host().equals(each)).findFirst();
-      Optional<MemberLook> look = report.flatMap(Report::seen).map(MemberObserver.Seen::look);
       each.member()
           .ifPresent(
-              member ->
+              member -> {
+                Refusal mistake = mistaken.get(each.name());
+                Optional<Report> report =
+                    all.stream().filter(one -> one.host().equals(each)).findFirst();
+                Optional<MemberObserver.Seen> seen = report.flatMap(Report::seen);
+                if (mistake != null) {
                   looks.add(
-                      look.map(
-                              seen ->
-                                  seen.with(
-                                      seen.view()
-                                          .map(
-                                              view ->
-                                                  view.with(
-                                                      hashes.getOrDefault(
-                                                          seen.name(), Optional.empty()))),
-                                      blocked(seen, all)))
-                          .orElseGet(
-                              () ->
-                                  unseen(
-                                      each,
-                                      member,
-                                      report.isPresent(),
-                                      requireNonNull(logins.get(each.name()))
-                                          .getNow(Optional.empty()),
-                                      all))));
+                      MemberLook.unseen(
+                          each.name(),
+                          member.name(),
+                          member.peerUrl(),
+                          Host.NO_LOGIN,
+                          List.of(noAccess(each.name(), mistake)),
+                          "the SDK has not seen this member"));
+                } else if (seen.isPresent()) {
+                  MemberLook look = seen.get().look();
+                  looks.add(
+                      look.with(
+                          look.view()
+                              .map(
+                                  view ->
+                                      view.with(
+                                          hashes.getOrDefault(look.name(), Optional.empty()))),
+                          Stream.concat(
+                                  blocked(look, all).stream(),
+                                  rejected(report.get(), seen.get(), all).stream())
+                              .toList()));
+                } else {
+                  looks.add(
+                      unseen(
+                          each,
+                          member,
+                          report.isPresent(),
+                          requireNonNull(logins.get(each.name())).getNow(Optional.empty()),
+                          all));
+                }
+              });
     }
     return new ClusterLook(
         looks,
@@ -119,6 +141,24 @@ public record ClusterObserver(
         snapshot.map(InspectedSnapshot::snapshot),
         service.renewsCertificates(),
         service.operator());
+  }
+
+  /** {@return why a host is not the described member, by the names of such hosts} */
+  private Map<String, Refusal> mistaken(List<Report> reports) {
+    List<MemberObserver.Seen> seen =
+        reports.stream().flatMap(report -> report.seen().stream()).toList();
+    List<String> described =
+        hosts.stream()
+            .flatMap(host -> host.member().stream())
+            .map(HostToObserve.Member::name)
+            .toList();
+    List<EtcdMember> listed = seen.stream().flatMap(one -> one.look().members().stream()).toList();
+    Map<String, Refusal> mistaken = new HashMap<>();
+    seen.forEach(
+        one ->
+            DescriptionRules.otherMember(one.look().member(), one.names(), described, listed)
+                .ifPresent(why -> mistaken.put(one.look().name(), why)));
+    return mistaken;
   }
 
   private static boolean hasSucceeded(CompletableFuture<Optional<Refusal>> login) {
@@ -286,6 +326,37 @@ public record ClusterObserver(
     return causes;
   }
 
+  /**
+   * {@return the cause, if a member does not serve and no running peer works with its certificates}
+   */
+  private static Optional<Cause> rejected(
+      Report report, MemberObserver.Seen own, List<Report> all) {
+    List<MemberLook> looks =
+        all.stream()
+            .flatMap(other -> other.seen().stream())
+            .map(MemberObserver.Seen::look)
+            .toList();
+    boolean quorum = looks.stream().anyMatch(MemberLook::quorum);
+    if (own.look().quorum()
+        || looks.stream()
+            .flatMap(look -> look.causes().stream())
+            .anyMatch(cause -> cause.kind() == Cause.Kind.CERTIFICATE_EXPIRED)) {
+      return Optional.empty();
+    }
+    List<URI> peers =
+        looks.stream()
+            .filter(look -> !look.equals(own.look()) && (quorum ? look.quorum() : look.runs()))
+            .map(MemberLook::peerUrl)
+            .filter(url -> report.ports().get(url) == PeerPort.OPEN)
+            .toList();
+    try {
+      return HostCauses.peers(
+          own.look().name(), PeerHandshake.tryAll(report.host().host(), own.settings(), peers));
+    } catch (RecoveryException e) {
+      return Optional.of(noAccess(own.look().name(), new Refusal(e.code(), e.found(), e.next())));
+    }
+  }
+
   private static Optional<Cause> skew(List<Report> all) {
     List<MemberObserver.Seen> seen =
         all.stream().flatMap(report -> report.seen().stream()).toList();
@@ -318,6 +389,15 @@ public record ClusterObserver(
                 List.of()));
   }
 
+  /** {@return the hash of the keys up to a revision, unless that takes too long} */
+  private static Optional<EtcdClient.KeyHash> hash(EtcdEndpoints etcd, long revision) {
+    try (EtcdClient client = etcd.connect(etcd.first())) {
+      return Optional.of(client.hash(revision));
+    } catch (EtcdCallException | RecoveryException e) {
+      return Optional.empty();
+    }
+  }
+
   /** Hashes are compared at the newest revision that all members have. */
   private static Map<String, Optional<EtcdClient.KeyHash>> hashes(List<Report> all) {
     List<MemberObserver.Seen> serving =
@@ -332,8 +412,7 @@ public record ClusterObserver(
                 serving,
                 seen ->
                     Map.entry(
-                        seen.look().name(),
-                        seen.etcd().flatMap(etcd -> LiveAnswer.hash(etcd, revision))))
+                        seen.look().name(), seen.etcd().flatMap(etcd -> hash(etcd, revision))))
             .stream()
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }

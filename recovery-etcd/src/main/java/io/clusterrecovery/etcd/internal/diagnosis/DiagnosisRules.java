@@ -9,12 +9,14 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.Cause.Kind;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Etcd;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
+import io.clusterrecovery.etcd.internal.history.Histories;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The one decision of a diagnosis: a pure function from all looks to the situation and the advice.
@@ -44,6 +47,17 @@ public final class DiagnosisRules {
   /** These do not keep a member from working, and may only follow from a broken one. */
   private static final Set<Kind> MINOR =
       EnumSet.of(Kind.SLOW_DISK, Kind.API_DOWN, Kind.DEAD_ENDPOINT, Kind.BLOCKING_WEBHOOK);
+
+  /** When one of these is cured, the supervisor starts etcd by itself. */
+  private static final Set<Kind> KEEPING_ETCD_DOWN =
+      EnumSet.of(
+          Kind.DISK_FULL,
+          Kind.CERTIFICATE_EXPIRED,
+          Kind.LEFTOVER,
+          Kind.RUNTIME_DOWN,
+          Kind.SWAP,
+          Kind.KUBELET_DOWN,
+          Kind.PORT_TAKEN);
 
   private final ClusterLook seen;
   private final Roster roster;
@@ -88,6 +102,10 @@ public final class DiagnosisRules {
   }
 
   private boolean comesFirst(Cause cause) {
+    if (cause.kind() == Kind.PEER_REJECTED) {
+      // Certificates do not hold up a restore that is needed in any case.
+      return roster.hasQuorum() || soundVoters().size() >= roster.needed();
+    }
     return !MINOR.contains(cause.kind())
         && (roster.hasQuorum()
             || seen.operator().filter(operator -> operator.needsApi(cause)).isEmpty());
@@ -210,6 +228,7 @@ public final class DiagnosisRules {
 
   private List<Cause> causes(MemberLook look) {
     List<Cause> causes = new ArrayList<>(look.causes());
+    causes.replaceAll(cause -> withoutStart(cause, look));
     if (roster.mustJoin(look)) {
       // Its etcd is stopped, and gets new data and a new start.
       causes.removeIf(
@@ -234,6 +253,38 @@ public final class DiagnosisRules {
               List.of()));
     }
     return causes;
+  }
+
+  /**
+   * Without its data, etcd founds an empty cluster, or returns as a voter that has forgotten its
+   * log. So the cure first stops the supervisor. An operator's pod checks the data by itself
+   * ({@code discover-etcd-initial-cluster} in github.com/openshift/etcd).
+   */
+  private Cause withoutStart(Cause cause, MemberLook look) {
+    if (!KEEPING_ETCD_DOWN.contains(cause.kind())
+        || roster.isSound(look)
+        || look.runs()
+        || look.run() == Run.FENCED
+        || look.run() == Run.NOT_INSTALLED
+        || seen.operator().isPresent()) {
+      return cause;
+    }
+    List<HostCommand> stop = look.service().controls().stop();
+    String how =
+        cause.commands().isEmpty()
+            ? stop.stream()
+                .map(command -> " with '" + String.join(" ", command.words()) + "'")
+                .collect(Collectors.joining(" and"))
+            : "";
+    return new Cause(
+        cause.kind(),
+        cause.host(),
+        cause.evidence(),
+        "etcd must not start, because nothing proves that it has its own sound data. First keep it from starting%s, and do not reboot the host. %s"
+            .formatted(how, cause.cure()),
+        stop.isEmpty() || cause.commands().isEmpty()
+            ? List.of()
+            : Stream.concat(stop.stream(), cause.commands().stream()).toList());
   }
 
   private List<Advice> cures(List<Cause> causes) {
@@ -272,7 +323,7 @@ public final class DiagnosisRules {
             Action.CURE,
             text,
             hosts,
-            same.stream().flatMap(cause -> cause.commands().stream()).toList(),
+            same.stream().flatMap(cause -> cause.commands().stream()).distinct().toList(),
             exact ? Need.NOTHING : Need.REPAIR));
   }
 
@@ -325,6 +376,16 @@ public final class DiagnosisRules {
         roster.those(
             look -> roster.votes(look) && roster.isSound(look) && look.runs() && !look.quorum());
     if (!starting.isEmpty()) {
+      List<MemberLook> slow = starting.stream().filter(MemberLook::isIncomplete).toList();
+      if (!slow.isEmpty()) {
+        return List.of(
+            Advices.of(
+                Action.WAIT,
+                "etcd on %s has not answered in time, so the SDK cannot tell whether it serves. If this stays so, look at the host's load and etcd's log."
+                    .formatted(words(slow)),
+                Roster.names(slow),
+                Need.NOTHING));
+      }
       return List.of(
           Advices.of(
               Action.WAIT,
@@ -361,12 +422,16 @@ public final class DiagnosisRules {
     }
     if (!joining.isEmpty()) {
       boolean removing = joining.stream().anyMatch(roster::isListed);
+      boolean dropped =
+          Histories.sides(roster.histories()).stream()
+              .anyMatch(side -> side.members().stream().anyMatch(side::mayHaveDropped));
       return List.of(
           Advices.joining(
               removing ? Action.REPLACE : Action.ADD,
               "Let %s join again with empty data. The old data is moved aside. %s"
                   .formatted(words(joining), lossOf(joining)),
-              joining));
+              joining,
+              dropped ? Need.CHOICE : Need.NOTHING));
     }
     List<MemberLook> missing = roster.those(look -> look.host() == Host.SILENT);
     return missing.isEmpty()
@@ -425,7 +490,8 @@ public final class DiagnosisRules {
               Action.ADD,
               "etcd waits for %s, which was added and has never started. Start it as a new member. This loses nothing."
                   .formatted(words(unstarted)),
-              unstarted));
+              unstarted,
+              Need.NOTHING));
     }
     List<MemberLook> silent = roster.those(look -> look.host() == Host.SILENT);
     List<Advice> advice = new ArrayList<>(Advices.switchOn(silent, seen.off()));

@@ -4,6 +4,7 @@ import io.clusterrecovery.HostState;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.Cause.Kind;
 import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.internal.client.PeerHandshake;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
@@ -101,6 +102,24 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
                 .formatted(expired.get(0).until(), named, more),
             cure,
             List.of()));
+  }
+
+  /** If one peer accepts the host, the fault is that of the other peers. */
+  static Optional<Cause> peers(String host, List<PeerHandshake.Result> results) {
+    return results.stream().anyMatch(result -> result.verdict() == PeerHandshake.Verdict.ACCEPTED)
+        ? Optional.empty()
+        : results.stream()
+            .filter(result -> result.verdict() != PeerHandshake.Verdict.UNKNOWN)
+            .findFirst()
+            .map(
+                result ->
+                    new Cause(
+                        Kind.PEER_REJECTED,
+                        host,
+                        result.found(),
+                        result.cure()
+                            + " An etcd that runs there needs a restart to read the authority.",
+                        List.of()));
   }
 
   private Cause cause(Kind kind, String evidence, String cure, List<HostCommand> commands) {

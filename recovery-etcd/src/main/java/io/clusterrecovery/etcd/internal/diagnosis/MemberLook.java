@@ -1,12 +1,15 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.net.URI;
 import java.util.List;
@@ -61,6 +64,10 @@ public record MemberLook(
    * @param identity the UID of {@code kube-system}
    * @param bare whether it has Kubernetes' first objects, and none of the platform's installer
    * @param hash the hash of its keys at a revision that all hashes of one look share
+   * @param applied the raft index of the database alone; {@code index} includes the log
+   * @param restores the restores that are recorded on its host
+   * @param complete whether each call to its etcd got an answer
+   * @param stored whether the database was read
    */
   public record View(
       Optional<WalHead> owner,
@@ -71,10 +78,32 @@ public record MemberLook(
       Optional<String> identity,
       boolean bare,
       List<String> alarms,
-      Optional<EtcdClient.KeyHash> hash) {
+      Optional<EtcdClient.KeyHash> hash,
+      long applied,
+      List<PastRestore> restores,
+      boolean complete,
+      boolean stored) {
+
+    /** A complete view of a database that has caught up with its log, and was never restored. */
+    public View(
+        Optional<WalHead> owner,
+        List<EtcdMember> members,
+        Set<String> removed,
+        long index,
+        long revision,
+        Optional<String> identity,
+        boolean bare,
+        List<String> alarms,
+        Optional<EtcdClient.KeyHash> hash) {
+      this(
+          owner, members, removed, index, revision, identity, bare, alarms, hash, index, List.of(),
+          true, false);
+    }
 
     View with(Optional<EtcdClient.KeyHash> now) {
-      return new View(owner, members, removed, index, revision, identity, bare, alarms, now);
+      return new View(
+          owner, members, removed, index, revision, identity, bare, alarms, now, applied, restores,
+          complete, stored);
     }
   }
 
@@ -142,16 +171,34 @@ public record MemberLook(
     return view.flatMap(own -> other.id().filter(own.removed()::contains)).isPresent();
   }
 
-  /** {@return whether the other host's list gives this host's member a vote} */
-  boolean isVoterOf(MemberLook other) {
-    return other.members().stream()
-        .anyMatch(entry -> entry.votes() && id().filter(entry.id()::equals).isPresent());
+  /** {@return whether a call to its etcd has stayed without an answer} */
+  boolean isIncomplete() {
+    return view.filter(seen -> !seen.complete()).isPresent();
   }
 
-  /** {@return whether this host's list has the member whose data the other host has} */
-  boolean lists(MemberLook other) {
-    return members().stream()
-        .anyMatch(
-            entry -> other.id().map(entry.id()::equals).orElseGet(() -> other.isMeantBy(entry)));
+  /** {@return its place in a history, by the name of its host; empty without data} */
+  Optional<MemberHistory> history() {
+    return view.map(
+        seen ->
+            new MemberHistory(
+                name,
+                state(),
+                seen.owner(),
+                seen.members(),
+                Optional.of(seen.removed()).filter(ids -> seen.stored() || !ids.isEmpty()),
+                seen.revision(),
+                seen.identity().map(uid -> new ClusterIdentity("", uid)),
+                seen.bare(),
+                seen.restores()));
+  }
+
+  private MemberHistory.State state() {
+    return switch (run) {
+      case ANSWERS -> quorum ? MemberHistory.State.SERVES : MemberHistory.State.ANSWERS;
+      case FENCED -> MemberHistory.State.FENCED;
+      case STOPPED, NOT_INSTALLED -> MemberHistory.State.STOPPED;
+      case RUNS, STARTING, CRASHES, UNKNOWN ->
+          data.isBroken() ? MemberHistory.State.STOPPED : MemberHistory.State.RUNS;
+    };
   }
 }

@@ -9,10 +9,12 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
@@ -20,6 +22,8 @@ import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.history.LiveAnswer;
+import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
@@ -30,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -41,14 +46,22 @@ import java.util.stream.Stream;
  * @param expected the Kubernetes clusters in the caller's snapshot
  */
 record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIdentity> expected) {
+  private static final int MOST_NAMED = 3;
   private static final String STATE = HostScripts.load(MemberObserver.class, "host-state.sh");
 
   /**
    * A look, and what only a comparison with other hosts can judge.
    *
    * @param etcd the way to its etcd, if that has answered
+   * @param settings those of its etcd
+   * @param names the names that these settings and its running etcd give its member
    */
-  record Seen(MemberLook look, Optional<EtcdEndpoints> etcd, HostState.ClockReading clock) {}
+  record Seen(
+      MemberLook look,
+      Optional<EtcdEndpoints> etcd,
+      HostState.ClockReading clock,
+      Map<String, String> settings,
+      List<String> names) {}
 
   /** What etcd has answered, or why it cannot be asked. */
   private record Asked(
@@ -57,13 +70,17 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
   Seen observe(String name, HostToObserve.Member member, RemoteHost host) {
     CompletableFuture<Asked> asking = Concurrently.start(() -> ask(member));
     CompletableFuture<ServiceState> supervised = Concurrently.start(() -> service.state(host));
+    CompletableFuture<List<PastRestore>> restores =
+        Concurrently.start(() -> PastRestore.readAll(host));
+    Optional<String> directory =
+        method.dataDirectory(host).or(() -> service.formerDataDirectory(host));
     CompletableFuture<DataCheck> checked =
         Concurrently.start(
-            () -> DataCheck.of(host, method, () -> Concurrently.join(supervised).log()));
+            () -> DataCheck.of(host, () -> directory, () -> Concurrently.join(supervised).log()));
     CompletableFuture<List<String>> kubernetes =
         Concurrently.start(() -> service.kubernetesCertificates(host));
     LocalClient client = new LocalClient(service.settings(host));
-    Optional<String> directory = method.dataDirectory(host);
+
     Instant sent = Instant.now();
     HostAnswers printed = state(host, directory, member, client);
     Duration half = Duration.between(sent, Instant.now()).dividedBy(2);
@@ -78,12 +95,25 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
     Optional<LiveAnswer> answer = asked.answer();
     // A member that answers needs no proof from its files, which take longer to read.
     DataCheck data =
-        answer.filter(live -> !live.view().members().isEmpty()).isPresent()
+        answer.filter(live -> !live.members().isEmpty()).isPresent()
             ? DataCheck.RUNNING
             : Concurrently.join(checked);
     Run run = answer.isPresent() ? Run.ANSWERS : run(state, data);
     Optional<View> view =
-        answer.map(LiveAnswer::view).filter(live -> !live.members().isEmpty()).or(() -> view(data));
+        answer
+            .filter(live -> !live.members().isEmpty())
+            .map(
+                live ->
+                    view(
+                        live,
+                        live.removed(() -> Concurrently.join(checked).database()),
+                        Concurrently.join(restores)))
+            .or(
+                () ->
+                    view(
+                        data,
+                        Concurrently.join(restores),
+                        answer.map(LiveAnswer::complete).orElse(true)));
 
     List<Cause> causes = new ArrayList<>(state.causes());
     Stream.of(
@@ -91,13 +121,29 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
                 () -> asked.denied().filter(why -> data.open()).map(why -> denied(name, why))),
             rules.disk(),
             data.open() ? rules.slowDisk() : rules.takenPort(),
-            answer
-                .filter(LiveAnswer::quorum)
-                .flatMap(live -> noSpace(name, live.view(), client, state)),
+            answer.filter(LiveAnswer::quorum).flatMap(live -> noSpace(name, live, client, state)),
             ControllerHold.isThere(host) ? Optional.of(held(name)) : Optional.<Cause>empty())
         .forEach(cause -> cause.ifPresent(causes::add));
     List<String> evidence = new ArrayList<>();
     Optional.of(data.evidence()).filter(text -> !text.isEmpty()).ifPresent(evidence::add);
+    if (data.data() == MemberHealth.Data.NONE) {
+      printed.all("moved_data").stream()
+          .limit(MOST_NAMED)
+          .map(
+              path ->
+                  path
+                      + " has data of etcd. If etcd last ran with that data, move it back to "
+                      + directory.orElseThrow()
+                      + "/member, and diagnose again.")
+          .forEach(evidence::add);
+    }
+    answer
+        .filter(live -> !live.bare() && !live.missing().isEmpty())
+        .ifPresent(
+            live ->
+                evidence.add(
+                    "the cluster lacks objects of its installer: "
+                        + String.join(", ", live.missing())));
     state.crash().filter(crash -> !data.open()).ifPresent(evidence::add);
     return new Seen(
         new MemberLook(
@@ -115,7 +161,9 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             evidence),
         asked.etcd(),
         new HostState.ClockReading(
-            Duration.between(sent.plus(half), rules.now()), half.plusSeconds(1)));
+            Duration.between(sent.plus(half), rules.now()), half.plusSeconds(1)),
+        client.settings(),
+        LiveAnswer.names(client.settings(), answer));
   }
 
   private static HostAnswers state(
@@ -133,10 +181,12 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
   private Asked ask(HostToObserve.Member member) {
     try {
       EtcdEndpoints etcd = EtcdEndpoints.of(member.etcd().get());
-      return new Asked(
-          Optional.of(LiveAnswer.of(etcd, expected, service.landmark())),
-          Optional.of(etcd),
-          Optional.empty());
+      try (EtcdClient client = etcd.connect(etcd.first())) {
+        return new Asked(
+            Optional.of(LiveAnswer.of(client, expected, service.landmarks())),
+            Optional.of(etcd),
+            Optional.empty());
+      }
     } catch (EtcdCallException e) {
       return new Asked(
           Optional.empty(),
@@ -165,7 +215,26 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
     };
   }
 
-  private static Optional<View> view(DataCheck data) {
+  private static View view(
+      LiveAnswer live, Optional<Set<String>> removed, List<PastRestore> restores) {
+    long index = live.status().raftIndex();
+    return new View(
+        Optional.of(live.owner()),
+        live.members(),
+        removed.orElse(Set.of()),
+        index,
+        live.status().revision(),
+        live.identity().map(ClusterIdentity::uid),
+        live.bare(),
+        live.alarms(),
+        Optional.empty(),
+        index,
+        restores,
+        live.complete(),
+        removed.isPresent());
+  }
+
+  private static Optional<View> view(DataCheck data, List<PastRestore> restores, boolean complete) {
     Optional<HostDatabase> database = data.database();
     return data.owner().isEmpty() && database.isEmpty()
         ? Optional.empty()
@@ -179,7 +248,11 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
                 database.flatMap(HostDatabase::identity).map(ClusterIdentity::uid),
                 false,
                 database.map(read -> read.serving().alarms()).orElse(List.of()),
-                Optional.empty()));
+                Optional.empty(),
+                database.map(HostDatabase::consistentIndex).orElse(0L),
+                restores,
+                complete,
+                database.isPresent()));
   }
 
   /** The platform calls a host as its connection does. */
@@ -230,9 +303,9 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
 
   /** The steps are those of etcd's guide, "Maintenance: Space quota". */
   private static Optional<Cause> noSpace(
-      String name, View view, LocalClient client, ServiceState state) {
+      String name, LiveAnswer live, LocalClient client, ServiceState state) {
     String etcdctl = state.controls().etcdctl();
-    return view.alarms().stream().noneMatch(alarm -> alarm.startsWith("NOSPACE"))
+    return live.alarms().stream().noneMatch(alarm -> alarm.startsWith("NOSPACE"))
         ? Optional.empty()
         : Optional.of(
             new Cause(
@@ -241,7 +314,8 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
                 "etcd's alarm NOSPACE is active, so it takes no writes.",
                 "Compact, defragment and disarm. If the alarm comes back, delete objects or raise --quota-backend-bytes.",
                 Stream.of(
-                        client.etcdctl(etcdctl, "compact", "--physical", "" + view.revision()),
+                        client.etcdctl(
+                            etcdctl, "compact", "--physical", "" + live.status().revision()),
                         client.etcdctl(etcdctl, "defrag", "--cluster", "--command-timeout=5m"),
                         client.etcdctl(etcdctl, "alarm", "disarm"))
                     .map(words -> new HostCommand(name, words))

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
+import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
@@ -11,26 +12,26 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
 import io.clusterrecovery.etcd.internal.health.EtcdOperator;
+import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
-import java.util.Comparator;
+import io.clusterrecovery.etcd.internal.sources.DataSource;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which data a cluster without quorum is restored from: a pure function of what was seen. The sound
- * voter that is furthest comes first; without one, the newer of a readable database and the
- * snapshot.
+ * Which data a cluster without quorum is restored from: a pure function of what was seen. The
+ * advice has the best source by {@link DataSource#rank}. Unless that is sound data, the best source
+ * of another kind follows.
  *
  * @param vouched whether the caller has called all silent hosts lost
  */
 record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
-  private static final Comparator<MemberLook> FURTHEST =
-      Comparator.comparingLong(MemberLook::index)
-          .thenComparingLong(MemberLook::revision)
-          .thenComparing(MemberLook::name, Comparator.reverseOrder());
 
   List<Advice> advice() {
     List<MemberLook> usable =
@@ -39,14 +40,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
                 look.host() == Host.ANSWERS
                     && look.run() != Run.NOT_INSTALLED
                     && roster.votes(look));
-    Optional<MemberLook> sound =
-        usable.stream()
-            .filter(roster::isSound)
-            .filter(look -> whyNotOwnData(look).isEmpty())
-            .max(FURTHEST);
-    if (sound.isPresent()) {
-      return List.of(fromSound(sound.get()));
-    }
+
     if (usable.isEmpty()) {
       return List.of(
           Advices.of(
@@ -55,35 +49,101 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
               List.of(),
               Need.HOST));
     }
-    Optional<MemberLook> readable =
-        usable.stream()
-            .filter(look -> !look.members().isEmpty() && roster.hasOwnData(look))
-            .max(Comparator.comparingLong(MemberLook::revision).thenComparing(FURTHEST));
+    List<MemberLook> hosts = bestFirst(usable);
     Optional<Snapshot> snapshot = seen.snapshot().filter(this::isOfThisCluster);
-    List<MemberLook> known =
-        usable.stream()
+    Optional<MemberLook> listed =
+        hosts.stream()
             .filter(
                 look ->
-                    snapshot.stream()
-                        .allMatch(file -> file.members().stream().anyMatch(look::isMeantBy)))
-            .toList();
+                    snapshot
+                        .filter(file -> file.members().stream().anyMatch(look::isMeantBy))
+                        .isPresent())
+            .findFirst();
     Advice fromSnapshot =
-        known.isEmpty()
-            ? fromSnapshot(usable.get(0), Optional.empty())
-            : fromSnapshot(readable.filter(known::contains).orElse(known.get(0)), snapshot);
-    if (readable.isEmpty()
-        || seen.operator().isPresent()
-        || (!known.isEmpty()
-            && snapshot
-                .filter(file -> file.contents().revision() >= readable.get().revision())
-                .isPresent())) {
+        fromSnapshot(listed.orElse(hosts.get(0)), listed.flatMap(any -> snapshot));
+
+    Map<DataSource, Advice> ways = new HashMap<>();
+    hosts.forEach(
+        look ->
+            source(look)
+                .ifPresent(
+                    source -> fromHost(look, source).ifPresent(way -> ways.put(source, way))));
+    snapshot
+        .filter(file -> listed.isPresent() && isComparable(file))
+        .ifPresent(file -> ways.put(DataSource.of(file), fromSnapshot));
+    if (seen.backup() > 0) {
+      ways.put(
+          new DataSource(DataSource.Kind.BACKUP, "", 0, seen.backup()), fromBackup(hosts.get(0)));
+    }
+    List<DataSource> ranked = DataSource.rank(List.copyOf(ways.keySet()));
+    if (ranked.isEmpty()) {
       return List.of(fromSnapshot);
     }
-    return List.of(
-        fromDatabase(
-            readable.get(),
-            "Its log is of no use, so the last writes before the failure may be lost."),
-        fromSnapshot);
+    DataSource best = ranked.get(0);
+    Optional<Advice> second =
+        ranked.stream()
+            .filter(
+                source -> source.kind() != best.kind() && best.kind() != DataSource.Kind.OWN_DATA)
+            .findFirst()
+            .map(ways::get)
+            .or(
+                () ->
+                    Optional.of(fromSnapshot)
+                        .filter(any -> best.kind() == DataSource.Kind.DATABASE_COPY));
+    return Stream.concat(Stream.of(requireNonNull(ways.get(best))), second.stream()).toList();
+  }
+
+  /** {@return the hosts by the ranking of their data; those without any come last} */
+  private List<MemberLook> bestFirst(List<MemberLook> hosts) {
+    Stream<MemberLook> ranked =
+        DataSource.rank(hosts.stream().flatMap(look -> source(look).stream()).toList()).stream()
+            .flatMap(source -> hosts.stream().filter(look -> look.name().equals(source.name())));
+    return Stream.concat(ranked, hosts.stream()).distinct().toList();
+  }
+
+  private Optional<DataSource> source(MemberLook look) {
+    return roster.isSound(look)
+        ? Optional.of(
+            new DataSource(DataSource.Kind.OWN_DATA, look.name(), look.index(), look.revision()))
+        : look.view()
+            .filter(view -> !view.members().isEmpty() && roster.hasOwnData(look))
+            .map(
+                view ->
+                    new DataSource(
+                        DataSource.Kind.DATABASE_COPY,
+                        look.name(),
+                        view.applied(),
+                        view.revision()));
+  }
+
+  /** {@return the restore of a host's data, if the platform has one} */
+  private Optional<Advice> fromHost(MemberLook on, DataSource source) {
+    if (source.kind() == DataSource.Kind.OWN_DATA) {
+      return whyNotOwnData(on).isPresent() ? Optional.empty() : Optional.of(fromSound(on));
+    }
+    return seen.operator().isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            fromDatabase(
+                on, "Its log is of no use, so the last writes before the failure may be lost."));
+  }
+
+  private boolean isComparable(Snapshot snapshot) {
+    return roster
+        .reference()
+        .flatMap(MemberLook::history)
+        .map(history -> Histories.shares(history, snapshot))
+        .orElse(true);
+  }
+
+  private Advice fromBackup(MemberLook on) {
+    return restore(
+        Action.RESTORE_SNAPSHOT,
+        on,
+        "restore the newest backup on %s. This loses all changes after its revision %s."
+            .formatted(on.name(), seen.backup()),
+        List.of(),
+        Need.SNAPSHOT);
   }
 
   private Optional<String> whyNotOwnData(MemberLook look) {
@@ -141,16 +201,32 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
         Need.NOTHING);
   }
 
-  private String ahead(MemberLook source) {
-    List<MemberLook> ahead =
-        roster.those(
-            look ->
-                roster.hasOwnData(look)
-                    && (look.revision() > source.revision()
-                        || (look.members().isEmpty() && look.index() > source.index())));
-    return ahead.isEmpty()
-        ? ""
-        : " %s had come further, and those writes are lost.".formatted(words(ahead));
+  /** {@return the sentences on sources that have more than a host's data, or may have} */
+  private String ahead(MemberLook on) {
+    DataSource own = source(on).orElseThrow();
+    List<String> ahead =
+        new ArrayList<>(
+            Roster.names(
+                roster.those(
+                    look ->
+                        roster.hasOwnData(look)
+                            && source(look)
+                                .map(other -> other.isAheadOf(own))
+                                .orElse(look.index() > on.index()))));
+    Optional<Snapshot> compared = seen.snapshot().filter(this::isComparable);
+    compared
+        .filter(file -> DataSource.of(file).isAheadOf(own))
+        .ifPresent(any -> ahead.add("the snapshot"));
+    if (seen.backup() > own.revision()) {
+      ahead.add("the backup");
+    }
+    return (ahead.isEmpty()
+            ? ""
+            : " But %s had come further, and those writes are lost."
+                .formatted(MemberName.inWords(ahead)))
+        + (seen.snapshot().isPresent() && compared.isEmpty()
+            ? " The snapshot was not compared: it is of another cluster, or a restore lies between it and this data."
+            : "");
   }
 
   private Advice fromSnapshot(MemberLook on, Optional<Snapshot> snapshot) {

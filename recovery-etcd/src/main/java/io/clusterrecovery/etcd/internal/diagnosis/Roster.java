@@ -5,7 +5,10 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Etcd;
 import io.clusterrecovery.etcd.MemberHealth.Host;
+import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
+import io.clusterrecovery.etcd.internal.history.Histories;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import java.util.Comparator;
 import java.util.List;
@@ -71,6 +74,7 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
     return listed.stream()
         .filter(entry -> look.id().filter(entry.id()::equals).isPresent())
         .findFirst()
+        .or(() -> listed.stream().filter(entry -> entry.name().equals(look.member())).findFirst())
         .or(() -> listed.stream().filter(look::isMeantBy).findFirst());
   }
 
@@ -89,7 +93,19 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
 
   boolean hasOwnData(MemberLook look) {
     return entry(look).filter(entry -> look.id().map(entry.id()::equals).orElse(true)).isPresent()
-        && reference.filter(other -> Sides.areApart(look, other, looks)).isEmpty();
+        && reference.filter(other -> areApart(look, other)).isEmpty();
+  }
+
+  List<MemberHistory> histories() {
+    return looks.stream().flatMap(look -> look.history().stream()).toList();
+  }
+
+  private boolean areApart(MemberLook one, MemberLook other) {
+    return one.history()
+        .flatMap(
+            first ->
+                other.history().filter(second -> Histories.areApart(first, second, histories())))
+        .isPresent();
   }
 
   /** {@return whether a host that answers can only come back by joining with empty data} */
@@ -126,9 +142,7 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
       return look.quorum() ? Etcd.SERVING : Etcd.NOT_INSTALLED;
     }
     if (entry.isEmpty()
-        && reference
-            .filter(other -> Sides.areApart(look, other, looks) && look.run() != Run.FENCED)
-            .isEmpty()) {
+        && reference.filter(other -> areApart(look, other) && look.run() != Run.FENCED).isEmpty()) {
       return Etcd.REMOVED;
     }
     if (entry.filter(member -> !member.started()).isPresent() && !isSound(look)) {
@@ -151,6 +165,6 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
 
   /** {@return the names as a sentence has them: "a, b and c"} */
   static String words(List<MemberLook> looks) {
-    return String.join(", ", names(looks)).replaceFirst(", ([^,]*)$", " and $1");
+    return MemberName.inWords(names(looks));
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
@@ -16,6 +17,7 @@ import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateLook;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateRules;
@@ -30,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -54,15 +57,31 @@ public final class GrowthPlanner {
     Optional<List<VoterReport>> reports = look(this::settledReports);
     List<MembershipAction> actions = reports.map(this::actions).orElse(List.of());
     List<MemberGrowth> growths = new ArrayList<>();
+    List<KnownHost> joining = new ArrayList<>();
     Map<String, String> machines = reports.isPresent() ? machines() : Map.of();
     for (MemberToAdd add : settings.adds()) {
       Stage stage = stage(reports, add);
       if (stage == Stage.NEW || stage == Stage.UNSTARTED) {
-        look(() -> identity(add, staying(reports.orElse(List.of())), machines));
+        look(() -> identity(add, staying(reports.orElse(List.of())), machines))
+            .ifPresent(
+                reached -> {
+                  joining.add(KnownHost.of(add.name(), KnownHost.Part.IS_NEW, add.host()));
+                  tryPeers(
+                      add,
+                      reports.orElse(List.of()),
+                      add.replaces().isPresent() && settings.guard().isPresent());
+                });
       }
       look(() -> growth(add, stage, reports.orElse(List.of()), actions)).ifPresent(growths::add);
     }
     reports.flatMap(known -> look(() -> alarms(known))).ifPresent(all -> all.forEach(plan::refuse));
+    if (!joining.isEmpty()) {
+      settings
+          .guard()
+          .ifPresent(
+              guard ->
+                  check(() -> guard.check(EtcdEndpoints.of(settings.cluster()), joining, plan)));
+    }
     plan.takes("about 20 s for each new member");
     growths.sort(Comparator.comparingInt(g -> g.firstOf(actions)));
     actions.forEach(action -> action.change().ifPresent(plan::change));
@@ -73,6 +92,70 @@ public final class GrowthPlanner {
     return new Prepared<>(
         plan.build(),
         acting -> new GrowthExecution(settings, removals, growths, acting.at("etcd")).result());
+  }
+
+  /** {@return a plan with only the refusals that the growth would meet without these members} */
+  public Plan afterRemovalOf(Predicate<EtcdMember> removed) {
+    look(new MembershipObserver(EtcdEndpoints.of(settings.cluster()))::reports)
+        .map(now -> MembershipForecast.without(removed, now))
+        .filter(later -> !MembershipRules.members(later).isEmpty())
+        .ifPresent(this::forecast);
+    Plan all = plan.build();
+    Plan.Builder refused = Plan.of(all.operation(), all.target());
+    all.refusals().forEach(refused::refuse);
+    return refused.build();
+  }
+
+  private void forecast(List<VoterReport> reports) {
+    actions(reports);
+    check(() -> alarms(reports).forEach(plan::refuse));
+    Map<String, String> machines = machines();
+    for (MemberToAdd add : settings.adds()) {
+      if (MembershipRules.stage(staying(reports), add) == Stage.NEW
+          && look(() -> identity(add, staying(reports), machines)).isPresent()) {
+        tryPeers(add, reports, true);
+        // Other starters set the host up themselves, and rely on steps that have not run yet.
+        settings.guard().ifPresent(any -> check(() -> forecastStart(add, reports)));
+      }
+    }
+  }
+
+  /** The old member may still run there, which is no obstacle after its removal. */
+  private void forecastStart(MemberToAdd add, List<VoterReport> reports) {
+    Plan.Builder later = Plan.of("start", add.name());
+    MemberStarter.Start start =
+        settings.starter().prepareStart(add.joining(Stage.NEW, reports), run, later);
+    later.build().refusals().stream()
+        .filter(refusal -> refusal.code() != Code.MEMBER_ALREADY_THERE)
+        .forEach(plan::refuse);
+    NewEtcdRules.of(add, reports).refusals(start).forEach(plan::refuse);
+  }
+
+  private void tryPeers(MemberToAdd add, List<VoterReport> reports, boolean beforeRemoval) {
+    check(
+        () -> {
+          JoinConnection connection =
+              new JoinConnection(
+                  add.host(),
+                  add.peerUrl(),
+                  settings
+                      .guard()
+                      .flatMap(guard -> guard.observer().service())
+                      .map(service -> service.settings(add.host()))
+                      .orElse(Map.of()));
+          (beforeRemoval
+                  ? connection.beforeRemoval(reports, settings.probeHosts())
+                  : connection.rejections(reports))
+              .forEach(plan::refuse);
+        });
+  }
+
+  private void check(Runnable check) {
+    look(
+        () -> {
+          check.run();
+          return true;
+        });
   }
 
   /** What would be done; the last of it may be why nothing is. */

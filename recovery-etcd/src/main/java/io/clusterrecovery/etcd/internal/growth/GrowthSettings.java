@@ -3,15 +3,18 @@ package io.clusterrecovery.etcd.internal.growth;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.MemberStarter;
+import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What an expander was told.
  *
  * @param hosts hosts of members that are there, by the members' names
  * @param probeHosts further hosts of such members, which only try peer ports
+ * @param guard compares the hosts' data; empty if the starter does not tell where that is
  * @param syncLimit how long one member may take from its start to its vote
  * @param stallLimit how long it may make no progress
  * @param returnLimit how long a voter that went away is waited for
@@ -22,6 +25,7 @@ public record GrowthSettings(
     Map<String, RemoteHost> hosts,
     List<RemoteHost> probeHosts,
     MemberStarter starter,
+    Optional<HistoryGuard> guard,
     Duration syncLimit,
     Duration stallLimit,
     Duration returnLimit) {}

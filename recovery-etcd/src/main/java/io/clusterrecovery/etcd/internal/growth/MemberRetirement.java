@@ -14,6 +14,9 @@ import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.history.DescriptionRules;
+import io.clusterrecovery.etcd.internal.history.HistoryGuard;
+import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
@@ -31,9 +34,14 @@ import java.util.function.Consumer;
  * Takes members off the list of a cluster that has quorum, and fences their hosts.
  *
  * @param method fences the hosts
+ * @param guard compares the hosts' data; empty if the calling step does that
  */
 public record MemberRetirement(
-    EtcdEndpoints cluster, RestoreMethod method, List<Leaving> leaving, String operation) {
+    EtcdEndpoints cluster,
+    RestoreMethod method,
+    List<Leaving> leaving,
+    Optional<HistoryGuard> guard,
+    String operation) {
 
   /**
    * A member that leaves.
@@ -42,9 +50,18 @@ public record MemberRetirement(
    * @param removing whether the member is removed; otherwise only a host without one is fenced
    */
   public record Leaving(String name, URI peerUrl, Optional<RemoteHost> host, boolean removing) {
+    KnownHost known() {
+      return KnownHost.of(
+          name, removing ? KnownHost.Part.LEAVES : KnownHost.Part.IS_EMPTIED, host.orElseThrow());
+    }
+
     boolean is(EtcdMember member) {
       return member.name().equals(name) || member.peerUrls().contains(peerUrl);
     }
+  }
+
+  public boolean removes(EtcdMember member) {
+    return leaving.stream().anyMatch(each -> each.removing() && each.is(member));
   }
 
   public Prepared<Membership> prepared(RunContext run) {
@@ -53,6 +70,7 @@ public record MemberRetirement(
     List<EtcdMember> removed = new ArrayList<>();
     List<Leaving> fenced = new ArrayList<>();
     for (Leaving each : leaving) {
+      DescriptionRules.otherPeerUrl(each.name(), each.peerUrl(), members).ifPresent(plan::refuse);
       Optional<EtcdMember> listed = members.stream().filter(each::is).findFirst();
       // A resumed run must not take the successor, which may have the same name, for the member.
       String id =
@@ -68,11 +86,20 @@ public record MemberRetirement(
         removed.isEmpty() ? List.of() : new MembershipObserver(cluster).reports();
     RetirementRules rules = new RetirementRules(reports, removed);
     rules.tell(plan);
-    List<Consumer<RunContext>> fences =
-        fenced.stream()
-            .flatMap(each -> each.host().stream())
-            .map(host -> fence(host, run, plan))
-            .toList();
+    List<Consumer<RunContext>> fences = new ArrayList<>();
+    List<KnownHost> changed = new ArrayList<>();
+    for (Leaving each : fenced) {
+      each.host()
+          .flatMap(host -> fence(host, run, plan))
+          .ifPresent(
+              fence -> {
+                fences.add(fence);
+                changed.add(each.known());
+              });
+    }
+    if (!plan.build().satisfied()) {
+      guard.ifPresent(hosts -> hosts.check(cluster, changed, plan));
+    }
     return new Prepared<>(
         plan.build(),
         acting -> {
@@ -83,12 +110,11 @@ public record MemberRetirement(
   }
 
   /** etcd turns a removed member away, so a host that does not answer is no danger. */
-  private Consumer<RunContext> fence(RemoteHost host, RunContext run, Plan.Builder plan) {
+  private Optional<Consumer<RunContext>> fence(RemoteHost host, RunContext run, Plan.Builder plan) {
     String subject = TaskSubject.UNFENCED_HOST.of(host.name());
     try {
-      return method
-          .prepareFence(host, run, plan)
-          .andThen(acting -> OpenTasks.close(acting, subject));
+      return Optional.of(
+          method.prepareFence(host, run, plan).andThen(acting -> OpenTasks.close(acting, subject)));
     } catch (RecoveryException e) {
       if (e.code() != Code.HOST_UNREACHABLE) {
         throw e;
@@ -99,7 +125,7 @@ public record MemberRetirement(
               subject,
               "If %s comes back, stop etcd and the API server there for good."
                   .formatted(host.name())));
-      return nothing -> {};
+      return Optional.empty();
     }
   }
 

@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The moves from what voters report to the membership that is wanted, each decided as it will be
@@ -35,6 +36,21 @@ final class MembershipForecast {
       actions.add(action);
     }
     return actions;
+  }
+
+  /** {@return the reports of the voters that stay, as they will be without these members} */
+  static List<VoterReport> without(Predicate<EtcdMember> removed, List<VoterReport> reports) {
+    return reports.stream()
+        .filter(report -> !removed.test(report.voter()))
+        .map(
+            report ->
+                new VoterReport(
+                    report.voter(),
+                    report.health(),
+                    report.members().stream().filter(removed.negate()).toList(),
+                    report.status(),
+                    report.detail()))
+        .toList();
   }
 
   /** What voters will report once a move has gone well. */

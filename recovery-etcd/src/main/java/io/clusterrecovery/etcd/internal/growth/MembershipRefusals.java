@@ -26,7 +26,7 @@ record MembershipRefusals(List<EtcdMember> members) {
     return new Refusal(
         Code.MEMBERSHIP_UNHEALTHY,
         "Voter %s is not healthy: %s.".formatted(MemberName.label(report.voter()), report.detail()),
-        "Repair this voter before you add a member. If it is lost, replace it with replace(…).");
+        "Repair this voter before you add a member. If it is lost, replace it with replace(…) in the same run, or remove it first.");
   }
 
   static Refusal tooFewHealthy(List<VoterReport> reports) {

@@ -24,9 +24,13 @@ record RetirementRules(List<VoterReport> reports, List<EtcdMember> removed) {
     return removed.stream().sorted(Comparator.comparing(this::isHealthy)).toList();
   }
 
+  /** A member that has founded a cluster of its own can have the old id, and reads from itself. */
   private boolean isHealthy(EtcdMember member) {
+    List<String> others = staying().stream().map(report -> report.voter().id()).toList();
     return reports.stream()
-        .anyMatch(report -> report.isHealthy() && report.voter().id().equals(member.id()));
+        .filter(report -> report.isHealthy() && report.voter().id().equals(member.id()))
+        .anyMatch(
+            report -> report.members().stream().map(EtcdMember::id).toList().containsAll(others));
   }
 
   private List<VoterReport> staying() {

@@ -21,8 +21,13 @@ public interface EtcdService {
   /** {@return what the supervisor and etcd's log say} */
   ServiceState state(RemoteHost host);
 
-  /** {@return a key that the platform's installer writes into each cluster, if there is one} */
-  default Optional<String> landmark() {
+  /** {@return keys of different kinds that the platform's installer writes into each cluster} */
+  default List<String> landmarks() {
+    return List.of();
+  }
+
+  /** {@return the data directory in a definition of etcd that somebody has moved away} */
+  default Optional<String> formerDataDirectory(RemoteHost host) {
     return Optional.empty();
   }
 
@@ -68,7 +73,9 @@ public interface EtcdService {
             "listen-client-urls",
             "advertise-client-urls")
         .forEach(flag -> settings.value(flag).ifPresent(value -> selected.put(flag, value)));
-    Stream.concat(CERTIFICATES.stream(), Stream.of("key-file", "peer-key-file"))
+    Stream.concat(
+            CERTIFICATES.stream(),
+            Stream.of("key-file", "peer-key-file", "peer-client-cert-file", "peer-client-key-file"))
         .forEach(
             flag -> settings.value(flag).map(onHost).ifPresent(path -> selected.put(flag, path)));
     return selected;

@@ -1,7 +1,10 @@
 package io.clusterrecovery.etcd.internal.health;
 
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.internal.Urls;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +55,21 @@ public record LocalClient(Map<String, String> settings) {
             .filter(Objects::nonNull)
             .toList();
     return files.size() == 3 ? files : List.of();
+  }
+
+  /** {@return the way to that etcd from this machine; empty if the settings do not give one} */
+  public Optional<EtcdCluster> through(RemoteHost host, Duration callLimit) {
+    List<String> tls = tls();
+    return url()
+        .filter(url -> !Urls.isHttps(url) || !tls.isEmpty())
+        .map(
+            url -> {
+              EtcdCluster.Builder etcd = EtcdCluster.at(url).through(host).callLimit(callLimit);
+              return (Urls.isHttps(url)
+                      ? etcd.tlsFrom(host, tls.get(0), tls.get(1), tls.get(2))
+                      : etcd)
+                  .build();
+            });
   }
 
   /** {@return a call of etcdctl there} */

@@ -5,6 +5,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
@@ -34,7 +35,7 @@ record EarlierRestore(RestoreRecord record, QuorumObservation seen, EtcdMember m
     }
     String living = seen.status().get().clusterId();
     return records.stream()
-        .filter(r -> r.describes(memberName, source) && r.clusterId().equals(living))
+        .filter(r -> r.describes(memberName, source.id()) && r.clusterId().equals(living))
         .filter(r -> reads(member.get()) || isBeingGrown(r, seen, run))
         .map(r -> new EarlierRestore(r, seen, member.get().member()))
         .findFirst();

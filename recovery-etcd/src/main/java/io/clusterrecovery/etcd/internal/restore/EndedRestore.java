@@ -5,6 +5,7 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import java.time.Duration;
 import java.util.List;

@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.sources.DataSource;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
@@ -164,18 +165,25 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
   void tell(RestoreSource source, QuorumObservation seen, SurvivorData own, Plan.Builder plan) {
     crashes.forEach(plan::note);
     boolean snapshot = source instanceof RestoreSource.FromSnapshot;
-    long revision =
-        source instanceof RestoreSource.FromSnapshot from
-            ? from.snapshot().contents().revision()
-            : own.revision();
+
     long index =
         seen.status()
             .map(EndpointStatus::raftIndex)
             .orElseGet(() -> survivor().map(DataCheck::index).orElse(0L));
+    DataSource restored =
+        source instanceof RestoreSource.FromSnapshot from
+            ? DataSource.of(from.snapshot())
+            : new DataSource(
+                source instanceof RestoreSource.DatabaseCopy
+                    ? DataSource.Kind.DATABASE_COPY
+                    : DataSource.Kind.OWN_DATA,
+                settings.memberName(),
+                index,
+                own.revision());
     checks.forEach(
         (name, check) -> {
           boolean ahead =
-              check.revision() > revision
+              DataSource.of(name, check).filter(other -> other.isAheadOf(restored)).isPresent()
                   || (!snapshot && check.database().isEmpty() && check.index() > index);
           if (ahead && !name.equals(settings.memberName())) {
             plan.warn(
@@ -189,7 +197,9 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
         });
     if (snapshot
         && survivor()
-            .filter(check -> check.data().isBroken() && check.revision() > revision)
+            .filter(check -> check.data().isBroken())
+            .flatMap(check -> DataSource.of(settings.memberName(), check))
+            .filter(database -> database.isAheadOf(restored))
             .isPresent()) {
       plan.warn(
           "The survivor's database is newer than the snapshot, and can be read. To keep it, call fromDatabaseCopy() instead of fromSnapshot(…).");
@@ -204,17 +214,14 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
       return Optional.empty();
     }
     Optional<String> peer =
-        checks.entrySet().stream()
+        DataSource.rank(sources(seen)).stream()
             .filter(
-                check ->
-                    check.getValue().data() == Data.SOUND
-                        && !settings.lost().contains(check.getKey()))
-            .filter(
-                check ->
-                    seen.members().isEmpty()
-                        || seen.named(check.getKey()).filter(m -> m.member().votes()).isPresent())
-            .max(Comparator.comparingLong(check -> check.getValue().index()))
-            .map(Map.Entry::getKey);
+                one ->
+                    one.kind() == DataSource.Kind.OWN_DATA
+                        || one.name().equals(settings.memberName()))
+            .findFirst()
+            .map(DataSource::name)
+            .filter(name -> !name.equals(settings.memberName()));
     boolean readable = own.get().database().isPresent();
     if (source instanceof RestoreSource.DatabaseCopy && readable && peer.isEmpty()) {
       return Optional.empty();
@@ -229,6 +236,18 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
             "etcd cannot start with the data of %s (%s): %s."
                 .formatted(settings.memberName(), own.get().data().phrase(), own.get().evidence()),
             peer.map("Restore on %s, whose data is sound."::formatted).orElse(otherwise)));
+  }
+
+  /** {@return the data of the survivor, and of the voters that are not lost} */
+  private List<DataSource> sources(QuorumObservation seen) {
+    return checks.entrySet().stream()
+        .filter(check -> !settings.lost().contains(check.getKey()))
+        .filter(
+            check ->
+                seen.members().isEmpty()
+                    || seen.named(check.getKey()).filter(m -> m.member().votes()).isPresent())
+        .flatMap(check -> DataSource.of(check.getKey(), check.getValue()).stream())
+        .toList();
   }
 
   private Optional<DataCheck> survivor() {

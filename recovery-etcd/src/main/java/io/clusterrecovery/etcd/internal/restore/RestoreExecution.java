@@ -13,6 +13,8 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SafetySnapshot;
+import io.clusterrecovery.etcd.internal.history.PastRestore;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
@@ -53,7 +55,7 @@ record RestoreExecution(
     List<String> asking =
         old.asking(restoration, verified.answered().plus(settings.oldMembersWatch()), run);
     RunningOldMembers.record(asking, inRecovery, run);
-    remember(verified, run);
+    remember(verified, old, run);
     if (inRecovery && !asking.isEmpty()) {
       throw RunningOldMembers.failure(asking, run);
     }
@@ -121,19 +123,27 @@ record RestoreExecution(
    * The copy of the snapshot holds secrets of the cluster, and is not needed any more; it goes
    * first, since nobody comes back once the record is there.
    */
-  private void remember(VerifiedEtcd verified, RunContext run) {
+  private void remember(VerifiedEtcd verified, OldMembers old, RunContext run) {
     String copy = RunFolder.of(run.runId()) + "/snapshot.db";
     runChecked(
         settings.survivor(),
         "removing the uploaded snapshot",
         Command.of("rm", "-f", "--", copy).asRoot());
-    new RestoreRecord(
+    RestoreRecord record =
+        new RestoreRecord(
             run.runId().value(),
             settings.memberName(),
             source.id(),
             verified.clusterId(),
             verified.at().toString(),
-            verified.revision())
+            verified.revision());
+    new PastRestore(
+            record,
+            old.all().stream()
+                .map(EtcdMember::id)
+                .filter(id -> !id.equals(verified.member().id()))
+                .distinct()
+                .toList())
         .writeTo(settings.survivor());
     RestoredRevision.remove(settings.survivor(), run.runId());
   }

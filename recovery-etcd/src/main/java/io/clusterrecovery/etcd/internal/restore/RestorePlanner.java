@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.RestoreMethod.Restart;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.hold.EtcdServerList;
 import io.clusterrecovery.etcd.internal.members.LossConfirmation;
@@ -72,6 +73,10 @@ public final class RestorePlanner {
   }
 
   public Prepared<RestoreResult> prepared() {
+    return prepared(() -> new RestoreHistories(settings));
+  }
+
+  private Prepared<RestoreResult> prepared(Supplier<RestoreHistories> asking) {
     RestoreSource source = source();
     if (source == null) {
       return refused();
@@ -93,6 +98,7 @@ public final class RestorePlanner {
     if (records.isEmpty()) {
       comparison.begin();
     }
+    RestoreHistories histories = asking.get();
     QuorumObservation seen = observation(source, own);
     if (seen == null) {
       Concurrently.join(expired).forEach(plan::refuse);
@@ -105,11 +111,12 @@ public final class RestorePlanner {
     }
     Optional<RestoreSettings> renamed = MemberAliases.resolved(settings, seen);
     if (renamed.isPresent()) {
-      return new RestorePlanner(renamed.get(), holdPolicy, inRecovery, operation, run).prepared();
+      return new RestorePlanner(renamed.get(), holdPolicy, inRecovery, operation, run)
+          .prepared(() -> histories);
     }
     Concurrently.join(expired).forEach(plan::refuse);
     MemberData data = MemberData.of(settings, seen);
-    return restore(source, data.applyTo(seen), Concurrently.join(own), data, comparison);
+    return restore(source, data.applyTo(seen), Concurrently.join(own), data, comparison, histories);
   }
 
   /** {@return the plan's part that holds while the empty host has no etcd set up} */
@@ -207,7 +214,8 @@ public final class RestorePlanner {
       QuorumObservation seen,
       SurvivorData own,
       MemberData data,
-      Comparison comparison) {
+      Comparison comparison,
+      RestoreHistories histories) {
 
     boolean votersKnown = RestoreRules.votersKnown(seen, source, own);
     describe(seen, votersKnown);
@@ -274,6 +282,7 @@ public final class RestorePlanner {
     }
     if (!restoration.inPlace()) {
       plan.addAll(comparison.found());
+      histories.tell(source, seen, plan);
     }
     SafetySnapshots safety =
         new SafetySnapshots(settings, seen.status().isPresent() && !restoration.inPlace());
@@ -401,7 +410,7 @@ public final class RestorePlanner {
       QuorumObservation seen,
       CompletableFuture<SurvivorData> own) {
     return EndedRestore.of(records, run)
-        .filter(ended -> ended.record().describes(settings.memberName(), source))
+        .filter(ended -> ended.record().describes(settings.memberName(), source.id()))
         .flatMap(
             ended ->
                 ended.awaited(

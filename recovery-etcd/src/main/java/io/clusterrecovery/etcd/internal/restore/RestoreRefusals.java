@@ -6,6 +6,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;

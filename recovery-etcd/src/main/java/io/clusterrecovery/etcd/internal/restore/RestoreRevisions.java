@@ -5,6 +5,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;

@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;

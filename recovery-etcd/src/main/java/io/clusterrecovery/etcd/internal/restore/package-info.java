@@ -13,7 +13,7 @@
  *   <li>{@link MemberData} tells damaged data from sound data, on each host.
  *   <li>{@link EarlierRestore} recognizes a restore that is done already.
  *   <li>{@link EndedRestore} waits for one that this run has made, and lets it not be repeated.
- *   <li>{@link RestoreRecord} is what a verified restore has left on the host for that.
+ *   <li>{@link RestoreHistories} refuses to fence a host that has the data of another cluster.
  *   <li>{@link RestoreCheckpoint} is what a resumed run has to know of its first part.
  *   <li>{@link PlannedGate} is a gate as the plan sees it.
  *   <li>{@link RewindGate} stops a living cluster, and then passes the ordinary gate.

@@ -80,10 +80,16 @@ public record DataCheck(
 
   /** Looks, without changing anything. Never throws for what is wrong on the host. */
   public static DataCheck of(RemoteHost host, RestoreMethod method, Supplier<EtcdLog> log) {
+    return of(host, () -> method.dataDirectory(host), log);
+  }
+
+  /** Likewise, in the directory that the caller finds. */
+  public static DataCheck of(
+      RemoteHost host, Supplier<Optional<String>> directory, Supplier<EtcdLog> log) {
     try {
-      return method
-          .dataDirectory(host)
-          .map(directory -> of(host, directory, log))
+      return directory
+          .get()
+          .map(path -> of(host, path, log))
           .orElseGet(() -> unknown("the data directory is unknown"));
     } catch (RecoveryException e) {
       return unknown(e.found());

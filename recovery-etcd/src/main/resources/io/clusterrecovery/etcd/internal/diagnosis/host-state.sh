@@ -1,7 +1,10 @@
 # shellcheck shell=sh
-# Prints the host's time, the room for etcd's data, and who listens on etcd's ports.
+# Prints the host's time, the room for etcd's data, data beside it, and who listens on etcd's ports.
 # Arguments: the data directory, then the ports.
 date +now=%s
+for file in "${1%/}"?*/member/snap/db "$1"/member?*/snap/db; do
+  [ ! -f "$file" ] || echo "moved_data=${file%/snap/db}"
+done
 near=$1
 shift
 while [ ! -e "$near" ]; do near=$(dirname "$near"); done

@@ -7,9 +7,11 @@ import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.etcd.SnapshotFixture;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
@@ -58,6 +60,8 @@ class DiagnosisRulesTest {
       full    stopped damaged | QUORUM_LOST      | CURE                  | a
       damaged stopped damaged | QUORUM_LOST      | RESTORE_OWN_DATA      | b
       badlog  stopped damaged | QUORUM_LOST      | RESTORE_OWN_DATA      | b
+      stale   badlog  badlog  | QUORUM_LOST      | RESTORE_DATABASE_COPY | b
+      slow    serves  foreign | TWO_CLUSTERS     | WAIT                  | a
       damaged damaged badlog  | NO_SOUND_DATA    | RESTORE_DATABASE_COPY | c
       damaged damaged damaged | NO_SOUND_DATA    | RESTORE_SNAPSHOT      | a
       stopped silent  silent  | QUORUM_LOST      | SWITCH_ON             | b c
@@ -262,12 +266,121 @@ class DiagnosisRulesTest {
     assertThat(found.advice()).extracting(Advice::action).containsExactly(Advice.Action.WAIT);
   }
 
+  /** The snapshot has revision 7, a stale member 3, and a stopped one 9. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      stale   | true  | 0 | restore the snapshot      | 2
+      stopped | true  | 0 | from its own data         | 1
+      stale   | false | 8 | restore the newest backup | 2
+      stale   | true  | 8 | restore the newest backup | 2
+      stopped | false | 8 | from its own data         | 1
+      """)
+  void decide_severalSources_advisesTheOneThatRestoresMost(
+      String state, boolean snapshot, long backup, String first, int alternatives) {
+    EtcdDiagnosis found =
+        DiagnosisRules.decide(
+            new ClusterLook(
+                List.of(look("a", state), look("b", "silent"), look("c", "silent")),
+                List.of(),
+                Set.of("b", "c"),
+                Optional.of(SnapshotFixture.whole("00", MEMBERS.toArray(EtcdMember[]::new)))
+                    .filter(any -> snapshot),
+                false,
+                Optional.empty(),
+                backup));
+
+    assertThat(found.advice()).hasSize(alternatives).first().asString().contains(first);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, EMPTY_CLUSTER", "9000000, HEALTHY"})
+  void decide_installersObjectsAreMissing_isEmptyOnlyIfYoung(long revision, Situation situation) {
+    MemberLook[] looks =
+        NAMES.stream()
+            .map(
+                name ->
+                    answering(
+                        name, Run.ANSWERS, Data.SOUND, live(name, revision, true, true), true))
+            .toArray(MemberLook[]::new);
+
+    assertThat(decide(looks).situation()).isEqualTo(situation);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LEFTOVER, UNKNOWN, stop cure",
+    "LEFTOVER, NONE, stop cure",
+    "SWAP, NONE, stop cure",
+    "RUNTIME_DOWN, LOG_DAMAGED, stop cure",
+    "PORT_TAKEN, NONE, stop cure",
+    "LEFTOVER, SOUND, cure"
+  })
+  void decide_cureWouldLetEtcdStart_stopsTheSupervisorUnlessTheDataIsSound(
+      Cause.Kind kind, Data data, String commands) {
+    ServiceState service =
+        new ServiceState(
+            ServiceState.Supervision.STARTED,
+            "3.6.16",
+            0,
+            EtcdLog.EMPTY,
+            new ServiceState.Controls(
+                List.of(), List.of(new HostCommand("a", List.of("stop"))), "", ""),
+            List.of());
+    Cause cause =
+        new Cause(
+            kind, "a", "It is so.", "Mend it.", List.of(new HostCommand("a", List.of("cure"))));
+    MemberLook down =
+        new MemberLook(
+            "a",
+            "a",
+            peerUrl("a"),
+            Host.ANSWERS,
+            Run.STOPPED,
+            false,
+            data,
+            view("a", "c1", 9, 1).filter(any -> data == Data.SOUND),
+            service,
+            List.of(),
+            List.of(cause),
+            List.of());
+
+    EtcdDiagnosis found = decide(down, look("b", "serves"), look("c", "serves"));
+
+    assertThat(found.advice().get(0).commands())
+        .isEqualTo(found.causes().get(0).commands())
+        .extracting(command -> command.words().get(0))
+        .containsExactly(commands.split(" ", -1));
+  }
+
+  private static Optional<View> live(String member, long revision, boolean bare, boolean complete) {
+    return Optional.of(
+        new View(
+            Optional.of(new WalHead(member, "c1")),
+            MEMBERS,
+            Set.of(),
+            revision,
+            revision,
+            Optional.empty(),
+            bare,
+            List.of(),
+            Optional.empty(),
+            revision,
+            List.of(),
+            complete,
+            false));
+  }
+
   private static MemberLook look(String name, String state) {
     return switch (state) {
       case "serves" -> answering(name, Run.ANSWERS, Data.SOUND, view(name, "c1", 9, 1), true);
       case "differs" -> answering(name, Run.ANSWERS, Data.SOUND, view(name, "c1", 9, 2), true);
       case "foreign" -> answering(name, Run.STOPPED, Data.SOUND, view(name, "c2", 5, 3), false);
       case "blank" -> answering(name, Run.RUNS, Data.SOUND, view(name, "c2", 0, 3), false);
+      case "stale" -> answering(name, Run.STOPPED, Data.SOUND, view(name, "c1", 3, 1), false);
+      case "slow" -> answering(name, Run.ANSWERS, Data.SOUND, live(name, 9, false, false), false);
       case "mute" -> answering(name, Run.RUNS, Data.SOUND, view(name, "c1", 9, 1), false);
       case "stopped" -> answering(name, Run.STOPPED, Data.SOUND, view(name, "c1", 9, 1), false);
       case "badlog" ->

@@ -7,6 +7,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdMember.Role;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.members.QuorumDecisionTest;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import java.time.Duration;

@@ -109,7 +109,7 @@ class SafetySnapshotsTest {
         folder,
         without,
         Duration.ofSeconds(1),
-        new RestoreKind(false, false, false, false),
+        new RestoreKind(false, false, false, false, Optional.empty()),
         Optional.empty(),
         List.of());
   }

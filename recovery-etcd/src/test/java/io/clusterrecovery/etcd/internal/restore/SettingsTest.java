@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.SnapshotFixture;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.EnvironmentText;
 import io.clusterrecovery.etcd.internal.host.UnitName;
 import java.net.URI;
@@ -180,9 +181,9 @@ class SettingsTest {
   void restoreRecord_ofAnotherSnapshot_doesNotDescribeThisOne() {
     RestoreRecord record = new RestoreRecord("run", "m0", "aa", "c", "2026-01-01T00:00:00Z", 7);
 
-    assertThat(record.describes("m0", source("aa"))).isTrue();
-    assertThat(record.describes("m1", source("aa"))).isFalse();
-    assertThat(record.describes("m0", source("bb"))).isFalse();
+    assertThat(record.describes("m0", source("aa").id())).isTrue();
+    assertThat(record.describes("m1", source("aa").id())).isFalse();
+    assertThat(record.describes("m0", source("bb").id())).isFalse();
   }
 
   @Test

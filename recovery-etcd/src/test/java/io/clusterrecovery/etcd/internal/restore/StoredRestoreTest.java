@@ -16,6 +16,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.platform.openshift41.ReleaseImages;
 import java.io.IOException;
 import java.io.InputStream;

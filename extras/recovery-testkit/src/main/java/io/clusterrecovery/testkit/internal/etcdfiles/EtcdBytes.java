@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Writes etcd databases with keys, some revisions to a leaf page, all under one branch. */
 public final class EtcdBytes {
@@ -20,6 +21,7 @@ public final class EtcdBytes {
   private final List<Element> alarms = new ArrayList<>();
   private Map<String, String> members =
       Map.of("8e9e05c52164694d", BoltBytes.member("m0", "m0.test"));
+  private Map<String, String> removed = Map.of("a1", "removed");
   private int pageSize = BoltBytes.PAGE;
   private int freeBetween;
 
@@ -76,6 +78,12 @@ public final class EtcdBytes {
     return this;
   }
 
+  /** The ids of the members that were removed. */
+  public EtcdBytes removed(Set<String> ids) {
+    this.removed = ids.stream().collect(Collectors.toMap(id -> id, id -> "removed"));
+    return this;
+  }
+
   public EtcdBytes alarm(byte[] message) {
     alarms.add(Element.entry(message, new byte[0]));
     return this;
@@ -112,7 +120,7 @@ public final class EtcdBytes {
             Element.inline("cluster", Element.entry("clusterVersion", "3.5.0".getBytes(UTF_8))),
             key,
             Element.inline("members", BoltBytes.entries(members)),
-            Element.inline("members_removed", Element.entry("a1", "removed".getBytes(UTF_8))),
+            Element.inline("members_removed", BoltBytes.entries(removed)),
             Element.inline("meta", meta.toArray(Element[]::new)));
     return bolt.finish(root, BoltWriter.NO_FREELIST);
   }

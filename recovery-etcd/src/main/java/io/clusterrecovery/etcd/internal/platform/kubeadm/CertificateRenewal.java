@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.Change;
@@ -19,11 +20,13 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.KubernetesCertificates;
+import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
+import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRules;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodService;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
@@ -72,7 +75,15 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
           plan.note("No certificate in use ends within 30 days.").build(), acting -> false);
     }
     ending.forEach(span -> plan.fact("ends at " + span.until(), span.path()));
-    plan.change(renewing()).change(restarting());
+    boolean dataless = files.etcd().isPresent() && lacksData(files.etcd().get());
+    if (dataless) {
+      plan.warn(
+          "etcd on %s has no data, and a start could found an empty cluster. The kubelet stays stopped; 'recover diagnose' tells how to go on."
+              .formatted(host.name()));
+      plan.change(stopping()).change(renewing());
+    } else {
+      plan.change(renewing()).change(restarting());
+    }
     plan.remains(
         "Replace your copies of /etc/kubernetes/admin.conf, such as ~/.kube/config: they keep the old certificate.");
     plan.remains(
@@ -91,6 +102,15 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
         acting -> {
           boolean served =
               Boolean.parseBoolean(acting.once("renewing", () -> String.valueOf(serves())));
+          if (dataless) {
+            acting.change(
+                stopping(),
+                () ->
+                    runChecked(
+                        host,
+                        "stopping the kubelet",
+                        Command.of("systemctl", "stop", "kubelet").asRoot()));
+          }
           acting.change(
               renewing(),
               () ->
@@ -103,8 +123,10 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
                       pki,
                       kubelet));
           verify(CertificateDates.of(host, used), acting);
-          acting.change(restarting(), () -> new StaticPodHost(host, files).restart(acting));
-          if (served) {
+          if (!dataless) {
+            acting.change(restarting(), () -> new StaticPodHost(host, files).restart(acting));
+          }
+          if (served && !dataless) {
             acting.await(
                 Wait.named("etcd on " + host.name() + " serves again", RETURN_LIMIT),
                 () -> serves() ? Poll.done(true) : Poll.notYet("no linearizable read succeeds"));
@@ -112,6 +134,19 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
           acting.once("restarted", () -> "yes");
           return true;
         });
+  }
+
+  /**
+   * etcd founds a cluster if it finds no log ({@code bootstrap}, server/etcdserver/bootstrap.go).
+   */
+  private boolean lacksData(PodManifest etcd) {
+    return StaticPodRules.dataDir(etcd)
+        .map(directory -> HostData.on(host, directory))
+        .filter(
+            data ->
+                data instanceof HostData.None
+                    || (data instanceof HostData.Unreadable && etcd.flag("--wal-dir").isEmpty()))
+        .isPresent();
   }
 
   private static boolean isAuthority(HostState.CertificateSpan span) {
@@ -179,6 +214,11 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
         host.name(),
         "kept in /var/lib/cluster-recovery/RUN/old-certificates",
         "new ones for a year");
+  }
+
+  private Change stopping() {
+    return Change.of(
+        "renew/stop@" + host.name(), "stop the kubelet", host.name(), "may start etcd", "stopped");
   }
 
   private Change restarting() {

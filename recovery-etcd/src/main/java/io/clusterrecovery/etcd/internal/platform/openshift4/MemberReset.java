@@ -14,8 +14,11 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.growth.JoinConnection;
 import io.clusterrecovery.etcd.internal.growth.MemberRetirement;
 import io.clusterrecovery.etcd.internal.growth.MembershipObserver;
+import io.clusterrecovery.etcd.internal.history.HistoryGuard;
+import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.members.Quorum;
@@ -37,7 +40,12 @@ import java.util.Optional;
  * @param method how etcd runs on the host
  */
 public record MemberReset(
-    EtcdEndpoints cluster, RestoreMethod method, String name, URI peerUrl, RemoteHost host)
+    EtcdEndpoints cluster,
+    RestoreMethod method,
+    String name,
+    URI peerUrl,
+    RemoteHost host,
+    HistoryGuard guard)
     implements RecoveryStep<Membership> {
   private static final String OPERATION = "empty a member";
   private static final String END_FENCES =
@@ -62,6 +70,7 @@ public record MemberReset(
                 cluster,
                 method,
                 List.of(new MemberRetirement.Leaving(name, peerUrl, Optional.empty(), true)),
+                Optional.empty(),
                 OPERATION)
             .prepared(run);
     // A resumed run leaves the data of a successor alone.
@@ -74,6 +83,13 @@ public record MemberReset(
     new OpenShift4Rules(host.name(), facts).platformRefusals().forEach(plan::refuse);
     if (empties) {
       quorumRefusal().ifPresent(plan::refuse);
+      guard.check(cluster, List.of(KnownHost.of(name, KnownHost.Part.LEAVES, host)), plan);
+      new JoinConnection(host, peerUrl, new OpenShift4Service().settings(host))
+          .beforeRemoval(
+              new MembershipObserver(cluster)
+                  .reports().stream().filter(report -> !isItself(report.voter())).toList(),
+              List.of())
+          .forEach(plan::refuse);
       plan.change(stop()).change(move());
     }
     plan.addAll(removal.plan());

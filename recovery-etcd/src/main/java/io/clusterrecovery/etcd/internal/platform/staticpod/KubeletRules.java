@@ -33,16 +33,21 @@ record KubeletRules(String host, HostAnswers seen, StaticPodFiles files, boolean
         .toList();
   }
 
+  /** {@return the file that looks like etcd's manifest, if there is exactly one} */
+  static Optional<String> movedManifest(HostAnswers seen) {
+    return Optional.of(seen.text("moved")).filter(any -> seen.all("moved").size() == 1);
+  }
+
   private Cause missingManifest() {
     String path = files.folder() + "/" + StaticPodFiles.ETCD;
-    List<String> moved = seen.all("moved");
-    return moved.size() == 1
+    Optional<String> moved = movedManifest(seen);
+    return moved.isPresent()
         ? cause(
             Kind.LEFTOVER,
-            "%s is missing, and %s looks like it.".formatted(path, moved.get(0)),
+            "%s is missing, and %s looks like it.".formatted(path, moved.get()),
             "Check that this is etcd's manifest, and move it back.",
             "mv",
-            moved.get(0),
+            moved.get(),
             path)
         : cause(
             Kind.LEFTOVER,

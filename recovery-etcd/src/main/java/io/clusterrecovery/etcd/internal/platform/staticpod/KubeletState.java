@@ -105,7 +105,7 @@ public record KubeletState(String host, HostAnswers seen) {
         cause(
             Kind.KUBELET_DOWN,
             "The kubelet fails at each start%s.".formatted(error.isEmpty() ? "" : ": " + error),
-            "Read 'journalctl -u kubelet', mend the cause, and restart the kubelet."));
+            "Read 'journalctl -u kubelet', and mend the cause."));
   }
 
   private Cause cause(Kind kind, String evidence, String cure, String... command) {

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
@@ -36,10 +38,26 @@ public record StaticPodService() implements EtcdService {
         .orElse(Map.of());
   }
 
-  /** {@code kubeadm init} stores its configuration there (app/phases/uploadconfig). */
+  /** {@code kubeadm init} writes them (app/phases/uploadconfig and bootstraptoken/node). */
   @Override
-  public Optional<String> landmark() {
-    return Optional.of("/configmaps/kube-system/kubeadm-config");
+  public List<String> landmarks() {
+    return List.of(
+        "/configmaps/kube-system/kubeadm-config",
+        "/roles/kube-system/kubeadm:nodes-kubeadm-config",
+        "/clusterrolebindings/kubeadm:kubelet-bootstrap");
+  }
+
+  /** A manifest that forces a new cluster does not count: no data makes its start safe. */
+  @Override
+  public Optional<String> formerDataDirectory(RemoteHost host) {
+    if (files(host).etcd().isPresent()) {
+      return Optional.empty();
+    }
+    return KubeletRules.movedManifest(KubeletState.of(host, "kube-system").seen())
+        .flatMap(host::read)
+        .flatMap(bytes -> PodManifest.parse(new String(bytes, UTF_8)))
+        .filter(etcd -> !StaticPodRules.settings(etcd).isGiven("force-new-cluster"))
+        .flatMap(StaticPodRules::dataDir);
   }
 
   @Override

@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreMethod.Gate;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.health.Supervised;
@@ -56,7 +57,15 @@ final class ModelPlatform implements RestoreMethod, MemberStarter, Supervised {
 
       @Override
       public ServiceState state(RemoteHost host) {
-        return ServiceState.UNKNOWN;
+        return on(host, "is it fenced", at -> at.fenced)
+            ? new ServiceState(
+                ServiceState.Supervision.FENCED,
+                "",
+                0,
+                EtcdLog.EMPTY,
+                ServiceState.Controls.NONE,
+                List.of())
+            : ServiceState.UNKNOWN;
       }
     };
   }

@@ -41,6 +41,7 @@ final class SnapshotFile {
             .map(EtcdMember::id)
             .collect(Collectors.toSet());
     etcd.members(members, learners);
+    etcd.removed(content.removed());
     Map<Long, String> written = new TreeMap<>();
     content.keys().forEach((key, revision) -> written.put(revision, key));
     written.forEach((revision, key) -> etcd.put(revision, key, "written"));

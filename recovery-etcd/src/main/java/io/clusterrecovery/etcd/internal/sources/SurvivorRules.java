@@ -1,4 +1,4 @@
-package io.clusterrecovery.etcd.internal.survivor;
+package io.clusterrecovery.etcd.internal.sources;
 
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -10,6 +10,9 @@ import io.clusterrecovery.etcd.SurvivorState;
 import io.clusterrecovery.etcd.SurvivorState.Known;
 import io.clusterrecovery.etcd.SurvivorState.Source;
 import io.clusterrecovery.etcd.SurvivorState.Unknown;
+import io.clusterrecovery.etcd.internal.history.Histories;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.history.Side;
 import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,34 +22,61 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Which survivor to go on with: a pure function of how far each has come. */
 public final class SurvivorRules {
-  private static final Comparator<Known> MOST_FIRST =
-      Comparator.comparingLong(Known::commitIndex)
-          .thenComparingLong(Known::revision)
-          .reversed()
-          .thenComparing(Known::name);
 
+  private final List<Candidate> candidates;
+  private final List<MemberHistory> histories;
+  private final List<DataSource> ranked;
   private final List<Known> known;
   private final List<Unknown> unknown;
   private final Optional<Snapshot> compared;
   private final boolean leavesSnapshotOut;
 
-  private SurvivorRules(List<SurvivorState> states, Optional<Snapshot> snapshot) {
-    this.known = only(Known.class, states).sorted(MOST_FIRST).toList();
+  private SurvivorRules(List<Candidate> candidates, Optional<Snapshot> snapshot) {
+    List<SurvivorState> states = candidates.stream().map(Candidate::state).toList();
+    this.candidates = candidates;
+    this.histories = candidates.stream().flatMap(one -> one.history().stream()).toList();
     this.unknown = only(Unknown.class, states).toList();
-    this.compared = snapshot.filter(this::isOfTheSameCluster);
+    this.compared =
+        snapshot.filter(file -> histories.stream().anyMatch(one -> Histories.shares(one, file)));
     this.leavesSnapshotOut = snapshot.isPresent() && compared.isEmpty();
+    this.ranked =
+        DataSource.rank(
+            Stream.concat(
+                    only(Known.class, states).map(this::source),
+                    compared.map(DataSource::of).stream())
+                .toList());
+    this.known =
+        only(Known.class, states)
+            .sorted(Comparator.comparingInt(one -> ranked.indexOf(source(one))))
+            .toList();
   }
 
-  public static SurvivorAdvice advice(List<SurvivorState> states, Optional<Snapshot> snapshot) {
-    return new SurvivorRules(states, snapshot).advice();
+  public static SurvivorAdvice advice(List<Candidate> candidates, Optional<Snapshot> snapshot) {
+    return new SurvivorRules(candidates, snapshot).advice();
   }
 
   private static <T> Stream<T> only(Class<T> type, List<SurvivorState> states) {
     return states.stream().filter(type::isInstance).map(type::cast);
+  }
+
+  private Optional<String> damage(Known member) {
+    return candidates.stream()
+        .filter(one -> one.state().equals(member))
+        .findFirst()
+        .flatMap(Candidate::damage);
+  }
+
+  private DataSource source(Known member) {
+    return new DataSource(
+        damage(member).isPresent() ? DataSource.Kind.DATABASE_COPY : DataSource.Kind.OWN_DATA,
+        member.name(),
+        member.commitIndex(),
+        member.revision());
   }
 
   /** Raft indexes of two clusters say nothing of each other. */
@@ -74,8 +104,12 @@ public final class SurvivorRules {
   }
 
   private List<String> mixedClusters() {
+    List<Side> sides = Histories.sides(histories);
+    if (sides.size() < 2) {
+      return List.of();
+    }
     List<String> mixed = new ArrayList<>();
-    if (known.stream().map(Known::clusterId).distinct().count() > 1) {
+    if (known.stream().map(Known::clusterId).filter(id -> !id.isEmpty()).distinct().count() > 1) {
       mixed.add(
           "The candidates belong to different etcd clusters: " + each(Known::clusterId) + ".");
     }
@@ -85,7 +119,14 @@ public final class SurvivorRules {
               + each(k -> k.identity().map(ClusterIdentity::uid).orElse("unknown"))
               + ".");
     }
-    return mixed;
+    return mixed.isEmpty()
+        ? List.of(
+            "The candidates' member lists show different clusters: "
+                + sides.stream()
+                    .map(side -> "one on " + side.words())
+                    .collect(Collectors.joining("; "))
+                + ".")
+        : mixed;
   }
 
   private String each(Function<Known, String> value) {
@@ -102,9 +143,30 @@ public final class SurvivorRules {
 
   private List<String> reasonsFor(Known best) {
     List<String> reasons = new ArrayList<>();
+    compared
+        .map(DataSource::of)
+        .filter(file -> file.isAheadOf(source(best)))
+        .ifPresent(
+            file ->
+                reasons.add(
+                    "The snapshot is newer than the data of each voter. Restore the snapshot on %s."
+                        .formatted(best.name())));
     reasons.add(
-        "%s has the highest known commit index of all voters: %s."
-            .formatted(best.name(), best.commitIndex()));
+        damage(best).isPresent()
+            ? "%s has the newest database of all voters.".formatted(best.name())
+            : "%s has the highest known commit index of all voters%s: %s."
+                .formatted(
+                    best.name(),
+                    voters().anyMatch(k -> damage(k).isPresent()) ? " with sound data" : "",
+                    best.commitIndex()));
+    known.forEach(
+        k ->
+            damage(k)
+                .ifPresent(
+                    why ->
+                        reasons.add(
+                            "Of %s, only a copy of the database can be restored: %s."
+                                .formatted(k.name(), why))));
     voters()
         .filter(k -> !k.equals(best) && k.commitIndex() == best.commitIndex())
         .forEach(k -> reasons.add(k.name() + " has the same commit index."));
@@ -113,7 +175,7 @@ public final class SurvivorRules {
         .filter(k -> k.commitIndex() > best.commitIndex())
         .forEach(k -> reasons.add(k.name() + " has a higher commit index, but it is a learner."));
     known.stream()
-        .filter(k -> k.source() == Source.OWN_DATA)
+        .filter(k -> k.source() == Source.OWN_DATA && damage(k).isEmpty())
         .forEach(
             k ->
                 reasons.add(
@@ -125,8 +187,9 @@ public final class SurvivorRules {
   private List<SurvivorOption> options() {
     List<SurvivorOption> options = new ArrayList<>();
     for (Known k : known) {
-      String what = k.role().name().toLowerCase(Locale.ROOT);
-      options.add(option(k.name(), what, k.commitIndex(), k.revision(), k.newest()));
+      String what =
+          damage(k).isPresent() ? "database copy" : k.role().name().toLowerCase(Locale.ROOT);
+      options.add(option(k.name(), what, source(k), k.newest()));
     }
     compared
         .map(
@@ -134,23 +197,24 @@ public final class SurvivorRules {
               SnapshotContents c = s.contents();
               Optional<Instant> newest = c.kubernetes().newest();
               String file = PrivateFolder.origin(s.file());
-              return option("snapshot", file, c.consistentIndex(), c.revision(), newest);
+              return option("snapshot", file, DataSource.of(s), newest);
             })
         .ifPresent(options::add);
     return options;
   }
 
   private SurvivorOption option(
-      String name, String what, long index, long revision, Optional<Instant> newest) {
+      String name, String what, DataSource source, Optional<Instant> newest) {
     Optional<Duration> time =
         newest.flatMap(at -> newestOfAll().map(latest -> Duration.between(at, latest)));
     return new SurvivorOption(
-        name, what, index, revision, newest, highestRevision() - revision, time);
-  }
-
-  private long highestRevision() {
-    long snapshots = compared.map(s -> s.contents().revision()).orElse(0L);
-    return Math.max(snapshots, known.stream().mapToLong(Known::revision).max().orElse(0));
+        name,
+        what,
+        source.index(),
+        source.revision(),
+        newest,
+        ranked.get(0).reach(ranked) - source.reach(ranked),
+        time);
   }
 
   private Optional<Instant> newestOfAll() {
@@ -158,15 +222,5 @@ public final class SurvivorRules {
         compared.stream().flatMap(s -> s.contents().kubernetes().newest().stream());
     return Stream.concat(snapshots, known.stream().flatMap(k -> k.newest().stream()))
         .max(Comparator.naturalOrder());
-  }
-
-  /** A revision of another cluster's history would be taken for more, or for less. */
-  private boolean isOfTheSameCluster(Snapshot snapshot) {
-    return snapshot
-        .contents()
-        .kubernetes()
-        .identity()
-        .filter(identity -> identities().equals(List.of(identity.uid())))
-        .isPresent();
   }
 }

@@ -1,4 +1,4 @@
-package io.clusterrecovery.etcd.internal.survivor;
+package io.clusterrecovery.etcd.internal.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,10 +13,13 @@ import io.clusterrecovery.etcd.SurvivorState;
 import io.clusterrecovery.etcd.SurvivorState.Known;
 import io.clusterrecovery.etcd.SurvivorState.Source;
 import io.clusterrecovery.etcd.SurvivorState.Unknown;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SurvivorRulesTest {
@@ -109,7 +112,7 @@ class SurvivorRulesTest {
   @Test
   void advice_olderSnapshotOfTheSameCluster_isAnOptionWithItsLoss() {
     SurvivorAdvice advice =
-        SurvivorRules.advice(List.of(voter("m0", 90, 80, 0)), Optional.of(snapshot("uid-1")));
+        SurvivorRules.advice(candidates(voter("m0", 90, 80, 0)), Optional.of(snapshot("uid-1")));
 
     assertThat(advice.options()).extracting(SurvivorOption::name).containsExactly("m0", "snapshot");
     assertThat(advice.options().get(1).revisionsLost()).isEqualTo(73);
@@ -120,7 +123,7 @@ class SurvivorRulesTest {
   void advice_snapshotThatMayBeOfAnotherCluster_isNotCompared() {
     for (String uid : List.of("uid-2", "")) {
       SurvivorAdvice advice =
-          SurvivorRules.advice(List.of(voter("m0", 90, 3, 0)), Optional.of(snapshot(uid)));
+          SurvivorRules.advice(candidates(voter("m0", 90, 3, 0)), Optional.of(snapshot(uid)));
 
       assertThat(advice.options()).extracting(SurvivorOption::name).containsExactly("m0");
       assertThat(advice.options().get(0).revisionsLost()).isZero();
@@ -128,8 +131,50 @@ class SurvivorRulesTest {
     }
   }
 
+  @Test
+  void advice_damagedMember_countsByItsDatabaseAlone() {
+    Candidate sound = candidates(voter("m0", 50, 40, 0)).get(0);
+
+    SurvivorAdvice older = SurvivorRules.advice(List.of(sound, damaged(10, 6)), Optional.empty());
+    SurvivorAdvice newer = SurvivorRules.advice(List.of(sound, damaged(60, 47)), Optional.empty());
+
+    assertThat(older.toString()).startsWith("Restore from m0.");
+    assertThat(newer.toString())
+        .startsWith("Restore on m1.")
+        .contains("Of m1, only a copy of the database", "would lose 7 revisions");
+  }
+
+  private static Candidate damaged(long index, long revision) {
+    Known member = voter("m1", index, revision, 0);
+    return new Candidate(member, Optional.of(history(member)), Optional.of("out of step"));
+  }
+
   private static SurvivorAdvice advice(SurvivorState... states) {
-    return SurvivorRules.advice(List.of(states), Optional.empty());
+    return SurvivorRules.advice(candidates(states), Optional.empty());
+  }
+
+  private static List<Candidate> candidates(SurvivorState... states) {
+    return Stream.of(states)
+        .map(
+            state ->
+                new Candidate(
+                    state,
+                    state instanceof Known known ? Optional.of(history(known)) : Optional.empty(),
+                    Optional.empty()))
+        .toList();
+  }
+
+  private static MemberHistory history(Known known) {
+    return new MemberHistory(
+        known.name(),
+        MemberHistory.State.ANSWERS,
+        Optional.of(new WalHead(known.name(), known.clusterId())),
+        List.of(),
+        Optional.empty(),
+        known.revision(),
+        known.identity(),
+        false,
+        List.of());
   }
 
   private static Known voter(String name, long index, long revision, int secondsAfterNoon) {

@@ -1,4 +1,4 @@
-package io.clusterrecovery.etcd.internal.restore;
+package io.clusterrecovery.etcd.internal.history;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param verifiedAt ISO-8601, UTC
  * @param revision its revision when it was verified
  */
-record RestoreRecord(
+public record RestoreRecord(
     String run,
     String member,
     String snapshotSha256,
@@ -50,7 +50,7 @@ record RestoreRecord(
       """;
 
   /** Every record on the host, whichever run wrote it. */
-  static List<RestoreRecord> readAll(RemoteHost host) {
+  public static List<RestoreRecord> readAll(RemoteHost host) {
     String script =
         "for f in /var/lib/cluster-recovery/*/"
             + NAME
@@ -64,14 +64,14 @@ record RestoreRecord(
    * there is none} Restores that were rolled back or never verified count too: clients may have
    * seen them.
    */
-  static long highestRevision(RemoteHost host, RunId except) {
+  public static long highestRevision(RemoteHost host, RunId except) {
     return highestRevision(
         runScript(
                 host, "reading the revisions of earlier restores", REVISIONS, RunFolder.of(except))
             .out());
   }
 
-  static long highestRevision(String printed) {
+  public static long highestRevision(String printed) {
     return printed
         .lines()
         .mapToLong(
@@ -83,16 +83,16 @@ record RestoreRecord(
         .orElse(0);
   }
 
-  void writeTo(RemoteHost host) {
+  public void writeTo(RemoteHost host) {
     String path = RunFolder.of(new RunId(run)) + "/" + NAME;
     HostFile.write(host, path, Secret.of(JsonText.of(JSON, this)));
   }
 
-  boolean describes(String memberName, RestoreSource source) {
-    return member.equals(memberName) && snapshotSha256.equals(source.id());
+  public boolean describes(String memberName, String sourceId) {
+    return member.equals(memberName) && snapshotSha256.equals(sourceId);
   }
 
-  Instant verified() {
+  public Instant verified() {
     return Instant.parse(verifiedAt);
   }
 

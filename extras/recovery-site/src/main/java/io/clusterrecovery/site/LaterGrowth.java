@@ -1,0 +1,46 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.MemberRetirer;
+import io.clusterrecovery.etcd.MemberStarter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The growth that follows the removal in a {@link MasterChange}. It is planned only then, so the
+ * removal refuses for it.
+ */
+record LaterGrowth(
+    RecoverySite site, SitePlatform platform, List<Master> rejoining, List<Master> fresh) {
+
+  /** The names of new masters are not judged, because a step in between corrects DNS. */
+  List<Refusal> refusalsAfter(MemberRetirer removal, RunContext run) {
+    return Stream.concat(
+            refusals(rejoining, platform.rejoining(), removal, run),
+            refusals(fresh, site.parts().newStarter(), removal, run)
+                .filter(refusal -> refusal.code() != Code.NAME_RESOLUTION))
+        .distinct()
+        .toList();
+  }
+
+  private Stream<Refusal> refusals(
+      List<Master> masters,
+      Optional<MemberStarter> starter,
+      MemberRetirer removal,
+      RunContext run) {
+    return starter.filter(any -> !masters.isEmpty()).stream()
+        .flatMap(
+            how ->
+                site
+                    .expander(masters)
+                    .starter(how)
+                    .build()
+                    .planAfter(removal, run)
+                    .refusals()
+                    .stream());
+  }
+}

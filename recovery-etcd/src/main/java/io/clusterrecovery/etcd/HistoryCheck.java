@@ -1,0 +1,159 @@
+package io.clusterrecovery.etcd;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.history.HistoryGuard;
+import io.clusterrecovery.etcd.internal.history.HistoryRules;
+import io.clusterrecovery.etcd.internal.history.KnownHost;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.internal.shared.SetOnce;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the data on all hosts of a change, and changes nothing. Its plan refuses if a host is
+ * another member than the caller says, or if the hosts have the data of two clusters and nothing
+ * shows which one to keep.
+ *
+ * <p>Each operation makes this check on the hosts that it was given. Use this class where several
+ * operations form one change, as {@code MasterChange} in {@code recovery-site} does. Immutable and
+ * thread-safe.
+ */
+public final class HistoryCheck implements RecoveryStep<List<String>> {
+  private final HistoryGuard guard;
+
+  private HistoryCheck(HistoryGuard guard) {
+    this.guard = guard;
+  }
+
+  /**
+   * {@return a builder}
+   *
+   * @param method how etcd runs on the hosts
+   */
+  public static Builder by(RestoreMethod method) {
+    return new Builder(requireNonNull(method, "method"));
+  }
+
+  /**
+   * {@return the staying members through which the change may work, those with quorum first}
+   *
+   * @throws RefusedException if the plan refuses
+   */
+  public List<String> check() {
+    return RunContext.builder().listener(EventListener.NONE).build().carryOut(this);
+  }
+
+  @Override
+  public String operation() {
+    return "compare the members' data";
+  }
+
+  @Override
+  public Prepared<List<String>> prepare(RunContext run) {
+    Plan.Builder plan = Plan.of(operation(), String.join(", ", names(host -> true)));
+    List<String> staying = names(host -> host.part() == KnownHost.Part.STAYS);
+    if (!guard.hasAnythingToCompare(List.of())) {
+      return new Prepared<>(plan.build(), acting -> staying);
+    }
+    HistoryRules rules = guard.observe(List.of());
+    List<MemberHistory> usable =
+        rules.candidates().stream().filter(one -> rules.decide(one).refusals().isEmpty()).toList();
+    Stream.concat(usable.stream(), rules.candidates().stream())
+        .findFirst()
+        .map(rules::decide)
+        .ifPresent(plan::addAll);
+    return new Prepared<>(
+        plan.build(), acting -> usable.stream().map(MemberHistory::name).toList());
+  }
+
+  private List<String> names(Predicate<KnownHost> which) {
+    return guard.known().stream().filter(which).flatMap(host -> host.member().stream()).toList();
+  }
+
+  HistoryGuard guard() {
+    return guard;
+  }
+
+  @Override
+  public String toString() {
+    return "HistoryCheck" + names(host -> true);
+  }
+
+  /** Collects the hosts by the names of their members; the caller closes them. Not thread-safe. */
+  public static final class Builder {
+    private final RestoreMethod method;
+    private final List<KnownHost> hosts = new ArrayList<>();
+    private @Nullable String keep;
+
+    private Builder(RestoreMethod method) {
+      this.method = method;
+    }
+
+    /**
+     * Adds a member that stays as it is.
+     *
+     * @param etcd gives the way to that member's own etcd; called only if the host answers
+     */
+    public Builder staying(String member, RemoteHost host, Supplier<EtcdCluster> etcd) {
+      return add(member, KnownHost.Part.STAYS, host, Optional.of(etcd));
+    }
+
+    /** Adds a member that a person has named for removal or replacement. */
+    public Builder leaving(String member, RemoteHost host) {
+      return add(member, KnownHost.Part.LEAVES, host, Optional.empty());
+    }
+
+    /** Adds a host that joins again as the same member, with empty data. */
+    public Builder rejoining(String member, RemoteHost host) {
+      return add(member, KnownHost.Part.IS_EMPTIED, host, Optional.empty());
+    }
+
+    /** Adds a host that joins as a new member. */
+    public Builder joining(String member, RemoteHost host) {
+      return add(member, KnownHost.Part.IS_NEW, host, Optional.empty());
+    }
+
+    private Builder add(
+        String member, KnownHost.Part part, RemoteHost host, Optional<Supplier<EtcdCluster>> etcd) {
+      hosts.add(
+          new KnownHost(
+              Optional.of(MemberName.require(member)), part, requireNonNull(host, "host"), etcd));
+      return this;
+    }
+
+    /**
+     * Keeps this member's cluster, and gives up any other cluster whose data is on the hosts. Shown
+     * in plan and report, if it decides.
+     */
+    public Builder keepClusterOf(String member) {
+      keep = SetOnce.value("keepClusterOf", keep, MemberName.require(member));
+      return this;
+    }
+
+    /** {@return the check} Does no I/O. */
+    public HistoryCheck build() {
+      return new HistoryCheck(
+          new HistoryGuard(
+              SupervisedEtcd.historiesOf(method), List.copyOf(hosts), Optional.ofNullable(keep)));
+    }
+
+    @Override
+    public String toString() {
+      return "HistoryCheck for " + method + ", not built yet";
+    }
+  }
+}

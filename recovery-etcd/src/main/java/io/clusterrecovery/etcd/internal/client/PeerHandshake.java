@@ -1,0 +1,228 @@
+package io.clusterrecovery.etcd.internal.client;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Tunnel;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.Concurrently;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * Connects from a host to the peer ports of members, with the certificate and the authorities of
+ * that host's own etcd. An open port proves little: each side must also accept the other. The key
+ * stays in memory.
+ */
+public final class PeerHandshake {
+  private static final int LIMIT_MILLIS = 3000;
+
+  /** Each peer port serves this path (etcd's server/etcdserver/api/etcdhttp/peer.go). */
+  private static final byte[] REQUEST = "GET /version HTTP/1.0\r\n\r\n".getBytes(US_ASCII);
+
+  /** The alerts by which Go's TLS rejects a client (crypto/tls/handshake_server.go). */
+  private static final Pattern ALERT =
+      Pattern.compile("fatal alert: (\\w*certificate\\w*|unknown_ca)");
+
+  private final RemoteHost host;
+  private final String authorityFile;
+  private final String certificateFile;
+  private final List<X509Certificate> authorities;
+  private final PeerKey key;
+
+  /** How a connection has ended. */
+  public enum Verdict {
+    ACCEPTED,
+    /** One side does not trust the other's certificate. */
+    REJECTED,
+    /**
+     * The member has closed the connection after the handshake. etcd does that if the certificate
+     * is not for the client's address ({@code checkCertSAN}, client/pkg/transport/listener_tls.go).
+     */
+    CLOSED,
+    /** The member has not answered. */
+    UNKNOWN
+  }
+
+  /** The result for one peer URL. Only a rejected or closed connection has the two sentences. */
+  public record Result(Verdict verdict, String found, String cure) {}
+
+  private PeerHandshake(
+      RemoteHost host, String authorityFile, String certificateFile, String keyFile) {
+    this.host = host;
+    this.authorityFile = authorityFile;
+    this.certificateFile = certificateFile;
+    List<PemFile> files =
+        new EtcdTls.HostFiles(host, authorityFile, certificateFile, keyFile)
+            .read().stream().map(file -> PemFile.of(file.name(), file.content().array())).toList();
+    this.authorities = files.get(0).certificates();
+    this.key = new PeerKey(files.get(1).certificates(), files.get(2).key(null));
+  }
+
+  /**
+   * {@return a result for each URL with TLS; none if the settings name no files that can be read}
+   *
+   * @param settings those of the host's etcd, by the names of their flags
+   */
+  public static List<Result> tryAll(
+      RemoteHost host, Map<String, String> settings, List<URI> peerUrls) {
+    String prefix = settings.containsKey("peer-client-cert-file") ? "peer-client-" : "peer-";
+    List<String> files =
+        Stream.of("peer-trusted-ca-file", prefix + "cert-file", prefix + "key-file")
+            .map(flag -> settings.getOrDefault(flag, ""))
+            .toList();
+    List<URI> secured = peerUrls.stream().filter(Urls::isHttps).toList();
+    if (secured.isEmpty() || !files.stream().allMatch(file -> file.startsWith("/"))) {
+      return List.of();
+    }
+    try {
+      return Concurrently.map(
+          secured, new PeerHandshake(host, files.get(0), files.get(1), files.get(2))::tryTwice);
+    } catch (RefusedException e) {
+      // An etcd in a container can have files that its host does not have at these paths.
+      if (e.code() == Code.ETCD_ACCESS_DENIED) {
+        return List.of();
+      }
+      throw e;
+    }
+  }
+
+  /** A member that is just stopping closes connections too. */
+  private Result tryTwice(URI url) {
+    Result first = connect(url);
+    return first.verdict() == Verdict.CLOSED ? connect(url) : first;
+  }
+
+  private Result connect(URI url) {
+    ShownChain shown = new ShownChain();
+    Optional<IOException> failure;
+    try (Tunnel tunnel = host.tunnel(Urls.host(url), Urls.port(url))) {
+      failure = request(tunnel, shown);
+    } catch (RecoveryException | GeneralSecurityException e) {
+      return new Result(Verdict.UNKNOWN, "", "");
+    }
+    if (shown.chain.isEmpty()
+        || failure.filter(SocketTimeoutException.class::isInstance).isPresent()) {
+      return new Result(Verdict.UNKNOWN, "", "");
+    }
+    if (!isTrusted(shown.chain)) {
+      return rejected(
+          "The certificate at %s is from the authority %s, which is not in %s."
+              .formatted(url, issuer(shown.chain), authorityFile));
+    }
+    return failure.map(e -> failed(url, e)).orElse(new Result(Verdict.ACCEPTED, "", ""));
+  }
+
+  /** With TLS 1.3, a client learns of its rejection only when it reads (RFC 8446, 4.4.2.4). */
+  private Optional<IOException> request(Tunnel tunnel, ShownChain shown)
+      throws GeneralSecurityException {
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(new KeyManager[] {key}, new TrustManager[] {shown}, null);
+    try (Socket socket = context.getSocketFactory().createSocket()) {
+      socket.connect(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), tunnel.localPort()),
+          LIMIT_MILLIS);
+      socket.setSoTimeout(LIMIT_MILLIS);
+      socket.getOutputStream().write(REQUEST);
+      return socket.getInputStream().read() < 0
+          ? Optional.of(new EOFException())
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(e);
+    }
+  }
+
+  private Result failed(URI url, IOException failure) {
+    Matcher alert = ALERT.matcher(FailureText.of(failure));
+    if (alert.find()) {
+      return rejected(
+          "The member at %s rejects the certificate %s, from the authority %s: %s."
+              .formatted(url, certificateFile, issuer(key.chain()), alert.group(1)));
+    }
+    // Any other failure of TLS may be one between Java and etcd alone.
+    return failure instanceof SSLException && !(failure.getCause() instanceof IOException)
+        ? new Result(Verdict.UNKNOWN, "", "")
+        : new Result(
+            Verdict.CLOSED,
+            "The member at %s closes the connection when it has seen the certificate %s."
+                .formatted(url, certificateFile),
+            "Give the host a peer certificate from the cluster's authority, for its own address or for a name that resolves to it.");
+  }
+
+  private static Result rejected(String found) {
+    return new Result(
+        Verdict.REJECTED,
+        found,
+        "Give the host the cluster's authority, and a valid peer certificate from that authority.");
+  }
+
+  private static String issuer(List<X509Certificate> chain) {
+    return "'" + chain.get(0).getIssuerX500Principal().getName() + "'";
+  }
+
+  /** Only signatures count: Java's further rules for a path are not etcd's. */
+  private boolean isTrusted(List<X509Certificate> chain) {
+    return chain.stream()
+        .anyMatch(
+            one ->
+                authorities.stream()
+                    .anyMatch(authority -> one.equals(authority) || isSignedBy(one, authority)));
+  }
+
+  private static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
+    try {
+      certificate.verify(authority.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  /** Keeps the member's certificates, and ends the handshake if the host does not trust them. */
+  private final class ShownChain implements X509TrustManager {
+    private List<X509Certificate> chain = List.of();
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] shown, String type)
+        throws CertificateException {
+      chain = List.of(shown);
+      if (!isTrusted(chain)) {
+        throw new CertificateException("unknown authority");
+      }
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] shown, String type)
+        throws CertificateException {
+      throw new CertificateException("no client is served");
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Finds members of one history whose keys differ: pure functions of what was seen. */
+final class Contents {
+  private Contents() {}
+
+  /**
+   * {@return the members of one cluster, by their content} Without hashes, etcd's alarm CORRUPT
+   * tells which members differ from the leader.
+   */
+  static List<List<MemberLook>> sides(List<MemberLook> looks) {
+    List<MemberLook> serving = looks.stream().filter(MemberLook::quorum).toList();
+    List<EtcdClient.KeyHash> hashes =
+        serving.stream().flatMap(look -> look.view().flatMap(View::hash).stream()).toList();
+    boolean comparable =
+        hashes.size() == serving.size()
+            && hashes.stream().map(EtcdClient.KeyHash::compacted).distinct().count() == 1;
+    if (comparable && hashes.stream().distinct().count() > 1) {
+      return grouped(serving, look -> look.view().flatMap(View::hash));
+    }
+    List<String> corrupt = corrupt(looks);
+    return grouped(
+        looks.stream().filter(look -> look.quorum() || isIn(corrupt, look)).toList(),
+        look -> isIn(corrupt, look));
+  }
+
+  /** {@return the alarms CORRUPT that the serving members list} */
+  static List<String> corrupt(List<MemberLook> looks) {
+    return looks.stream()
+        .filter(MemberLook::quorum)
+        .flatMap(look -> look.view().stream())
+        .flatMap(view -> view.alarms().stream())
+        .filter(alarm -> alarm.startsWith("CORRUPT"))
+        .distinct()
+        .toList();
+  }
+
+  private static boolean isIn(List<String> alarms, MemberLook look) {
+    return look.id()
+        .filter(id -> alarms.stream().anyMatch(alarm -> alarm.endsWith(" " + id)))
+        .isPresent();
+  }
+
+  private static List<List<MemberLook>> grouped(
+      List<MemberLook> looks, Function<MemberLook, Object> key) {
+    return List.copyOf(
+        looks.stream()
+            .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+            .values());
+  }
+}

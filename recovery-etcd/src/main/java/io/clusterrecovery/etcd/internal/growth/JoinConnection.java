@@ -1,0 +1,98 @@
+package io.clusterrecovery.etcd.internal.growth;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.PeerHandshake;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
+import io.clusterrecovery.etcd.internal.members.PeerPorts;
+import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Tries the connections that a host needs in order to join. Changes nothing.
+ *
+ * @param settings those of the host's etcd; empty if etcd is not set up yet
+ */
+public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> settings) {
+
+  /** {@return the refusal of a host whose certificates do not work with a healthy voter} */
+  List<Refusal> rejections(List<VoterReport> voters) {
+    return handshake(healthy(voters), Set.of(PeerHandshake.Verdict.REJECTED));
+  }
+
+  /**
+   * {@return the same, and the obstacles that etcd would outwait if they passed} A removal cannot
+   * be undone, so it does not rely on that.
+   *
+   * @param members hosts of members that stay
+   */
+  public List<Refusal> beforeRemoval(List<VoterReport> voters, List<RemoteHost> members) {
+    List<EtcdMember> peers = healthy(voters);
+    Map<URI, PeerPort> ports =
+        PeerPorts.askAt(
+            host,
+            Stream.concat(
+                    Stream.of(peerUrl), peers.stream().flatMap(peer -> peer.peerUrls().stream()))
+                .toList());
+    List<Refusal> refusals = new ArrayList<>();
+    peers.stream()
+        .filter(peer -> PeerPorts.of(peer, ports) == PeerPort.SILENT)
+        .forEach(peer -> refusals.add(blocked(peer.peerUrls().get(0), host)));
+    members.stream()
+        .filter(
+            member ->
+                refusals.isEmpty()
+                    && isOpenHere(ports)
+                    && PeerPorts.askAt(member, List.of(peerUrl)).get(peerUrl) == PeerPort.SILENT)
+        // An etcd that crashes has its port open only for a moment.
+        .filter(member -> isOpenHere(PeerPorts.askAt(host, List.of(peerUrl))))
+        .findFirst()
+        .ifPresent(member -> refusals.add(blocked(peerUrl, member)));
+    return refusals.isEmpty()
+        ? handshake(peers, Set.of(PeerHandshake.Verdict.REJECTED, PeerHandshake.Verdict.CLOSED))
+        : refusals;
+  }
+
+  private boolean isOpenHere(Map<URI, PeerPort> ports) {
+    return ports.get(peerUrl) == PeerPort.OPEN;
+  }
+
+  private static List<EtcdMember> healthy(List<VoterReport> voters) {
+    return voters.stream().filter(VoterReport::isHealthy).map(VoterReport::voter).toList();
+  }
+
+  private Refusal blocked(URI url, RemoteHost from) {
+    return new Refusal(
+        Code.PEER_CONNECTION_FAILED,
+        "%s could not join: %s does not answer from %s.".formatted(host.name(), url, from.name()),
+        "Open port %s between the members, in the hosts' firewalls and in the network. Then plan again."
+            .formatted(Urls.port(url)));
+  }
+
+  private List<Refusal> handshake(List<EtcdMember> peers, Set<PeerHandshake.Verdict> refused) {
+    boolean byName = IpAddresses.parseHost(Urls.host(peerUrl)).isEmpty();
+    return PeerHandshake.tryAll(
+            host, settings, peers.stream().flatMap(peer -> peer.peerUrls().stream()).toList())
+        .stream()
+        .filter(result -> refused.contains(result.verdict()))
+        .limit(1)
+        .map(
+            result ->
+                new Refusal(
+                    byName && result.verdict() == PeerHandshake.Verdict.CLOSED
+                        ? Code.NAME_RESOLUTION
+                        : Code.PEER_CONNECTION_FAILED,
+                    "%s could not join. %s".formatted(host.name(), result.found()),
+                    result.cure() + " Then plan again."))
+        .toList();
+  }
+}

@@ -1,0 +1,58 @@
+package io.clusterrecovery.etcd.internal.history;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.MemberName;
+import java.net.URI;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Whether a host is the member that the caller says it is: pure functions of what was seen. */
+public final class DescriptionRules {
+  private DescriptionRules() {}
+
+  /**
+   * {@return the refusal of a host that has another member} A name that belongs to nobody else is
+   * no mistake, because a member is also found by its peer URL.
+   *
+   * @param found the names that the host's settings and its running etcd give its member
+   * @param described the names of all members that the caller has given
+   * @param listed the members that any host lists
+   */
+  public static Optional<Refusal> otherMember(
+      String member, List<String> found, List<String> described, List<EtcdMember> listed) {
+    List<String> names = listed.stream().map(EtcdMember::name).toList();
+    return found.stream()
+        .filter(name -> !name.equals(member))
+        .filter(
+            name -> described.contains(name) || (names.contains(name) && names.contains(member)))
+        .findFirst()
+        .map(
+            name ->
+                mismatch(
+                    "The address given for %s leads to the member %s.".formatted(member, name)));
+  }
+
+  /** {@return the refusal of a name and a peer URL that belong to two members} */
+  public static Optional<Refusal> otherPeerUrl(
+      String member, URI peerUrl, List<EtcdMember> listed) {
+    List<EtcdMember> named = listed.stream().filter(entry -> entry.name().equals(member)).toList();
+    List<EtcdMember> there =
+        listed.stream().filter(entry -> entry.peerUrls().contains(peerUrl)).toList();
+    return named.isEmpty() || there.isEmpty() || !Collections.disjoint(named, there)
+        ? Optional.empty()
+        : Optional.of(
+            mismatch(
+                "The peer URL %s, given for %s, is that of the member %s."
+                    .formatted(peerUrl, member, MemberName.given(there.get(0)))));
+  }
+
+  private static Refusal mismatch(String found) {
+    return new Refusal(
+        Code.MEMBER_MISMATCH,
+        found,
+        "Correct the address where you describe the cluster. If the address is right, correct the name in etcd's settings on that host.");
+  }
+}

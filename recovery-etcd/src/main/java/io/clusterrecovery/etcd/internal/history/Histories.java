@@ -1,0 +1,146 @@
+package io.clusterrecovery.etcd.internal.history;
+
+import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.members.Quorum;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The one rule for which members share a history: pure functions of what was seen.
+ *
+ * <p>The cluster's id is not enough. {@code --force-new-cluster} keeps it, and a member that founds
+ * a cluster again with the same settings gets the same id ({@code genID} in etcd's
+ * server/etcdserver/api/membership/cluster.go).
+ */
+public final class Histories {
+  private Histories() {}
+
+  /**
+   * {@return the sides between which somebody has to decide} Data without a write is left out,
+   * unless it serves. So is data that a run has fenced, unless only empty clusters are left.
+   */
+  public static List<Side> sides(List<MemberHistory> all) {
+    return grouped(undecided(all), all);
+  }
+
+  /** {@return the same sides; the first one has this member, whatever its state} */
+  static List<Side> sidesFrom(MemberHistory first, List<MemberHistory> others) {
+    List<MemberHistory> all = Stream.concat(Stream.of(first), others.stream()).distinct().toList();
+    return grouped(
+        Stream.concat(Stream.of(first), undecided(all).stream()).distinct().toList(), all);
+  }
+
+  private static List<MemberHistory> undecided(List<MemberHistory> all) {
+    boolean written = all.stream().anyMatch(one -> one.revision() > 1);
+    List<MemberHistory> counted =
+        all.stream().filter(one -> !written || !one.isBlank() || one.serves()).toList();
+    List<Side> free =
+        grouped(
+            counted.stream().filter(one -> one.state() != MemberHistory.State.FENCED).toList(),
+            all);
+    return counted.stream()
+        .filter(
+            one ->
+                one.state() != MemberHistory.State.FENCED
+                    || (!free.isEmpty()
+                        && free.stream()
+                            .allMatch(side -> side.isFoundedEmptyBeside(new Side(List.of(one))))))
+        .toList();
+  }
+
+  private static List<Side> grouped(List<MemberHistory> members, List<MemberHistory> all) {
+    List<List<MemberHistory>> sides = new ArrayList<>();
+    for (MemberHistory one : members) {
+      sides.stream()
+          .filter(side -> side.stream().noneMatch(other -> areApart(one, other, all)))
+          .max(Comparator.comparing(side -> side.stream().anyMatch(other -> other.lists(one))))
+          .ifPresentOrElse(side -> side.add(one), () -> sides.add(new ArrayList<>(List.of(one))));
+    }
+    return sides.stream().map(Side::new).toList();
+  }
+
+  /** {@return whether the facts prove that two members have different histories} */
+  public static boolean areApart(MemberHistory one, MemberHistory other, List<MemberHistory> all) {
+    return differ(one.clusterId(), other.clusterId())
+        || areOtherClusters(one.identity(), other.identity())
+        || excludes(one, other, all)
+        || excludes(other, one, all);
+  }
+
+  /**
+   * {@return whether a snapshot is of a member's history, so that their revisions can be compared}
+   * A restore from a snapshot gives all members new ids. A forced cluster removes the others.
+   */
+  public static boolean shares(MemberHistory member, Snapshot snapshot) {
+    List<String> ids = snapshot.members().stream().map(EtcdMember::id).toList();
+    Optional<String> uid = snapshot.contents().kubernetes().identity().map(ClusterIdentity::uid);
+    Optional<String> own = member.identity().map(ClusterIdentity::uid);
+    if (differ(own, uid)) {
+      return false;
+    }
+    boolean related = member.members().stream().map(EtcdMember::id).anyMatch(ids::contains);
+    return snapshot.contents().revision() > member.revision()
+        ? related && ids.stream().noneMatch(member::hasRemoved)
+        : related || (uid.isPresent() && uid.equals(own));
+  }
+
+  /** Several Kubernetes clusters can share an etcd, each below a prefix of its own. */
+  static boolean areOtherClusters(Optional<ClusterIdentity> one, Optional<ClusterIdentity> other) {
+    return differ(one, other)
+        && !differ(one.map(ClusterIdentity::prefix), other.map(ClusterIdentity::prefix));
+  }
+
+  private static <T> boolean differ(Optional<T> one, Optional<T> other) {
+    return one.isPresent() && other.isPresent() && !one.equals(other);
+  }
+
+  private static boolean excludes(
+      MemberHistory cluster, MemberHistory other, List<MemberHistory> all) {
+    boolean ahead = other.revision() > cluster.revision();
+    if (cluster.members().isEmpty() || other.id().isEmpty()) {
+      return false;
+    }
+    if (cluster.lists(other)) {
+      // A majority that starts again without data gets the old ids, and lacks the old writes.
+      return ahead && cluster.serves() && other.isStopped();
+    }
+    if (!cluster.isCurrent() && !cluster.hasRemoved(other)) {
+      // The other member may have joined later.
+      return false;
+    }
+    if (cluster.removed().isPresent() && !cluster.hasRemoved(other)) {
+      // The database keeps the id of each member that the cluster has ever had.
+      return !other.isBlank() && !other.members().isEmpty();
+    }
+    // A member that was merely removed has no quorum, and no more than the cluster that it left.
+    return other.hasRemoved(other)
+        ? ahead && cluster.isCurrent()
+        : other.isCurrent() || ahead || isOfDroppedMajority(cluster, other, all);
+  }
+
+  /**
+   * A majority cannot be removed without learning of it: each removal needs the vote of one of
+   * them. So hosts that still see themselves as a majority were dropped by force, and may have
+   * later writes.
+   */
+  private static boolean isOfDroppedMajority(
+      MemberHistory cluster, MemberHistory other, List<MemberHistory> all) {
+    long with =
+        all.stream()
+            .filter(
+                one ->
+                    one.state() != MemberHistory.State.FENCED
+                        && !cluster.lists(one)
+                        && one.lists(other))
+            .flatMap(one -> one.id().stream())
+            .filter(other.voters()::contains)
+            .distinct()
+            .count();
+    return other.lists(cluster) && with >= new Quorum(other.voters().size()).needed();
+  }
+}

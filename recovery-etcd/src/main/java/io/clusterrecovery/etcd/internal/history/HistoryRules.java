@@ -1,0 +1,213 @@
+package io.clusterrecovery.etcd.internal.history;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.EtcdMember;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Whether a change may work through one member, and so give up every other history on the hosts: a
+ * pure function of what was seen. The size of a side decides nothing, because after a restore the
+ * old side is the larger one.
+ *
+ * @param keep a member of the side that a person wants to keep
+ */
+public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
+  /** A restore raises revisions at least so far, where etcd's tool can. */
+  private static final long BUMPED = 1_000_000_000;
+
+  /** {@return the refusals and warnings of a change that keeps this member's history} */
+  public Plan decide(MemberHistory through) {
+    Plan.Builder plan = Plan.of("compare the members' data", through.name());
+    List<Refusal> mismatches = mismatches(through.members());
+    if (!mismatches.isEmpty()) {
+      mismatches.forEach(plan::refuse);
+      return plan.build();
+    }
+    List<Side> sides = Histories.sidesFrom(through, histories());
+    Side kept = sides.get(0);
+    List<Side> others = sides.subList(1, sides.size());
+    boolean named = keep.filter(kept.names()::contains).isPresent();
+    if (keep.isPresent() && !named) {
+      return plan.refuse(notKept(keep.get(), sides)).build();
+    }
+    hosts.forEach(host -> tellUnseen(host, through, named, plan));
+    Optional<Refusal> open =
+        others.stream().anyMatch(other -> whyGivenUp(other, kept).isEmpty())
+            ? Optional.of(undecided(sides))
+            : dropped(kept, through);
+    if (open.isPresent()) {
+      if (!named) {
+        return plan.refuse(open.get()).build();
+      }
+      plan.forced("keepClusterOf(\"%s\")".formatted(keep.orElseThrow()));
+    }
+    others.forEach(
+        other ->
+            plan.warn(
+                "The data on %s is of another cluster, which %s. Writes that only that cluster has are not kept."
+                    .formatted(other.words(), whyGivenUp(other, kept).orElse("you give up"))));
+    return plan.build();
+  }
+
+  /** {@return the members that stay, the best one to work through first} */
+  public List<MemberHistory> candidates() {
+    return hosts.stream()
+        .filter(host -> host.part() == KnownHost.Part.STAYS)
+        .flatMap(host -> host.history().stream())
+        .sorted(
+            Comparator.comparing(MemberHistory::state)
+                .thenComparing(one -> new Side(List.of(one)).restore().isEmpty()))
+        .toList();
+  }
+
+  private List<MemberHistory> histories() {
+    return hosts.stream().flatMap(host -> host.history().stream()).toList();
+  }
+
+  private List<Refusal> mismatches(List<EtcdMember> members) {
+    List<HostHistory> described =
+        hosts.stream().filter(host -> host.part() != KnownHost.Part.IS_NEW).toList();
+    List<String> names = described.stream().map(HostHistory::name).toList();
+    List<EtcdMember> listed =
+        Stream.concat(members.stream(), histories().stream().flatMap(one -> one.members().stream()))
+            .toList();
+    return described.stream()
+        .flatMap(
+            host -> DescriptionRules.otherMember(host.name(), host.found(), names, listed).stream())
+        .toList();
+  }
+
+  /** A host that was not seen is not changed, and it does not hold up the change of another. */
+  private static void tellUnseen(
+      HostHistory host, MemberHistory through, boolean named, Plan.Builder plan) {
+    if (host.part() == KnownHost.Part.STAYS) {
+      host.failure()
+          .ifPresent(
+              why ->
+                  plan.note(
+                      "The data on %s was not compared. %s".formatted(host.name(), why.found())));
+      return;
+    }
+    host.failure().ifPresent(plan::refuse);
+    host.history()
+        .filter(
+            one ->
+                !named
+                    && !one.isStopped()
+                    && one.members().isEmpty()
+                    && through.isCurrent()
+                    && !through.lists(one))
+        .ifPresent(
+            one ->
+                plan.refuse(
+                    Code.TWO_CLUSTERS,
+                    "etcd runs on %s as a member that %s does not list, and the SDK can neither ask it nor read its data."
+                        .formatted(host.name(), through.name()),
+                    "Plan again. If you are sure that you do not need that data, name a member of your cluster with keepClusterOf(…)."));
+  }
+
+  private Optional<String> whyGivenUp(Side other, Side kept) {
+    Optional<String> obsolete = other.whyObsoleteBeside(kept);
+    if (obsolete.isPresent()
+        || kept.whyObsoleteBeside(other).isPresent()
+        || !kept.serves()
+        || other.revision() > kept.revision()) {
+      return obsolete;
+    }
+    if (other.members().stream().allMatch(one -> isNamedForRemoval(one) && hasLeft(one, kept))) {
+      return Optional.of("has only members that you remove");
+    }
+    return seemsRestored(kept, other)
+        ? Optional.of("is stopped, and seems to be from before a restore")
+        : Optional.empty();
+  }
+
+  private boolean isNamedForRemoval(MemberHistory member) {
+    return hosts.stream()
+        .anyMatch(
+            host -> host.part() == KnownHost.Part.LEAVES && host.name().equals(member.name()));
+  }
+
+  /** The cluster still counts on the member, and the member no longer knows the cluster. */
+  private static boolean hasLeft(MemberHistory member, Side cluster) {
+    return cluster.members().stream().anyMatch(one -> one.serves() && one.listsNameOf(member))
+        && cluster.members().stream().noneMatch(member::listsNameOf);
+  }
+
+  /**
+   * A single operation need not be given a host of the cluster, and then cannot read the record of
+   * a restore. The bump in the cluster's revision is then that record.
+   */
+  private boolean seemsRestored(Side kept, Side other) {
+    return !readsRecords()
+        && other.members().stream().allMatch(MemberHistory::isStopped)
+        && !Histories.areOtherClusters(kept.identity(), other.identity())
+        && kept.revision() / BUMPED > other.revision() / BUMPED;
+  }
+
+  private boolean readsRecords() {
+    return hosts.stream().anyMatch(host -> host.part() == KnownHost.Part.STAYS);
+  }
+
+  private Optional<Refusal> dropped(Side kept, MemberHistory through) {
+    return hosts.stream()
+        .filter(host -> readsRecords() && through.serves() && host.part() != KnownHost.Part.STAYS)
+        .flatMap(host -> host.history().stream())
+        .filter(kept::mayHaveDropped)
+        .findFirst()
+        .map(
+            one ->
+                new Refusal(
+                    Code.TWO_CLUSTERS,
+                    "%s lists neither %s nor most of its peers, and no restore is recorded. If somebody has forced a new cluster, %<s may have writes that the cluster lacks."
+                        .formatted(through.name(), one.name()),
+                    "To give up the data on %s, use keepClusterOf(\"%s\")."
+                        .formatted(one.name(), through.name())));
+  }
+
+  private static Refusal undecided(List<Side> sides) {
+    return new Refusal(
+        Code.TWO_CLUSTERS,
+        describe(sides),
+        "Decide which cluster has your data; 'recover diagnose' shows the way for each. Or name a member of the cluster to keep with keepClusterOf(…).");
+  }
+
+  private static Refusal notKept(String member, List<Side> sides) {
+    return sides.stream().anyMatch(side -> side.names().contains(member))
+        ? new Refusal(
+            Code.TWO_CLUSTERS,
+            "%s You keep the cluster of %s, but this change keeps that on %s."
+                .formatted(describe(sides), member, sides.get(0).words()),
+            "Work through a member of the cluster that you keep. 'recover diagnose' shows the way.")
+        : new Refusal(
+            Code.MEMBER_UNKNOWN,
+            "You keep the cluster of '%s', but the SDK has found no data in use of such a member."
+                .formatted(member),
+            "Name one of these members with keepClusterOf(…): %s."
+                .formatted(
+                    sides.stream()
+                        .flatMap(side -> side.names().stream())
+                        .collect(Collectors.joining(", "))));
+  }
+
+  private static String describe(List<Side> sides) {
+    return "The hosts have the data of different clusters: "
+        + sides.stream()
+            .sorted(Comparator.comparing(Side::words))
+            .map(
+                side ->
+                    "one on %s (%s)%s"
+                        .formatted(
+                            side.words(),
+                            side.describe(),
+                            side.whyObsoleteAmong(sides).map(why -> ", which " + why).orElse("")))
+            .collect(Collectors.joining("; "))
+        + ".";
+  }
+}

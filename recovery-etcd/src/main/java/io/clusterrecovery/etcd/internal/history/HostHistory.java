@@ -1,0 +1,19 @@
+package io.clusterrecovery.etcd.internal.history;
+
+import io.clusterrecovery.Refusal;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The answer of one {@link KnownHost}.
+ *
+ * @param history empty if the host has no data, or could not be asked
+ * @param found the names that its settings and its running etcd give its member
+ * @param failure why the host could not be asked
+ */
+public record HostHistory(
+    String name,
+    KnownHost.Part part,
+    Optional<MemberHistory> history,
+    List<String> found,
+    Optional<Refusal> failure) {}

@@ -1,0 +1,139 @@
+package io.clusterrecovery.etcd.internal.history;
+
+import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.storage.WalHead;
+import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The facts that place one member's data in a history.
+ *
+ * @param owner its member's and cluster's ids; empty if the log does not tell them
+ * @param members its member list; empty if the database cannot be read
+ * @param removed the ids of removed members; empty unless the database was read
+ * @param bare whether it has Kubernetes' first objects, and none of the installer's
+ * @param restores the restores that are recorded on its host
+ */
+public record MemberHistory(
+    String name,
+    State state,
+    Optional<WalHead> owner,
+    List<EtcdMember> members,
+    Optional<Set<String>> removed,
+    long revision,
+    Optional<ClusterIdentity> identity,
+    boolean bare,
+    List<PastRestore> restores) {
+
+  /** Where the facts come from, and whether they can still change. */
+  public enum State {
+    /** etcd has passed a linearizable read. */
+    SERVES,
+    /** etcd answers, and has not passed such a read. */
+    ANSWERS,
+    /** The files were read, and etcd may be writing to them. */
+    RUNS,
+    STOPPED,
+    /** A run of this SDK keeps etcd from starting. */
+    FENCED
+  }
+
+  static MemberHistory of(
+      String name, LiveAnswer live, Optional<Set<String>> removed, List<PastRestore> restores) {
+    return new MemberHistory(
+        name,
+        live.quorum() ? State.SERVES : State.ANSWERS,
+        Optional.of(live.owner()),
+        live.members(),
+        removed,
+        live.status().revision(),
+        live.identity(),
+        live.bare(),
+        restores);
+  }
+
+  /** {@return the facts in a host's files} */
+  public static MemberHistory of(
+      String name,
+      State state,
+      Optional<WalHead> owner,
+      Optional<HostDatabase> database,
+      List<PastRestore> restores) {
+    return new MemberHistory(
+        name,
+        state,
+        owner,
+        database.map(HostDatabase::current).orElse(List.of()),
+        database.map(read -> read.stored().removed()),
+        database.map(HostDatabase::revision).orElse(0L),
+        database.flatMap(HostDatabase::identity),
+        false,
+        restores);
+  }
+
+  Optional<String> id() {
+    return owner
+        .map(WalHead::memberId)
+        .or(
+            () ->
+                members.stream()
+                    .filter(entry -> entry.name().equals(name))
+                    .map(EtcdMember::id)
+                    .findFirst());
+  }
+
+  /** {@return this member in its own list} */
+  public Optional<EtcdMember> entry() {
+    return id().flatMap(id -> members.stream().filter(entry -> entry.id().equals(id)).findFirst());
+  }
+
+  Optional<String> clusterId() {
+    return owner.map(WalHead::clusterId);
+  }
+
+  boolean serves() {
+    return state == State.SERVES;
+  }
+
+  boolean isStopped() {
+    return state == State.STOPPED || state == State.FENCED;
+  }
+
+  /** {@return whether the data can be read, and has never had a write} */
+  public boolean isBlank() {
+    return !members.isEmpty() && revision <= 1;
+  }
+
+  List<String> voters() {
+    return members.stream().filter(EtcdMember::votes).map(EtcdMember::id).toList();
+  }
+
+  /** A cluster cannot change without its only voter, so that voter is current even if stopped. */
+  boolean isCurrent() {
+    return !members.isEmpty() && (serves() || id().map(List::of).equals(Optional.of(voters())));
+  }
+
+  /** {@return whether this list has the member whose data the other host has} */
+  boolean lists(MemberHistory other) {
+    return other
+        .id()
+        .filter(id -> members.stream().anyMatch(entry -> entry.id().equals(id)))
+        .isPresent();
+  }
+
+  /** {@return whether this list has a member of the other's name, whatever its data} */
+  boolean listsNameOf(MemberHistory other) {
+    return members.stream().anyMatch(entry -> entry.name().equals(other.name()));
+  }
+
+  boolean hasRemoved(MemberHistory other) {
+    return other.id().filter(this::hasRemoved).isPresent();
+  }
+
+  boolean hasRemoved(String id) {
+    return removed.filter(ids -> ids.contains(id)).isPresent();
+  }
+}

@@ -1,0 +1,148 @@
+package io.clusterrecovery.etcd.internal.history;
+
+import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.members.Quorum;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The members that share one history. */
+public record Side(List<MemberHistory> members) {
+  /** The leases of an idle control plane take more than a week to reach this revision. */
+  private static final long YOUNG = 1_000_000;
+
+  public Side {
+    members = List.copyOf(members);
+  }
+
+  public List<String> names() {
+    return members.stream().map(MemberHistory::name).distinct().sorted().toList();
+  }
+
+  /** {@return the names as a sentence has them} */
+  public String words() {
+    return MemberName.inWords(names());
+  }
+
+  public long revision() {
+    return members.stream().mapToLong(MemberHistory::revision).max().orElse(0);
+  }
+
+  boolean serves() {
+    return members.stream().anyMatch(MemberHistory::serves);
+  }
+
+  Optional<ClusterIdentity> identity() {
+    return members.stream().flatMap(one -> one.identity().stream()).findFirst();
+  }
+
+  Optional<String> clusterId() {
+    return members.stream().flatMap(one -> one.clusterId().stream()).findFirst();
+  }
+
+  /** {@return whether the cluster is young, and has none of the installer's objects} */
+  public boolean isBare() {
+    return revision() < YOUNG && members.stream().anyMatch(MemberHistory::bare);
+  }
+
+  /** {@return whether this side was founded without the other's data} */
+  public boolean isFoundedEmptyBeside(Side other) {
+    return members.stream().allMatch(MemberHistory::isBlank)
+        || (isBare()
+            && !other.isBare()
+            && other.revision() > 1
+            && !identity().equals(other.identity()));
+  }
+
+  /** {@return the newest recorded restore from which this side's data comes} */
+  public Optional<PastRestore> restore() {
+    return restores().max(Comparator.comparing(PastRestore::verified));
+  }
+
+  private Stream<PastRestore> restores() {
+    return members.stream()
+        .flatMap(one -> one.restores().stream())
+        .filter(past -> clusterId().filter(id -> id.equals(past.record().clusterId())).isPresent())
+        .filter(past -> past.record().revision() <= revision());
+  }
+
+  /** {@return the recorded restore by which this side has taken the other's place} */
+  private Optional<PastRestore> superseding(Side old) {
+    if (isFoundedEmptyBeside(old) || Histories.areOtherClusters(identity(), old.identity())) {
+      return Optional.empty();
+    }
+    return restores()
+        .filter(
+            past -> old.restores().allMatch(theirs -> theirs.verified().isBefore(past.verified())))
+        .filter(past -> old.members().stream().allMatch(past::supersedes))
+        .findFirst();
+  }
+
+  /**
+   * {@return whether a member may have been dropped by force, with writes that this side lacks} It
+   * does not know of its removal, and most voters in its list are gone without a successor. Only
+   * their data could tell that from one removal after the other.
+   */
+  public boolean mayHaveDropped(MemberHistory member) {
+    List<EtcdMember> current =
+        members.stream()
+            .filter(MemberHistory::isCurrent)
+            .flatMap(one -> one.members().stream())
+            .toList();
+    List<String> informed =
+        members.stream()
+            .filter(one -> !one.members().isEmpty() && !one.lists(member))
+            .flatMap(one -> one.id().stream())
+            .toList();
+    List<EtcdMember> gone =
+        member.members().stream()
+            .filter(voter -> voter.votes() && !informed.contains(voter.id()))
+            .filter(
+                voter ->
+                    current.stream()
+                        .allMatch(
+                            now ->
+                                !now.id().equals(voter.id())
+                                    && Collections.disjoint(now.peerUrls(), voter.peerUrls())))
+            .toList();
+    return !current.isEmpty()
+        && members.contains(member)
+        && member.entry().filter(gone::contains).isPresent()
+        && gone.size() >= new Quorum(member.voters().size()).needed()
+        && restores().noneMatch(past -> past.supersedes(member));
+  }
+
+  /** {@return why this side may be given up for the other without a person's word} */
+  Optional<String> whyObsoleteBeside(Side kept) {
+    return isFoundedEmptyBeside(kept)
+        ? Optional.of("was founded empty")
+        : kept.superseding(this)
+            .map(past -> "was superseded by the restore of run " + past.record().run());
+  }
+
+  /** {@return the same for any other of these sides} */
+  public Optional<String> whyObsoleteAmong(List<Side> sides) {
+    return sides.stream()
+        .filter(other -> !equals(other))
+        .flatMap(other -> whyObsoleteBeside(other).stream())
+        .findFirst();
+  }
+
+  /** {@return the facts by which a person tells sides apart} */
+  public String describe() {
+    return Stream.of(
+            clusterId().map(id -> "id " + id),
+            Optional.of("revision " + revision()).filter(any -> revision() > 0),
+            identity().map(cluster -> "kube-system " + cluster.uid()),
+            Optional.of("serves").filter(any -> serves()),
+            Optional.of("stopped")
+                .filter(any -> members.stream().allMatch(MemberHistory::isStopped)))
+        .flatMap(Optional::stream)
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,184 @@
+package io.clusterrecovery.etcd.internal.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.history.KnownHost.Part;
+import io.clusterrecovery.etcd.internal.history.MemberHistory.State;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.storage.WalHead;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * A host is written as its name, state, member list and revision, and then any further facts. A
+ * member's id is its name, and all have one cluster id unless the case says otherwise.
+ */
+class HistoryRulesTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      a lagging member          | a stopped abc 3, b serves abc 9                           | ab
+      one that missed a growth  | a stopped abc 3, d serves abcd 9                          | ad
+      a removed member          | a serves ab 9, c stopped abc 7                            | ac
+      one that answered later   | a serves abc 9, b serves abc 10                           | ab
+      another cluster id        | a stopped abc 9 cluster=2, b stopped abc 9                | a b
+      another kube-system       | a serves abc 9 uid=1, b serves abc 9 uid=2                | a b
+      emptied, with the old ids | a serves a 2, b serves abc 9                              | a b
+      the same, its read failed | a answers a 20, b serves abc 9                            | a b
+      the same, all stopped     | a stopped a 20 removed=, b stopped ab 9                   | a b
+      an emptied majority       | a serves abc 2, b serves abc 2, c stopped abc 9           | ab c
+      forced, and behind        | a stopped a 5 removed=bc, b stopped abc 9                 | a b
+      forced, and ahead         | a serves a 20, b stopped abc 9, c stopped abc 9           | a bc
+      fenced by a restore       | a serves a 20 cluster=2, b fenced abc 9                   | a
+      fenced, and all else gone | a serves a 1, b fenced abc 9                              | a b
+      started without data      | a runs abc 0 cluster=2, b serves abc 9                    | b
+      """)
+  void sides_table(String name, String hosts, String sides) {
+    List<MemberHistory> all =
+        hosts(hosts).stream().flatMap(host -> host.history().stream()).toList();
+
+    assertThat(Histories.sides(all))
+        .as(name)
+        .extracting(side -> String.join("", side.names()))
+        .containsExactly(sides.split(" ", -1));
+  }
+
+  /** The change works through the first host. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      b serves abc 9, a serves a 1                                        |   | founded empty
+      a serves a 1, b serves abc 9 leaves, c serves abc 9 leaves          |   | TWO_CLUSTERS
+      b serves abc 9 uid=1, a serves a 500 uid=2 bare                     |   | founded empty
+      b serves abc 9 uid=1, a serves a 500 uid=1 bare                     |   | TWO_CLUSTERS
+      b serves abc 9 uid=1, a serves a 9000000 uid=2 bare                 |   | TWO_CLUSTERS
+      b serves abc 9, c serves abc 9, a serves a 5                        |   | TWO_CLUSTERS
+      b serves abc 9, a serves a 5 leaves                                 |   | members that you remove
+      b serves abc 9, a serves a 20 leaves                                |   | TWO_CLUSTERS
+      b serves abc 9, a serves a 20 leaves                                | b | you give up
+      b serves abc 9, a serves a 20 leaves                                | a | TWO_CLUSTERS
+      b serves abc 9, a serves a 20 leaves                                | x | MEMBER_UNKNOWN
+      a serves a 6 restored=bc, b serves abc 9, c serves abc 9            |   | superseded
+      b serves abc 9, c serves abc 9, a serves a 6 restored=bc leaves     |   | TWO_CLUSTERS
+      a serves a 6 restored=bc, d serves ade 9, e serves ade 9            |   | TWO_CLUSTERS
+      a serves a 3 restored=bc, b stopped abc 9                           |   | TWO_CLUSTERS
+      a serves a 6 restored=bc, b serves b 9 restored=ac                  |   | TWO_CLUSTERS
+      a serves a 6 restored= cluster=2, b stopped abc 4                   |   | superseded
+      a serves a 6 restored=, d serves ade 9                              |   | TWO_CLUSTERS
+      a serves a 1000000009 cluster=2 endpoint, b stopped abc 9 leaves    |   | before a restore
+      a serves a 1000000009 cluster=2, b stopped abc 9 leaves             |   | TWO_CLUSTERS
+      a serves a 20, b stopped abc 9 leaves                               |   | TWO_CLUSTERS
+      a serves a 20, b runs - 0 leaves                                    |   | TWO_CLUSTERS
+      a serves abc 9, c serves abc 9 is=b                                 |   | MEMBER_MISMATCH
+      """)
+  void decide_table(String given, @Nullable String keep, String outcome) {
+    List<HostHistory> hosts = hosts(given);
+    HistoryRules rules =
+        new HistoryRules(
+            hosts.subList(given.contains("endpoint") ? 1 : 0, hosts.size()),
+            Optional.ofNullable(keep));
+
+    Plan plan = rules.decide(hosts.get(0).history().orElseThrow());
+
+    assertThat(
+            Stream.concat(
+                plan.refusals().stream().map(refusal -> refusal.code().name()),
+                plan.warnings().stream()))
+        .singleElement()
+        .asString()
+        .contains(outcome);
+    assertThat(plan.forced()).hasSize(outcome.equals("you give up") ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Part.class)
+  void decide_hostCannotBeAsked_refusesOnlyIfItIsToChange(Part part) {
+    Refusal broken = new Refusal(Code.CONNECTION_LOST, "The connection broke.", "Plan again.");
+    HostHistory unseen =
+        new HostHistory("b", part, Optional.empty(), List.of(), Optional.of(broken));
+
+    Plan plan =
+        new HistoryRules(List.of(unseen), Optional.empty())
+            .decide(host("a serves abc 9").history().orElseThrow());
+
+    assertThat(plan.refusals()).isEqualTo(part == Part.STAYS ? List.of() : List.of(broken));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"c, c, false", "c, b, true", "c, x, false", "x, b, false"})
+  void otherPeerUrl_nameAndUrlOfTwoMembers_isRefused(String name, String at, boolean refused) {
+    assertThat(DescriptionRules.otherPeerUrl(name, url(at), members("abc")).isPresent())
+        .isEqualTo(refused);
+  }
+
+  private static List<HostHistory> hosts(String text) {
+    return Stream.of(text.split(", ", -1)).map(HistoryRulesTest::host).toList();
+  }
+
+  private static HostHistory host(String text) {
+    List<String> words = List.of(text.split(" ", -1));
+    Function<String, Optional<String>> fact =
+        key -> HostAnswers.after(key + "=", words).stream().findFirst();
+    String name = words.get(0);
+    String cluster = fact.apply("cluster").orElse("1");
+    MemberHistory history =
+        new MemberHistory(
+            name,
+            State.valueOf(words.get(1).toUpperCase(Locale.ROOT)),
+            Optional.of(new WalHead(name, cluster)),
+            members(words.get(2)),
+            fact.apply("removed").map(ids -> Set.copyOf(letters(ids))),
+            Long.parseLong(words.get(3)),
+            fact.apply("uid").map(uid -> new ClusterIdentity("/registry", uid)),
+            words.contains("bare"),
+            fact
+                .apply("restored")
+                .map(
+                    old ->
+                        new PastRestore(
+                            new RestoreRecord("r", name, "", cluster, "2026-01-01T00:00:00Z", 5),
+                            letters(old)))
+                .stream()
+                .toList());
+    return new HostHistory(
+        name,
+        words.contains("leaves") ? Part.LEAVES : Part.STAYS,
+        Optional.of(history),
+        List.of(fact.apply("is").orElse(name)),
+        Optional.empty());
+  }
+
+  private static List<EtcdMember> members(String names) {
+    return letters(names).stream()
+        .map(
+            name ->
+                new EtcdMember(name, name, List.of(url(name)), List.of(), EtcdMember.Role.VOTER))
+        .toList();
+  }
+
+  private static List<String> letters(String text) {
+    return text.chars().filter(Character::isLetter).mapToObj(Character::toString).toList();
+  }
+
+  private static URI url(String name) {
+    return URI.create("https://" + name + ".test:2380");
+  }
+}
