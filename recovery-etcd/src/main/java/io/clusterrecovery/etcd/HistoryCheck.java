@@ -34,8 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryCheck implements RecoveryStep<List<String>> {
   private final HistoryGuard guard;
+  private final List<String> silent;
 
-  private HistoryCheck(HistoryGuard guard) {
+  private HistoryCheck(HistoryGuard guard, List<String> silent) {
+    this.silent = silent;
     this.guard = guard;
   }
 
@@ -66,7 +68,7 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
   public Prepared<List<String>> prepare(RunContext run) {
     Plan.Builder plan = Plan.of(operation(), String.join(", ", names(host -> true)));
     List<String> staying = names(host -> host.part() == KnownHost.Part.STAYS);
-    if (!guard.hasAnythingToCompare(List.of())) {
+    if (silent.isEmpty() && !guard.hasAnythingToCompare(List.of())) {
       return new Prepared<>(plan.build(), acting -> staying);
     }
     HistoryRules rules = guard.observe(List.of());
@@ -76,6 +78,10 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
         .findFirst()
         .map(rules::decide)
         .ifPresent(plan::addAll);
+    usable.stream()
+        .findFirst()
+        .flatMap(through -> rules.besideSilent(silent, through))
+        .ifPresent(plan::refuse);
     return new Prepared<>(
         plan.build(), acting -> usable.stream().map(MemberHistory::name).toList());
   }
@@ -97,6 +103,7 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
   public static final class Builder {
     private final RestoreMethod method;
     private final List<KnownHost> hosts = new ArrayList<>();
+    private final List<String> silent = new ArrayList<>();
     private @Nullable String keep;
 
     private Builder(RestoreMethod method) {
@@ -127,6 +134,12 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
       return add(member, KnownHost.Part.IS_NEW, host, Optional.empty());
     }
 
+    /** Adds a member whose host does not answer. */
+    public Builder silent(String member) {
+      silent.add(MemberName.require(member));
+      return this;
+    }
+
     private Builder add(
         String member, KnownHost.Part part, RemoteHost host, Optional<Supplier<EtcdCluster>> etcd) {
       hosts.add(
@@ -148,7 +161,8 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
     public HistoryCheck build() {
       return new HistoryCheck(
           new HistoryGuard(
-              SupervisedEtcd.historiesOf(method), List.copyOf(hosts), Optional.ofNullable(keep)));
+              SupervisedEtcd.historiesOf(method), List.copyOf(hosts), Optional.ofNullable(keep)),
+          List.copyOf(silent));
     }
 
     @Override

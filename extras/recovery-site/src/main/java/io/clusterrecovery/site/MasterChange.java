@@ -285,6 +285,9 @@ public final class MasterChange {
         check.staying(host.member(), remote, () -> cluster.etcd(host.name()));
       }
     }
+    cluster.etcdHosts().stream()
+        .filter(host -> !answering.contains(host) && !changes(host))
+        .forEach(host -> check.silent(host.member()));
     fresh.forEach(master -> check.joining(master.name(), cluster.connections().host(master)));
     Optional.ofNullable(kept).map(ClusterHost::member).ifPresent(check::keepClusterOf);
     return check.build();

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * healthy members that have the newest write.
  */
 // Takes about 170 s: the command runs about 20 times.
+@Tag("core")
 class UnadvisedCommandsIT {
   private static final String ENV = "/etc/etcd/etcd.env";
   private static OutageLab lab;
@@ -62,15 +64,19 @@ class UnadvisedCommandsIT {
 
   @Test
   void replace_hostHasAnotherAuthority_isRefusedAndTheDiagnosisNamesIt() {
+    lab.on("cp -a /etc/etcd/pki /root/pki; rm /etc/etcd/pki/peer.key", 2);
+    assertEnds(
+        "replace master-0 master-2", 4, "PEER_CONNECTION_FAILED", "peer.key, which does not exist");
+
     lab.whileStopped(
         """
-        set -e; cd /etc/etcd/pki; cp -a . /root/pki
+        set -e; cd /etc/etcd/pki
         openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=second -keyout peer.key -out peer.crt
         """,
         2);
     awaitServing("master-0");
 
-    assertEnds("replace master-0 master-2", 4, "PEER_CONNECTION_FAILED", "/etc/etcd/pki/peer.crt");
+    assertEnds("replace master-0 master-2", 4, "could not join", "/etc/etcd/pki/peer.crt");
     lab.whileStopped("cd /etc/etcd/pki; cp peer.crt ca.crt", 2);
     assertEnds("diagnose master-0", 1, "from the authority", "not in /etc/etcd/pki/ca.crt");
 

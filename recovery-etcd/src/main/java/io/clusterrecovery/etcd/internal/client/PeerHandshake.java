@@ -45,7 +45,7 @@ public final class PeerHandshake {
 
   /** The alerts by which Go's TLS rejects a client (crypto/tls/handshake_server.go). */
   private static final Pattern ALERT =
-      Pattern.compile("fatal alert: (\\w*certificate\\w*|unknown_ca)");
+      Pattern.compile("fatal alert: (\\w*certificate\\w*|unknown_ca|decrypt_error)");
 
   private final RemoteHost host;
   private final String authorityFile;
@@ -63,11 +63,13 @@ public final class PeerHandshake {
      * is not for the client's address ({@code checkCertSAN}, client/pkg/transport/listener_tls.go).
      */
     CLOSED,
+    /** The host lacks a file that its etcd needs for the connection. */
+    FILE_MISSING,
     /** The member has not answered. */
     UNKNOWN
   }
 
-  /** The result for one peer URL. Only a rejected or closed connection has the two sentences. */
+  /** The result for one peer URL. Only a failure has the two sentences. */
   public record Result(Verdict verdict, String found, String cure) {}
 
   private PeerHandshake(
@@ -102,12 +104,23 @@ public final class PeerHandshake {
       return Concurrently.map(
           secured, new PeerHandshake(host, files.get(0), files.get(1), files.get(2))::tryTwice);
     } catch (RefusedException e) {
-      // An etcd in a container can have files that its host does not have at these paths.
       if (e.code() == Code.ETCD_ACCESS_DENIED) {
-        return List.of();
+        return missing(host, files);
       }
       throw e;
     }
+  }
+
+  /** If the host has none of the files, its etcd may see them in a container. */
+  private static List<Result> missing(RemoteHost host, List<String> files) {
+    List<String> missing = files.stream().filter(file -> host.read(file).isEmpty()).toList();
+    return missing.isEmpty() || missing.equals(files)
+        ? List.of()
+        : List.of(
+            new Result(
+                Verdict.FILE_MISSING,
+                "etcd's settings name %s, which does not exist.".formatted(missing.get(0)),
+                "Put that file back."));
   }
 
   /** A member that is just stopping closes connections too. */

@@ -117,8 +117,7 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
                         Kind.PEER_REJECTED,
                         host,
                         result.found(),
-                        result.cure()
-                            + " An etcd that runs there needs a restart to read the authority.",
+                        result.cure() + " etcd reads a changed authority only when it starts.",
                         List.of()));
   }
 

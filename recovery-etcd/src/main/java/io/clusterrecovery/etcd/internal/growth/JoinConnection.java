@@ -58,7 +58,12 @@ public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> s
         .findFirst()
         .ifPresent(member -> refusals.add(blocked(peerUrl, member)));
     return refusals.isEmpty()
-        ? handshake(peers, Set.of(PeerHandshake.Verdict.REJECTED, PeerHandshake.Verdict.CLOSED))
+        ? handshake(
+            peers,
+            Set.of(
+                PeerHandshake.Verdict.REJECTED,
+                PeerHandshake.Verdict.CLOSED,
+                PeerHandshake.Verdict.FILE_MISSING))
         : refusals;
   }
 

@@ -4,9 +4,11 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.MemberName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,6 +55,35 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                 "The data on %s is of another cluster, which %s. Writes that only that cluster has are not kept."
                     .formatted(other.words(), whyGivenUp(other, kept).orElse("you give up"))));
     return plan.build();
+  }
+
+  /**
+   * {@return the refusal of a change through a member that seems founded anew, while the hosts that
+   * could show the real cluster do not answer}
+   */
+  public Optional<Refusal> besideSilent(List<String> silent, MemberHistory through) {
+    Side side = Histories.sidesFrom(through, histories()).get(0);
+    List<String> unlisted =
+        silent.stream()
+            .filter(
+                name -> through.members().stream().noneMatch(entry -> entry.name().equals(name)))
+            .toList();
+    boolean alwaysAlone =
+        through.members().size() == 1
+            && through.removed().filter(Set::isEmpty).isPresent()
+            && through.revision() < BUMPED;
+    return keep.isPresent()
+            || unlisted.isEmpty()
+            || side.restore().isPresent()
+            || !(side.isBare() || alwaysAlone)
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.TWO_CLUSTERS,
+                "etcd on %s seems to have founded a cluster of its own. It does not list %s, and the SDK cannot log in there to compare the data."
+                    .formatted(side.words(), MemberName.inWords(unlisted)),
+                "Make these hosts reachable. If the cluster on %s is the one that you want, use keepClusterOf(\"%s\")."
+                    .formatted(side.words(), through.name())));
   }
 
   /** {@return the members that stay, the best one to work through first} */

@@ -129,6 +129,21 @@ class HistoryRulesTest {
         .isEqualTo(refused);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "a serves a 9 removed=, true",
+    "a serves a 500 uid=2 bare, true",
+    "a serves a 9 removed=bc, false",
+    "a serves a 9 removed= restored=bc, false",
+    "a serves abc 9, false"
+  })
+  void besideSilent_table(String given, boolean refused) {
+    HistoryRules rules = new HistoryRules(hosts(given), Optional.empty());
+
+    assertThat(rules.besideSilent(List.of("b"), rules.candidates().get(0)).isPresent())
+        .isEqualTo(refused);
+  }
+
   private static List<HostHistory> hosts(String text) {
     return Stream.of(text.split(", ", -1)).map(HistoryRulesTest::host).toList();
   }

@@ -38,7 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs each operation through each member, whatever a diagnosis would advise. Host a has left the
  * real cluster before that cluster's newest write, and has a history of its own.
  */
-// Takes about 30 s: with all rounds, it runs 768 cases.
+// Takes about 60 s: with all rounds, it runs 768 cases.
+@Tag("core")
 @Tag("rounds")
 @NullUnmarked
 class AnyCommandTest {
