@@ -65,6 +65,22 @@ class ServingRequestsTest extends ApproverSetup {
   }
 
   @Test
+  void approve_foreignServingRequestFromBeforeTheKubelet_awaitsNoOtherOne()
+      throws InterruptedException {
+    api.add(RequestFixture.serving(NODE, "192.0.2.66").named("foreign"));
+    clock.pause(Duration.ofSeconds(30));
+    alive("master-0", clock.now());
+    configured("{}");
+    api.add(RequestFixture.client(NODE).named("client"));
+    api.approveByCluster("client");
+
+    CsrReport report = run().carryOut(approver().servingLimit(Duration.ofSeconds(5)).build());
+
+    assertThat(report.leftPending()).extracting(JudgedRequest::name).containsExactly("foreign");
+    assertThat(api.writes()).isEmpty();
+  }
+
+  @Test
   void approve_planIsOutdated_isRefused() {
     alive("master-0", clock.now());
     configured("{}");

@@ -44,7 +44,15 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
     KubeletLook kubelet = observation.kubelets().getOrDefault(node, NO_HOST);
     Optional<LivingNode> joined =
         asksForClient(node, judged, kubelet) ? Optional.empty() : joined(node, judged, observation);
-    ServingSigns signs = ServingSigns.of(node, settings, judged, observation);
+    NodeProgress progress =
+        new NodeProgress(
+            node,
+            requester.asksForClient() && joined.isEmpty(),
+            isBooting(node, judged, observation),
+            ServingNeed.SETTLED,
+            kubelet,
+            judged);
+    ServingSigns signs = ServingSigns.of(node, settings, progress.withoutOutdated(), observation);
     // The age of an old Node says nothing about the kubelet that has taken it over.
     ServingNeed need =
         !signs.requested()
@@ -53,13 +61,7 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
                     .isPresent()
             ? ServingNeed.SETTLED
             : ServingNeed.of(signs);
-    return new NodeProgress(
-        node,
-        requester.asksForClient() && joined.isEmpty(),
-        isBooting(node, judged, observation),
-        need,
-        kubelet,
-        judged);
+    return progress.with(need);
   }
 
   /** Then the living Node is not the whole story: its host may have been installed again. */

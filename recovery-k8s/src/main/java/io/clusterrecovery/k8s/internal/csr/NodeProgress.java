@@ -124,6 +124,21 @@ record NodeProgress(
         .toList();
   }
 
+  /**
+   * {@return the requests without the held serving requests that the running kubelet cannot have
+   * made} Those do not show that it asks for a serving certificate.
+   */
+  List<JudgedCsr> withoutOutdated() {
+    return requests.stream()
+        .filter(
+            j -> !(j.isOwnServing() && j.decision() instanceof CsrDecision.Hold && isOutdated(j)))
+        .toList();
+  }
+
+  NodeProgress with(ServingNeed need) {
+    return new NodeProgress(node, asksForClient, booting, need, kubelet, requests);
+  }
+
   /** A kubelet that lacked its client certificate at that time will make another request. */
   private boolean isOutdated(JudgedCsr serving) {
     if (kubelet instanceof KubeletLook.Running running && running.lacksCertificate()) {
@@ -220,7 +235,7 @@ record NodeProgress(
 
   private static String words(JudgedCsr judged) {
     if (judged.request().state() == CsrState.ISSUED) {
-      return "issued, but the node has not reported with it";
+      return "issued without the SDK's approval";
     }
     return judged.allHold() && judged.request().state() == CsrState.APPROVED
         ? "approved, not issued yet"
