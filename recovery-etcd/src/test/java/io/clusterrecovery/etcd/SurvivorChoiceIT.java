@@ -73,7 +73,7 @@ class SurvivorChoiceIT {
     assertThat(advice.options().get(0).commitIndex()).isEqualTo(commitIndex);
     assertThat(advice.options().get(1).revisionsLost()).isEqualTo(MISSED);
     assertThat(advice.toString())
-        .contains("The snapshot was not compared", "The SDK read the files of b")
+        .contains("found   snapshot", "The SDK read the files of b")
         .doesNotContain("The SDK read the files of a");
   }
 

@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateLook;
@@ -57,31 +58,21 @@ public final class GrowthPlanner {
     Optional<List<VoterReport>> reports = look(this::settledReports);
     List<MembershipAction> actions = reports.map(this::actions).orElse(List.of());
     List<MemberGrowth> growths = new ArrayList<>();
-    List<KnownHost> joining = new ArrayList<>();
+    List<MemberToAdd> joining = new ArrayList<>();
     Map<String, String> machines = reports.isPresent() ? machines() : Map.of();
     for (MemberToAdd add : settings.adds()) {
       Stage stage = stage(reports, add);
       if (stage == Stage.NEW || stage == Stage.UNSTARTED) {
         look(() -> identity(add, staying(reports.orElse(List.of())), machines))
-            .ifPresent(
-                reached -> {
-                  joining.add(KnownHost.of(add.name(), KnownHost.Part.IS_NEW, add.host()));
-                  tryPeers(
-                      add,
-                      reports.orElse(List.of()),
-                      add.replaces().isPresent() && settings.guard().isPresent());
-                });
+            .ifPresent(reached -> joining.add(add));
       }
       look(() -> growth(add, stage, reports.orElse(List.of()), actions)).ifPresent(growths::add);
     }
     reports.flatMap(known -> look(() -> alarms(known))).ifPresent(all -> all.forEach(plan::refuse));
-    if (!joining.isEmpty()) {
-      settings
-          .guard()
-          .ifPresent(
-              guard ->
-                  check(() -> guard.check(EtcdEndpoints.of(settings.cluster()), joining, plan)));
-    }
+    settings
+        .guard()
+        .filter(any -> !joining.isEmpty())
+        .ifPresent(guard -> checkHosts(guard, joining, reports.orElse(List.of())));
     plan.takes("about 20 s for each new member");
     growths.sort(Comparator.comparingInt(g -> g.firstOf(actions)));
     actions.forEach(action -> action.change().ifPresent(plan::change));
@@ -129,6 +120,16 @@ public final class GrowthPlanner {
         .filter(refusal -> refusal.code() != Code.MEMBER_ALREADY_THERE)
         .forEach(plan::refuse);
     NewEtcdRules.of(add, reports).refusals(start).forEach(plan::refuse);
+  }
+
+  private void checkHosts(
+      HistoryGuard guard, List<MemberToAdd> joining, List<VoterReport> reports) {
+    joining.forEach(add -> tryPeers(add, reports, add.replaces().isPresent()));
+    List<KnownHost> hosts =
+        joining.stream()
+            .map(add -> KnownHost.of(add.name(), KnownHost.Part.IS_NEW, add.host()))
+            .toList();
+    check(() -> guard.check(EtcdEndpoints.of(settings.cluster()), hosts, plan));
   }
 
   private void tryPeers(MemberToAdd add, List<VoterReport> reports, boolean beforeRemoval) {
