@@ -20,7 +20,8 @@ import java.util.function.Consumer;
 public final class SystemdFence {
   /**
    * Arguments: unit, drop-in, record. The record says how the unit was, for whoever lets it start
-   * again; the drop-in's condition holds until the record is gone.
+   * again; the first condition names it. The second one holds as long as the drop-in itself is
+   * there, also without the run's folder. All conditions must be met for a start (systemd.unit(5)).
    */
   private static final String FENCE =
       """
@@ -33,6 +34,7 @@ public final class SystemdFence {
       mkdir -p "$(dirname "$2")"
       printf '# Kept from starting beside a restored etcd.\n[Unit]\nConditionPathExists=!%s\n' \
         "$3" > "$2.part"
+      printf 'ConditionFileNotEmpty=!%s\n' "$2" >> "$2.part"
       sync "$2.part"
       mv -T "$2.part" "$2"
       systemctl daemon-reload
@@ -89,7 +91,7 @@ public final class SystemdFence {
 
   private boolean mayRun(String unit) {
     SystemdUnit seen = SystemdUnit.of(host, unit);
-    return seen.exists() && (seen.running() || host.read(UnitFence.dropIn(unit)).isEmpty());
+    return seen.exists() && (seen.running() || !UnitFence.holds(host, unit));
   }
 
   private Change change(String unit) {

@@ -60,7 +60,7 @@ public record SystemdService(String unit) implements EtcdService {
     if (!seen.exists()) {
       return Supervision.NOT_INSTALLED;
     }
-    if (host.read(UnitFence.dropIn(unit)).isPresent()) {
+    if (UnitFence.holds(host, unit)) {
       return Supervision.FENCED;
     }
     boolean gaveUp = seen.unit().activeState().equals("failed") && log.fatal().isPresent();

@@ -8,19 +8,22 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** What keeps a unit from starting: a drop-in with a condition, and a record of how it was. */
 final class UnitFence {
   /**
-   * Arguments: unit, drop-in. Starts the unit if it ran when it was fenced; a unit that is not
-   * fenced is left alone.
+   * Arguments: unit, drop-in. Starts the unit if it ran when it was fenced, or if the record of
+   * that is gone and the unit is enabled; a unit that is not fenced is left alone.
    */
   private static final String LIFT =
       """
       [ -e "$2" ] || exit 0
       record=$(sed -n 's/^ConditionPathExists=!//p' "$2")
       was=$(sed -n 's/^ActiveState=//p' "$record" 2>/dev/null)
+      [ -n "$was" ] || ! systemctl is-enabled --quiet "$1" || was=active
       rm -f -- "$2" "$record" || exit 1
       rmdir -- "$(dirname "$2")" "$(dirname "$record")" 2>/dev/null
       systemctl daemon-reload || exit 1
@@ -31,10 +34,26 @@ final class UnitFence {
       esac
       """;
 
+  private static final Pattern CONDITION = Pattern.compile("(?m)^Condition\\w+=!(.+)$");
+
   private UnitFence() {}
 
   static String dropIn(String unit) {
     return "/etc/systemd/system/" + service(unit) + ".d/10-cluster-recovery-fence.conf";
+  }
+
+  /**
+   * {@return whether a fence keeps the unit from starting} That of a release up to cc16eef2 does so
+   * only while its record exists.
+   */
+  static boolean holds(RemoteHost host, String unit) {
+    List<String> blocking =
+        host.read(dropIn(unit)).stream()
+            .flatMap(text -> CONDITION.matcher(new String(text, UTF_8)).results())
+            .map(condition -> condition.group(1))
+            .toList();
+    return blocking.contains(dropIn(unit))
+        || blocking.stream().anyMatch(record -> host.read(record).isPresent());
   }
 
   /** {@return why a unit would not start on a survivor: a restore on another host has fenced it} */

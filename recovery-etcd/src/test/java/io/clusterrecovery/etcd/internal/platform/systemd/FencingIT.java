@@ -33,7 +33,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three of five hosts go; of the two that are left, one is restored and the other fenced. */
-// Takes about 40 s: it takes a cluster of five, which is restored.
+// Takes about 50 s: it takes a cluster of five, which is restored.
 @Tag("core")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
@@ -161,6 +161,52 @@ class FencingIT {
         .containsExactly("b on etcd-1.lab.test");
     assertThat(new OldMembers(old, Map.of("b", other)).asking(restored, Duration.ZERO, run))
         .containsExactly("b on " + other.name());
+  }
+
+  @Test
+  @Order(6)
+  void fence_runFolderIsDeleted_holdsUntilItIsLifted() {
+    fence();
+
+    host("b").script("rm -r /var/lib/cluster-recovery && sync").orThrow();
+    host("b").powerOff();
+    host("b").boot();
+    host("b").script("timeout 20 systemctl start etcd; true").orThrow();
+
+    assertFenced();
+    try (SshHost booted = lab.ssh(host("b"))) {
+      assertThat(UnitFence.holds(booted, "etcd")).isTrue();
+      UnitFence.liftAndStart(booted, "etcd");
+    }
+    assertThat(host("b").script("systemctl is-active etcd; true").orThrow())
+        .isIn("active", "activating");
+  }
+
+  @Test
+  @Order(7)
+  void fence_ofAReleaseHasLostItsRecord_isSeenOpenAndMadeAgain() {
+    fence();
+    host("b")
+        .script(
+            "sed -i /FileNotEmpty/d %s && systemctl daemon-reload"
+                .formatted(UnitFence.dropIn("etcd")))
+        .orThrow();
+    assertThat(fence().changes()).isEmpty();
+
+    host("b").script("rm -r /var/lib/cluster-recovery").orThrow();
+
+    assertThat(fence().changes()).hasSize(1);
+    host("b").script("timeout 20 systemctl start etcd; true").orThrow();
+    assertFenced();
+  }
+
+  private Plan fence() {
+    RunContext run = RunContext.standalone();
+    Plan.Builder plan = Plan.of("fence", "b");
+    try (SshHost now = lab.ssh(host("b"))) {
+      SystemdEtcd.unit("etcd").prepareFence(now, run, plan).accept(run);
+    }
+    return plan.build();
   }
 
   /** Whether systemd sees the kill or the stop first, and so calls the unit failed, is chance. */
