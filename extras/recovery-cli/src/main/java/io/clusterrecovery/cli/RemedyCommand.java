@@ -7,6 +7,7 @@ import io.clusterrecovery.site.Remedy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -62,6 +63,11 @@ abstract class RemedyCommand implements Callable<Integer> {
     return List.of();
   }
 
+  /** {@return options that {@link #remedy} has chosen by itself, and that a resume must repeat} */
+  List<String> chosenOptions() {
+    return List.of();
+  }
+
   /** Makes the command do what it did in the release that began a stored run. */
   void resumeAs(StoredRun stored) throws IOException {}
 
@@ -83,7 +89,9 @@ abstract class RemedyCommand implements Callable<Integer> {
       ClusterDescription cluster, Remedy remedy, Recording recording, RunbookPlan plan)
       throws IOException {
     List<String> arguments =
-        output.command.commandLine().getParseResult().originalArgs().stream().toList();
+        new ArrayList<>(output.command.commandLine().getParseResult().originalArgs());
+    arguments.addAll(
+        arguments.contains("--") ? arguments.indexOf("--") : arguments.size(), chosenOptions());
     Asked asked = new Asked(arguments, Path.of("").toAbsolutePath(), site.path());
     StoredRun stored = StoredRun.create(StoredRun.home(), asked, cluster.text(), Instant.now());
     return recording.of(

@@ -36,6 +36,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Scripts and site files that were written for the released command work with today's. */
+// Takes about 35 s: two releases parse each of their options.
 @Tag("core")
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -31,7 +31,7 @@ final class OutageTasks {
         after(command).stream().filter(counts).toList(), printed.stream().filter(counts).toList());
   }
 
-  /** {@return their beginnings} A rewind, an added master and a replaced member leave none. */
+  /** {@return their beginnings} An added master and a replaced member leave none. */
   private static List<String> after(String command) {
     List<String> left = new ArrayList<>();
     LOST.matcher(command)
@@ -44,6 +44,9 @@ final class OutageTasks {
                 left.add("Add new masters in place of " + String.join(", ", lost));
               }
             });
+    if (command.startsWith("recover rewind") && !command.contains("--plan")) {
+      left.add("Keep the snapshot from before the rewind");
+    }
     if (command.contains("--own-data")) {
       left.add(LeftTasks.RESTART_WATCHERS);
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Remedies that are refused or killed, on three hosts with etcd. Each test must end with all three
  * healthy.
  */
-// Takes about 280 s: the command runs about 25 times.
+// Takes about 340 s: the command runs about 30 times.
 class RemediesIT {
   private static final String SNAPSHOT = " --snapshot " + OutageLab.SNAPSHOT;
   private static final String DROP_IN = "/etc/systemd/system/etcd.service.d";
@@ -70,7 +70,7 @@ class RemediesIT {
 
   @Test
   void rewind_killedWithAllMembersFenced_isRolledBack() {
-    String run = killedRewind();
+    String run = killedRewind(0);
     assertThat(typed("diagnose master-0").screen()).contains("fenced", "recover resume " + run);
 
     lab.recover("rollback " + run);
@@ -81,9 +81,25 @@ class RemediesIT {
 
   @Test
   void rewind_killedWithAllMembersFenced_isResumed() {
-    lab.recover("resume " + killedRewind());
+    lab.recover("resume " + killedRewind(0));
 
     assertThat(state()).isEqualTo("early");
+  }
+
+  @Test
+  void rewind_firstMemberIsStopped_isResumedOnAnotherAndCanBeUndone() {
+    lab.stop(0);
+    lab.await("a write", () -> lab.etcdctl("master-1").run("put", "state", "latest"));
+
+    OutageLab.Typed resumed = typed("resume " + killedRewind(1));
+
+    OutageLab.require(resumed);
+    assertThat(state()).isEqualTo("early");
+    assertThat(resumed.tasks()).hasSize(1);
+    lab.recover(
+        "rewind master-0 --snapshot "
+            + BackupCommands.find(resumed.screen(), "(/\\S+-before\\.db)"));
+    assertThat(state()).isEqualTo("latest");
   }
 
   @Test
@@ -123,21 +139,21 @@ class RemediesIT {
   }
 
   /** {@return the run} The survivor is fenced last, and its etcd's stop waits for the kill. */
-  private static String killedRewind() {
-    lab.on(PAUSE, 0);
+  private static String killedRewind(int survivor) {
+    lab.on(PAUSE, survivor);
     String screen =
         lab.type(
                 """
-        recover rewind master-0%s --survivor master-0 --ssh-config %s > killed &
-        until ssh -F %2$s master-0 test -e /run/paused; do kill -0 $! || exit; done
+        recover rewind master-0%s --ssh-config %s > killed &
+        until ssh -F %2$s master-%3$s test -e /run/paused; do kill -0 $! || exit; done
         kill -KILL $!; cat killed
         """
-                    .formatted(SNAPSHOT, lab.lab().sshConfig()))
+                    .formatted(SNAPSHOT, lab.lab().sshConfig(), survivor))
             .screen();
     lab.on(
         "rm /run/pause %s/pause.conf; systemctl stop etcd; systemctl daemon-reload"
             .formatted(DROP_IN),
-        0);
+        survivor);
     return Pattern.compile("Run ([0-9-]+)\\.")
         .matcher(screen)
         .results()

@@ -4,9 +4,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.etcd.SafetySnapshot;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The gate of one restore, as its plan sees it. */
@@ -25,11 +23,6 @@ interface PlannedGate extends RestoreMethod.Gate {
   void addFence(Consumer<RunContext> fence, Plan own, Plan.Builder whole);
 
   boolean isPassed();
-
-  /** {@return the snapshot that the gate has saved of the old cluster} */
-  default Optional<SafetySnapshot> saved() {
-    return Optional.empty();
-  }
 
   @Override
   @SuppressWarnings("deprecation")

@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -43,9 +44,13 @@ record RestoreExecution(
       "Roll this run back: that removes its copies, and starts again what it has stopped.";
 
   RestoreResult execute(RunContext run) {
+    RewindSnapshot wayBack = new RewindSnapshot(settings, run);
+    if (settings.rewind()) {
+      wayBack.begin();
+    }
     memory.keep(run);
-    SafetySnapshot before =
-        settings.rewind() ? SafetySnapshots.none("see the earlier attempt") : safety.before(run);
+    Optional<SafetySnapshot> before =
+        settings.rewind() ? Optional.empty() : Optional.of(safety.before(run));
     RestoreMarker.begin(settings.survivor(), run.runId());
     VerifiedEtcd verified = restoreAndVerify(run);
     revisions.resolveIfBumped(verified, run);
@@ -68,7 +73,7 @@ record RestoreExecution(
         verified.revision(),
         verified.at(),
         asking,
-        gate.saved().orElse(before),
+        before.orElseGet(wayBack::result),
         after,
         ChangesWithTasks.of(
             run, new RestoreFacts(revisions.revisionBump().snapshot(), former, old.among(asking))));

@@ -241,7 +241,7 @@ public final class RestorePlanner {
                 again,
                 observer::survivorStatus);
     PlannedGate gate =
-        settings.rewind() ? new RewindGate(settings, seen, again, kubernetes) : ordinary.get();
+        settings.rewind() ? new RewindGate(settings, seen, again, kubernetes, run) : ordinary.get();
     Set<String> fenced = MemberFence.addAll(settings, seen, gate, run, plan);
     boolean waiting = kubernetes && isHolding(gate);
     if (settings.rewind()) {

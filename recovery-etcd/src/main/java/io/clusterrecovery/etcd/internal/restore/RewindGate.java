@@ -7,7 +7,6 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
@@ -18,7 +17,6 @@ import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -33,11 +31,10 @@ final class RewindGate implements PlannedGate {
   private final RestoreSettings settings;
   private final QuorumObservation planned;
   private final Supplier<QuorumObservation> voters;
-  private final SafetySnapshots safety;
+  private final RewindSnapshot wayBack;
   private final List<RemoteHost> apiHosts;
   private final List<Consumer<RunContext>> fences = new ArrayList<>();
   private final List<Change> fenceChanges = new ArrayList<>();
-  private Optional<SafetySnapshot> saved = Optional.empty();
   private boolean passed;
 
   /**
@@ -49,17 +46,23 @@ final class RewindGate implements PlannedGate {
       RestoreSettings settings,
       QuorumObservation planned,
       Supplier<QuorumObservation> voters,
-      boolean kubernetes) {
+      boolean kubernetes,
+      RunContext run) {
     this.settings = settings;
     this.planned = planned;
     this.voters = voters;
-    this.safety = new SafetySnapshots(settings, planned.status().isPresent());
+    this.wayBack = new RewindSnapshot(settings, run);
     this.apiHosts = kubernetes ? settings.hosts() : List.of();
   }
 
-  /** A former member that only the snapshot lists needs the caller's word, as in any restore. */
   @Override
   public List<Refusal> refusals() {
+    List<Refusal> members = memberRefusals();
+    return members.isEmpty() ? wayBack.refusals(planned) : members;
+  }
+
+  /** A former member that only the snapshot lists needs the caller's word, as in any restore. */
+  private List<Refusal> memberRefusals() {
     List<Refusal> unreached =
         planned.members().stream()
             .filter(
@@ -107,11 +110,13 @@ final class RewindGate implements PlannedGate {
   @Override
   public void pass(RunContext run) {
     QuorumObservation before = run.await(RestoreGate.LOOK, () -> Poll.done(voters.get()));
-    InnerSteps.requireNone(new RewindGate(settings, before, voters, false).refusals(), run);
+    InnerSteps.requireNone(new RewindGate(settings, before, voters, false, run).refusals(), run);
     apiHosts.forEach(
         host -> run.change(ApiServerStop.change(host), () -> ApiServerStop.stop(host, run)));
-    saved = Optional.of(safety.required(run));
+    RewindSnapshot snapshot = new RewindSnapshot(settings, run);
+    snapshot.renew(before);
     fences.forEach(fence -> fence.accept(run));
+    snapshot.report();
     QuorumObservation stopped = run.await(RestoreGate.LOOK, () -> Poll.done(withSurvivor()));
     new RestoreGate(
             new GateRules(stopped, true, settings.witnessRequired()),
@@ -135,10 +140,5 @@ final class RewindGate implements PlannedGate {
   @Override
   public boolean isPassed() {
     return passed;
-  }
-
-  @Override
-  public Optional<SafetySnapshot> saved() {
-    return saved;
   }
 }

@@ -11,11 +11,13 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.Snapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,14 +63,16 @@ final class SafetySnapshots {
       plan.fact("safety snapshots", "none; " + MOVED);
       return;
     }
+    // A rewind takes it from any member with quorum.
+    boolean before = answers || settings.rewind();
     plan.fact(
         "safety snapshot",
-        answers ? shown("before") : "none, because etcd does not answer; " + MOVED);
+        before ? shown("before") : "none, because etcd does not answer; " + MOVED);
     plan.fact("snapshot after the restore", shown("after"));
     Path folder = existing(settings.safetyFolder());
     try {
       long free = Files.getFileStore(folder).getUsableSpace();
-      room(folder, free, size * (answers ? 2 : 1) + MARGIN).forEach(plan::refuse);
+      room(folder, free, size * (before ? 2 : 1) + MARGIN).forEach(plan::refuse);
     } catch (IOException e) {
       plan.refuse(
           Code.FILE_UNWRITABLE,
@@ -108,14 +112,37 @@ final class SafetySnapshots {
     }
   }
 
-  /** A rewind gives up what a living cluster has, so it does not go on without the snapshot. */
-  SafetySnapshot required(RunContext run) {
-    boolean kept =
-        Files.exists(settings.safetyFolder().resolve(run.runId() + "-before.db"))
-            || run.remembered(PROTECTED + "before").isPresent();
-    return (answers || kept) && !settings.withoutSafetySnapshots()
-        ? taken("before", run, "the cluster before the rewind")
-        : before(run);
+  /** {@return the snapshot from before, if an earlier attempt has left one} Takes none. */
+  SafetySnapshot keptBefore(RunContext run, String words) {
+    if (Files.exists(file("before", run)) || run.remembered(PROTECTED + "before").isPresent()) {
+      return taken("before", run, words);
+    }
+    return none((settings.withoutSafetySnapshots() ? SWITCHED_OFF + "; " : "") + MOVED);
+  }
+
+  /**
+   * Saves the snapshot from before. That of an earlier attempt stays until the new one is whole.
+   */
+  Snapshot replaceBefore(EtcdCluster from, RunContext run) {
+    Path file = file("before", run);
+    Path fresh = Path.of(file + ".new");
+    try {
+      Files.deleteIfExists(fresh);
+      Snapshot saved = save(from, fresh, run);
+      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      return new Snapshot(file, saved.size(), saved.sha256(), saved.checksum(), saved.contents());
+    } catch (IOException e) {
+      throw refused(
+          Code.FILE_UNWRITABLE,
+          "The snapshot %s was not saved: %s.".formatted(file, FailureText.of(e, fresh)),
+          "Correct the folder's permissions, or free some space there.",
+          e);
+    }
+  }
+
+  /** {@return the file that is kept} It is encrypted if the restore's source is. */
+  Path protect(Path saved) {
+    return settings.snapshot().map(source -> source.protect(saved)).orElse(saved);
   }
 
   /** The restore is good whether or not this succeeds. */
@@ -144,8 +171,7 @@ final class SafetySnapshots {
     }
     Snapshot saved = saved(when, run);
     long revision = saved.contents().revision();
-    Path kept =
-        settings.snapshot().map(source -> source.protect(saved.file())).orElse(saved.file());
+    Path kept = protect(saved.file());
     if (!kept.equals(saved.file())) {
       run.once(PROTECTED + when, () -> revision + " " + kept);
     }
@@ -154,10 +180,15 @@ final class SafetySnapshots {
 
   /** A run that was taken up again may have taken it already. */
   private Snapshot saved(String when, RunContext run) {
-    Path file = settings.safetyFolder().resolve(run.runId() + "-" + when + ".db");
-    if (Files.exists(file)) {
-      return Snapshot.inspect(file);
-    }
+    Path file = file(when, run);
+    return Files.exists(file) ? Snapshot.inspect(file) : save(settings.etcd(), file, run);
+  }
+
+  private Path file(String when, RunContext run) {
+    return settings.safetyFolder().resolve(run.runId() + "-" + when + ".db");
+  }
+
+  private Snapshot save(EtcdCluster from, Path file, RunContext run) {
     try {
       Files.createDirectories(settings.safetyFolder());
     } catch (IOException e) {
@@ -169,7 +200,7 @@ final class SafetySnapshots {
           e);
     }
     run.line("saving " + file);
-    return run.await(SAVED, () -> Poll.done(Snapshot.save(settings.etcd(), file)));
+    return run.await(SAVED, () -> Poll.done(Snapshot.save(from, file)));
   }
 
   private String shown(String when) {

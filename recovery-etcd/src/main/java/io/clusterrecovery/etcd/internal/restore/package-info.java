@@ -31,6 +31,7 @@
  *   <li>{@link UnfinishedRestore} tells of an earlier restore that stopped half way.
  *   <li>{@link RestoreTime} says how long the restore takes.
  *   <li>{@link Comparison} asks the survivor what it says of the snapshot.
+ *   <li>{@link RewindSnapshot} is the way back from a rewind.
  *   <li>{@link RewindFit} compares the snapshot with a living cluster instead.
  *   <li>{@link SnapshotFit} decides whether the snapshot is of this cluster, and new enough.
  *   <li>{@link RestoreLoss} tells what the snapshot does not hold.

@@ -1,0 +1,198 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Event;
+import io.clusterrecovery.Report;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.StepRef;
+import io.clusterrecovery.etcd.QuorumRestorer;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.etcd.Snapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullUnmarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The snapshot from before a rewind on "a" has all that the cluster has acknowledged. */
+@NullUnmarked
+class RewindTest {
+  private static final Duration SETTLING = Duration.ofSeconds(30);
+
+  @TempDir Path folder;
+  private final World world = new World(new Random(1), 1_000, Set.of());
+  private final Machine a = world.machine("a");
+  private final Machine b = world.machine("b");
+  private final Machine c = world.machine("c");
+  private QuorumRestorerBuilder rewind;
+  private StepRef<RestoreResult> step;
+  private long acknowledged;
+
+  @BeforeEach
+  void found() throws IOException {
+    world.faults().calm();
+    world.rewinding = true;
+    world.etcd().found(List.of(a, b, c));
+    world.scheduler().pass(SETTLING);
+    write();
+    rewind =
+        QuorumRestorer.on(world.host("a"))
+            .etcd(Operator.etcd(world, "a"))
+            .member("a", a.peerUrl())
+            .memberHost("b", world.host("b"))
+            .memberHost("c", world.host("c"))
+            .method(new ModelPlatform(world, Optional.empty()))
+            .fromSnapshot(
+                Files.write(folder.resolve("old.db"), SnapshotFile.of(a.data().agreed(), world)))
+            .safetySnapshotsIn(folder)
+            .oldMembersWatch(Duration.ofMillis(1))
+            .rewind();
+    write();
+  }
+
+  @Test
+  void rewind_survivorIsStopped_savesFromAnotherMember() {
+    stop(a);
+    write();
+
+    assertWayBack(attempt(host -> true));
+  }
+
+  @Test
+  void rewind_survivorIsCutOff_savesFromAnotherMember() {
+    world.cut("a", "b");
+    world.cut("a", "c");
+    world.scheduler().pass(SETTLING);
+    write();
+
+    assertWayBack(attempt(host -> true));
+  }
+
+  @Test
+  void resume_clusterHasTakenWritesSince_savesAgain() {
+    assertThat(attempt(host -> false).failure()).isNotNull();
+    write();
+
+    assertWayBack(attempt(host -> true));
+  }
+
+  @Test
+  void resume_fencesHaveTakenQuorum_keepsTheEarlierSnapshot() {
+    assertThat(attempt(host -> !c.fenced).failure()).isNotNull();
+    world.scheduler().pass(SETTLING);
+
+    assertWayBack(attempt(host -> true));
+  }
+
+  @Test
+  void resume_dataWasReplacedSince_doesNotOverwriteTheSnapshot() {
+    Data older = a.data();
+    write();
+    Report first = attempt(host -> false);
+    List.of(a, b, c)
+        .forEach(each -> each.replace(each.data().append(older.term(), older.agreed())));
+
+    assertThat(attempt(host -> true).failure()).hasMessageContaining("replaced meanwhile");
+    assertThat(Snapshot.inspect(folder.resolve(first.run() + "-before.db")).contents().revision())
+        .isEqualTo(acknowledged);
+  }
+
+  @Test
+  void rewind_clientWritesAfterTheSnapshot_reportsIt() {
+    Report report =
+        attempt(
+            host -> {
+              if (!b.fenced) {
+                write();
+              }
+              return true;
+            });
+
+    assertThat(report.orThrow().remaining())
+        .anyMatch(
+            task ->
+                task.contains("may lack")
+                    && task.contains("b had reached revision " + acknowledged));
+  }
+
+  @Test
+  void rewind_noQuorum_isRefusedUntilAMemberStarts() {
+    stop(b);
+    stop(c);
+    assertThat(attempt(host -> true).failure().code()).isEqualTo(Code.ETCD_UNREACHABLE);
+    assertThat(List.of(a, b, c)).noneMatch(each -> each.fenced);
+
+    world.etcd().start(b);
+    world.scheduler().pass(SETTLING);
+
+    assertWayBack(attempt(host -> true));
+  }
+
+  @Test
+  void rewind_noQuorumAndNoWayBackWanted_isDone() {
+    stop(b);
+    stop(c);
+    rewind.withoutSafetySnapshots();
+
+    assertThat(attempt(host -> true).orThrow().remaining())
+        .noneMatch(task -> task.contains("rewind"));
+  }
+
+  private void assertWayBack(Report report) {
+    Path file = report.orThrow().result(step).orElseThrow().before().file().orElseThrow();
+    assertThat(Snapshot.inspect(file).contents().revision()).isEqualTo(acknowledged);
+    assertThat(report.remaining())
+        .filteredOn(task -> task.contains("rewind"))
+        .singleElement()
+        .asString()
+        .contains(file.toString(), "revision " + acknowledged);
+  }
+
+  private void write() {
+    world.write(b);
+    assertThat(b.data().agreed().revision()).isGreaterThan(acknowledged);
+    acknowledged = b.data().agreed().revision();
+  }
+
+  private void stop(Machine machine) {
+    machine.enabled = false;
+    machine.endEtcd();
+    world.scheduler().pass(SETTLING);
+  }
+
+  /** Begins or resumes the run. A host that may not be fenced drops off the network just before. */
+  private Report attempt(Predicate<String> mayFence) {
+    Runbook.Builder builder =
+        Runbook.named("rewind")
+            .journal(folder.resolve("journal"))
+            .clock(world.scheduler())
+            .listener(
+                event -> {
+                  if (event instanceof Event.ChangeStarted started
+                      && started.change().to().equals("stopped for good")
+                      && !mayFence.test(started.change().on())) {
+                    world.cut("here", started.change().on().replace("host-", ""));
+                  }
+                });
+    step = builder.step("restore quorum", rewind.build());
+    Runbook book = builder.build();
+    AtomicReference<Report> report = new AtomicReference<>();
+    world
+        .scheduler()
+        .run(new Program("rewind"), () -> report.set(book.isBegun() ? book.resume() : book.run()));
+    world.heal();
+    return report.get();
+  }
+}
