@@ -91,11 +91,12 @@ public final class MemberExpander implements RecoveryStep<Membership> {
 
   /**
    * {@return the refusals that this growth would meet after a removal} Ask before that removal, so
-   * that no member leaves without a successor. The plan has no changes. It does not judge the old
-   * data of the new hosts.
+   * that no member leaves without a successor. The plan has no changes. The old member may still
+   * run on a host that the removal fences.
    */
   public Plan planAfter(MemberRetirer removal, RunContext run) {
-    return new GrowthPlanner(settings, operation(), run).afterRemovalOf(removal::removes);
+    return new GrowthPlanner(settings, operation(), run)
+        .afterRemovalOf(removal::removes, removal.hosts());
   }
 
   @Override

@@ -17,10 +17,11 @@ import java.util.stream.Stream;
 record LaterGrowth(
     RecoverySite site, SitePlatform platform, List<Master> rejoining, List<Master> fresh) {
 
-  /** The names of new masters are not judged, because a step in between corrects DNS. */
+  /** Steps in between fence the hosts that join again, and correct the names of new masters. */
   List<Refusal> refusalsAfter(MemberRetirer removal, RunContext run) {
     return Stream.concat(
-            refusals(rejoining, platform.rejoining(), removal, run),
+            refusals(rejoining, platform.rejoining(), removal, run)
+                .filter(refusal -> refusal.code() != Code.MEMBER_ALREADY_THERE),
             refusals(fresh, site.parts().newStarter(), removal, run)
                 .filter(refusal -> refusal.code() != Code.NAME_RESOLUTION))
         .distinct()

@@ -157,6 +157,10 @@ public final class MasterChange {
               ? "name a master to replace, add or remove"
               : "at least one master has to stay as it is");
     }
+    if (kept != null && !others.contains(kept)) {
+      throw new IllegalArgumentException(
+          "you keep the cluster of %s, so that master has to stay as it is".formatted(kept.name()));
+    }
     List<Master> fresh = Stream.concat(successors.values().stream(), added.stream()).toList();
     SiteAssembly.requireDistinct(
         fresh, Stream.concat(others.stream(), rejoining.stream()).toList());
@@ -197,13 +201,27 @@ public final class MasterChange {
     RecoveryStep<RestoreResult> first =
         new MasterRemoval(
             retirer,
-            List.copyOf(rejoining),
+            warnings(EtcdMember.listedBy(built.etcd())),
             new LaterGrowth(built, platform, SiteAssembly.masters(rejoining), fresh));
     return new Remedy(
         String.join(", ", words),
         name -> built.parts().startingWith(first).check(histories).build().runbook(name),
         cluster.connect(working.name()),
         Optional.empty());
+  }
+
+  private List<String> warnings(List<EtcdMember> members) {
+    return rejoining.stream()
+        .map(
+            host ->
+                host.name()
+                    + (!leaving.contains(host)
+                            && members.stream()
+                                .anyMatch(
+                                    member -> member.votes() && member.name().equals(host.member()))
+                        ? " is a voter already, so its data stays in place."
+                        : " joins with empty data. Its etcd is stopped, and any old data is moved aside."))
+        .toList();
   }
 
   private Remedy byOperator(

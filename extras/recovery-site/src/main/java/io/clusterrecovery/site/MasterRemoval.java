@@ -17,9 +17,9 @@ import java.util.Optional;
  * The first step of a {@link MasterChange}. The steps of a platform tell old objects from new ones
  * by the time of a restore, so the time of the removal takes its place.
  *
- * @param rejoining the hosts that a later step empties; the first plan must say so
+ * @param warnings about the hosts that a later step empties; the first plan must say so
  */
-record MasterRemoval(MemberRetirer retirer, List<ClusterHost> rejoining, LaterGrowth growth)
+record MasterRemoval(MemberRetirer retirer, List<String> warnings, LaterGrowth growth)
     implements RecoveryStep<RestoreResult> {
   private static final String REMOVED_AT = "removedAt";
   private static final SafetySnapshot NONE =
@@ -43,11 +43,7 @@ record MasterRemoval(MemberRetirer retirer, List<ClusterHost> rejoining, LaterGr
     if (run.remembered(REMOVED_AT).isEmpty() && removal.plan().refusals().isEmpty()) {
       growth.refusalsAfter(retirer, run).forEach(plan::refuse);
     }
-    rejoining.forEach(
-        host ->
-            plan.warn(
-                "%s joins with empty data. Its etcd is stopped, and any old data is moved aside."
-                    .formatted(host.name())));
+    warnings.forEach(plan::warn);
     return new Prepared<>(
         plan.build(),
         acting -> {

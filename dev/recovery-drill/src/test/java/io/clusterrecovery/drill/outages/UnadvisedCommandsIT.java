@@ -19,10 +19,17 @@ import org.junit.jupiter.api.io.TempDir;
  * Commands that no diagnosis has advised, on three hosts with etcd. Each test must end with three
  * healthy members that have the newest write.
  */
-// Takes about 170 s: the command runs about 20 times.
+// Takes about 200 s: the command runs about 20 times.
 @Tag("core")
 class UnadvisedCommandsIT {
-  private static final String ENV = "/etc/etcd/etcd.env";
+  /** At its next start, etcd founds a cluster of one. */
+  private static final String ALONE =
+      """
+      rm -rf /var/lib/etcd/member; . /etc/etcd/etcd.env
+      url=${ETCD_INITIAL_ADVERTISE_PEER_URLS:-$ETCD_LISTEN_PEER_URLS}
+      printf 'ETCD_INITIAL_%s\\n' ADVERTISE_PEER_URLS=$url CLUSTER=$ETCD_NAME=$url CLUSTER_STATE=new >> /etc/etcd/etcd.env
+      """;
+
   private static OutageLab lab;
 
   @BeforeAll
@@ -48,10 +55,7 @@ class UnadvisedCommandsIT {
 
   @Test
   void changes_firstMasterHasFoundedItsOwnCluster_neverWorkThroughIt() {
-    lab.whileStopped(
-        "rm -r %s; . %s; printf '%%s\\n' ETCD_INITIAL_CLUSTER=master-0=$ETCD_INITIAL_ADVERTISE_PEER_URLS ETCD_INITIAL_CLUSTER_STATE=new >> %<s"
-            .formatted(Outages.MEMBER, ENV),
-        0);
+    lab.whileStopped(ALONE, 0);
     awaitServing("master-0");
     IntStream.range(0, 20).forEach(i -> lab.etcdctl("master-0").run("put", "other", "" + i));
 
@@ -93,6 +97,16 @@ class UnadvisedCommandsIT {
 
     writeSite(0, 1, 2);
     lab.recover("remove site.yaml master-2 --plan");
+  }
+
+  @Test
+  void replace_newHostRunsAnEtcdOfItsOwn_isRefusedBeforeTheRemoval() {
+    String address = lab.lab().create("master-3").address();
+    lab.whileStopped(ALONE, 3);
+    awaitServing("master-3");
+
+    assertEnds("replace master-0 master-2 --new master-3=" + address, 4, "MEMBER_ALREADY_THERE");
+    lab.stop(3);
   }
 
   private static void writeSite(int... hosts) throws IOException {

@@ -5,6 +5,7 @@ import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
 import io.clusterrecovery.etcd.internal.history.Histories;
@@ -29,6 +30,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
                 .filter(this::isFoundedAnew)
                 .findFirst()
                 .map(this::empty)
+                .or(() -> clusters.stream().findFirst().flatMap(this::besideSilent))
                 .or(this::disagreement);
     return choice.map(this::unlessIncomplete);
   }
@@ -62,15 +64,40 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
         seen.snapshot()
             .filter(
                 file ->
-                    ClusterLook.identity(file).isPresent()
-                        && view.identity().isPresent()
-                        && !ClusterLook.identity(file).equals(view.identity()))
+                    view.identity().isPresent()
+                        ? ClusterLook.identity(file).isPresent()
+                            && !ClusterLook.identity(file).equals(view.identity())
+                        : cluster.seemsFoundedAlone()
+                            && file.contents().revision() > cluster.revision())
             .filter(
                 file ->
                     file.members().stream()
                         .anyMatch(entry -> entry.peerUrls().contains(side.get(0).peerUrl())))
             .isPresent();
     return cluster.isBare() || displaces;
+  }
+
+  /** The hosts that could show the real cluster do not answer. */
+  private Optional<Choice> besideSilent(Side cluster) {
+    List<MemberLook> silent =
+        roster.those(look -> look.host() == MemberHealth.Host.SILENT && !roster.isListed(look));
+    if (silent.isEmpty() || !cluster.seemsFoundedAlone()) {
+      return Optional.empty();
+    }
+    List<Advice> advice = new ArrayList<>(Advices.switchOn(silent, seen.off()));
+    advice.add(
+        Advices.of(
+            Action.CURE,
+            "Look whether %s has your data. If so, take %s out of the site file. If not, diagnose with --snapshot."
+                .formatted(cluster.words(), words(silent)),
+            List.of(),
+            Need.CHOICE));
+    return Optional.of(
+        new Choice(
+            Situation.UNKNOWN,
+            "etcd on %s has never listed %s. It may have started without data, and founded a new cluster."
+                .formatted(cluster.words(), words(silent)),
+            advice));
   }
 
   private Choice empty(Side cluster) {
@@ -94,7 +121,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
         List.of(
             Advices.of(
                 Action.CURE,
-                "Look with kubectl whether your objects are there. If they are, diagnose again without this snapshot.",
+                "Look with kubectl or etcdctl whether your objects are there. If they are, diagnose again without this snapshot.",
                 List.of(),
                 Need.CHOICE),
             giveUp));

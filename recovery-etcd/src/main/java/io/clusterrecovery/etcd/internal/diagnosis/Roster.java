@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.history.Side;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import java.util.Comparator;
 import java.util.List;
@@ -142,6 +143,7 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
       return look.quorum() ? Etcd.SERVING : Etcd.NOT_INSTALLED;
     }
     if (entry.isEmpty()
+        && !(look.host() == Host.SILENT && new Side(histories()).seemsFoundedAlone())
         && reference.filter(other -> areApart(look, other) && look.run() != Run.FENCED).isEmpty()) {
       return Etcd.REMOVED;
     }

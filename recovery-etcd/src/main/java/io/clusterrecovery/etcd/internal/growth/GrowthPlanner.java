@@ -86,18 +86,18 @@ public final class GrowthPlanner {
   }
 
   /** {@return a plan with only the refusals that the growth would meet without these members} */
-  public Plan afterRemovalOf(Predicate<EtcdMember> removed) {
+  public Plan afterRemovalOf(Predicate<EtcdMember> removed, List<RemoteHost> fenced) {
     look(new MembershipObserver(EtcdEndpoints.of(settings.cluster()))::reports)
         .map(now -> MembershipForecast.without(removed, now))
         .filter(later -> !MembershipRules.members(later).isEmpty())
-        .ifPresent(this::forecast);
+        .ifPresent(later -> forecast(later, fenced));
     Plan all = plan.build();
     Plan.Builder refused = Plan.of(all.operation(), all.target());
     all.refusals().forEach(refused::refuse);
     return refused.build();
   }
 
-  private void forecast(List<VoterReport> reports) {
+  private void forecast(List<VoterReport> reports, List<RemoteHost> fenced) {
     actions(reports);
     check(() -> alarms(reports).forEach(plan::refuse));
     Map<String, String> machines = machines();
@@ -106,18 +106,21 @@ public final class GrowthPlanner {
           && look(() -> identity(add, staying(reports), machines)).isPresent()) {
         tryPeers(add, reports, true);
         // Other starters set the host up themselves, and rely on steps that have not run yet.
-        settings.guard().ifPresent(any -> check(() -> forecastStart(add, reports)));
+        settings
+            .guard()
+            .ifPresent(
+                any -> check(() -> forecastStart(add, reports, fenced.contains(add.host()))));
       }
     }
   }
 
-  /** The old member may still run there, which is no obstacle after its removal. */
-  private void forecastStart(MemberToAdd add, List<VoterReport> reports) {
+  /** An etcd that still runs there is no obstacle if the host will be fenced. */
+  private void forecastStart(MemberToAdd add, List<VoterReport> reports, boolean fenced) {
     Plan.Builder later = Plan.of("start", add.name());
     MemberStarter.Start start =
         settings.starter().prepareStart(add.joining(Stage.NEW, reports), run, later);
     later.build().refusals().stream()
-        .filter(refusal -> refusal.code() != Code.MEMBER_ALREADY_THERE)
+        .filter(refusal -> !fenced || refusal.code() != Code.MEMBER_ALREADY_THERE)
         .forEach(plan::refuse);
     NewEtcdRules.of(add, reports).refusals(start).forEach(plan::refuse);
   }

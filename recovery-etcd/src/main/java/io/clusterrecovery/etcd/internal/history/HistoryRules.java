@@ -8,7 +8,6 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,8 +19,6 @@ import java.util.stream.Stream;
  * @param keep a member of the side that a person wants to keep
  */
 public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
-  /** A restore raises revisions at least so far, where etcd's tool can. */
-  private static final long BUMPED = 1_000_000_000;
 
   /** {@return the refusals and warnings of a change that keeps this member's history} */
   public Plan decide(MemberHistory through) {
@@ -52,8 +49,11 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
     others.forEach(
         other ->
             plan.warn(
-                "The data on %s is of another cluster, which %s. Writes that only that cluster has are not kept."
-                    .formatted(other.words(), whyGivenUp(other, kept).orElse("you give up"))));
+                "The data on %s is of another cluster, which %s. %sWrites that only that cluster has are not kept."
+                    .formatted(
+                        other.words(),
+                        whyGivenUp(other, kept).orElse("you give up"),
+                        other.serves() ? "That cluster still takes writes. " : "")));
     return plan.build();
   }
 
@@ -68,14 +68,8 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
             .filter(
                 name -> through.members().stream().noneMatch(entry -> entry.name().equals(name)))
             .toList();
-    boolean alwaysAlone =
-        through.members().size() == 1
-            && through.removed().filter(Set::isEmpty).isPresent()
-            && through.revision() < BUMPED;
-    return keep.isPresent()
-            || unlisted.isEmpty()
-            || side.restore().isPresent()
-            || !(side.isBare() || alwaysAlone)
+
+    return keep.isPresent() || unlisted.isEmpty() || !side.seemsFoundedAlone()
         ? Optional.empty()
         : Optional.of(
             new Refusal(
@@ -179,7 +173,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
     return !readsRecords()
         && other.members().stream().allMatch(MemberHistory::isStopped)
         && !Histories.areOtherClusters(kept.identity(), other.identity())
-        && kept.revision() / BUMPED > other.revision() / BUMPED;
+        && kept.revision() / Side.BUMPED > other.revision() / Side.BUMPED;
   }
 
   private boolean readsRecords() {
@@ -206,7 +200,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
     return new Refusal(
         Code.TWO_CLUSTERS,
         describe(sides),
-        "Decide which cluster has your data; 'recover diagnose' shows the way for each. Or name a member of the cluster to keep with keepClusterOf(…).");
+        "Check that these are the right hosts. Then decide which cluster has your data; 'recover diagnose' shows the way for each. Or name a member of the cluster to keep with keepClusterOf(…).");
   }
 
   private static Refusal notKept(String member, List<Side> sides) {

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
 public record Side(List<MemberHistory> members) {
   /** The leases of an idle control plane take more than a week to reach this revision. */
   private static final long YOUNG = 1_000_000;
+
+  /** A restore raises revisions at least so far, where etcd's tool can. */
+  static final long BUMPED = 1_000_000_000;
 
   public Side {
     members = List.copyOf(members);
@@ -48,6 +52,21 @@ public record Side(List<MemberHistory> members) {
   /** {@return whether the cluster is young, and has none of the installer's objects} */
   public boolean isBare() {
     return revision() < YOUNG && members.stream().anyMatch(MemberHistory::bare);
+  }
+
+  /**
+   * {@return whether the cluster is bare or has never had a second member, and comes from no
+   * restore}
+   */
+  public boolean seemsFoundedAlone() {
+    boolean alwaysAlone =
+        members.stream()
+            .anyMatch(
+                one ->
+                    one.serves()
+                        && one.members().size() == 1
+                        && one.removed().filter(Set::isEmpty).isPresent());
+    return (isBare() || alwaysAlone) && revision() < BUMPED && restore().isEmpty();
   }
 
   /** {@return whether this side was founded without the other's data} */

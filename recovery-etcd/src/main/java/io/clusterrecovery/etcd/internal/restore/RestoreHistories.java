@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.history.HistoryObserver;
 import io.clusterrecovery.etcd.internal.history.HistoryRules;
@@ -45,7 +46,7 @@ final class RestoreHistories {
   }
 
   /** Adds refusals and warnings. The gate decides on hosts that it does not reach either. */
-  void tell(RestoreSource source, QuorumObservation seen, Plan.Builder plan) {
+  void tell(RestoreSource source, QuorumObservation seen, RunContext run, Plan.Builder plan) {
     List<HostHistory> all = Concurrently.join(asked);
     if (all.isEmpty()) {
       return;
@@ -68,7 +69,13 @@ final class RestoreHistories {
                 .filter(own -> !own.isBlank())
                 .or(() -> Optional.of(restored(from.snapshot())))
             : survivor.history();
-    kept.map(new HistoryRules(reached, settings.kind().keep())::decide).ifPresent(plan::addAll);
+    // An earlier attempt has found the named member on the survivor's side, and may have fenced it.
+    Optional<String> keep =
+        settings
+            .kind()
+            .keep()
+            .map(name -> RestoreCheckpoint.of(run).isPresent() ? settings.memberName() : name);
+    kept.map(new HistoryRules(reached, keep)::decide).ifPresent(plan::addAll);
   }
 
   /** A survivor without data will have the snapshot's Kubernetes cluster, with new ids. */

@@ -107,6 +107,10 @@ public final class RestorePlanner {
     Optional<EarlierRestore> earlier =
         earlierRestore(records, source, seen).or(() -> endedRestore(records, source, seen, own));
     if (earlier.isPresent()) {
+      // The later steps of a recovery rely on this comparison, also if another run has restored.
+      if (RestoreCheckpoint.of(run).isEmpty()) {
+        histories.tell(source, seen, run, plan);
+      }
       return satisfied(earlier.get(), source);
     }
     Optional<RestoreSettings> renamed = MemberAliases.resolved(settings, seen);
@@ -282,7 +286,7 @@ public final class RestorePlanner {
     }
     if (!restoration.inPlace()) {
       plan.addAll(comparison.found());
-      histories.tell(source, seen, plan);
+      histories.tell(source, seen, run, plan);
     }
     SafetySnapshots safety =
         new SafetySnapshots(settings, seen.status().isPresent() && !restoration.inPlace());

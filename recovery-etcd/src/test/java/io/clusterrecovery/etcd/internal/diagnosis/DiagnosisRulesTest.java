@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
@@ -353,6 +354,39 @@ class DiagnosisRulesTest {
         .isEqualTo(found.causes().get(0).commands())
         .extracting(command -> command.words().get(0))
         .containsExactly(commands.split(" ", -1));
+  }
+
+  @Test
+  void decide_memberWasAlwaysAlone_isDoubtedBesideSilentHostsOrANewerSnapshot() {
+    View alone =
+        new View(
+            Optional.of(new WalHead("a", "c2")),
+            MEMBERS.subList(0, 1),
+            Set.of(),
+            2,
+            2,
+            Optional.empty(),
+            false,
+            List.of(),
+            Optional.empty(),
+            2,
+            List.of(),
+            true,
+            true);
+    MemberLook a = answering("a", Run.ANSWERS, Data.SOUND, Optional.of(alone), true);
+    Optional<Snapshot> newer =
+        Optional.of(SnapshotFixture.whole("00", MEMBERS.toArray(EtcdMember[]::new)));
+
+    assertThat(decide(a).situation()).isEqualTo(Situation.HEALTHY);
+    assertThat(decide(a, look("b", "silent")).advice())
+        .extracting(Advice::action)
+        .containsExactly(Advice.Action.SWITCH_ON, Advice.Action.CURE);
+    assertThat(
+            DiagnosisRules.decide(
+                    new ClusterLook(
+                        List.of(a), List.of(), Set.of(), newer, false, Optional.empty()))
+                .situation())
+        .isEqualTo(Situation.EMPTY_CLUSTER);
   }
 
   private static Optional<View> live(String member, long revision, boolean bare, boolean complete) {

@@ -167,6 +167,9 @@ class AnyCommandTest {
                     Operator.restorer(world, platform, "a").lost("b", "c").fromOwnData().build())));
     machines.forEach(machine -> machine.on = true);
 
+    assertThat(run(Verb.RESTORE, "a", "b", Optional.of("b")).toString())
+        .contains("You keep the cluster of b");
+
     assertDone(run(Verb.ADD, "a", "b", Optional.empty()));
 
     assertThat(world.machine("a").data.agreed().voters()).hasSize(2);
@@ -256,7 +259,7 @@ class AnyCommandTest {
         .map(Machine::name)
         .filter(name -> !name.equals(target))
         .forEach(name -> retirer.hostOf(name, world.host(name)));
-    keep.ifPresent(retirer::keepClusterOf);
+    keep.filter(any -> verb != Verb.RESTORE).ifPresent(retirer::keepClusterOf);
     if (verb == Verb.REMOVE || verb == Verb.REPLACE) {
       retirer.remove(target, url, world.host(target));
     } else {
@@ -265,7 +268,7 @@ class AnyCommandTest {
     return run(
         book -> {
           if (verb == Verb.RESTORE) {
-            book.step("restore", restorer(through));
+            book.step("restore", restorer(through, keep));
           }
           book.step("retire", results -> retirer.build());
           if (verb != Verb.REMOVE) {
@@ -275,7 +278,7 @@ class AnyCommandTest {
         });
   }
 
-  private QuorumRestorer restorer(String on) {
+  private QuorumRestorer restorer(String on, Optional<String> keep) {
     QuorumRestorerBuilder restorer =
         Operator.restorer(world, platform, on).fromOwnData().requireDamage();
     machines.stream()
@@ -285,6 +288,7 @@ class AnyCommandTest {
                 restorer
                     .memberHost(machine.name(), world.host(machine.name()))
                     .memberAt(machine.name(), new Master(machine.name(), machine.address())));
+    keep.ifPresent(restorer::keepClusterOf);
     return restorer.build();
   }
 
