@@ -13,6 +13,7 @@
  *   <li>{@link MembershipRefusals} puts reasons against a change into words.
  *   <li>{@link HostIdentityRules} decides whether new hosts are machines of their own.
  *   <li>{@link NewEtcdRules} decides whether version and quota of a new host's etcd fit.
+ *   <li>{@link JoinConnection} tries the ports and certificates that a new host needs.
  *   <li>{@link Alarms} are etcd's active alarms.
  *   <li>{@link ReplacedMembers} finds out whether members that are to be replaced are dead.
  *   <li>{@link ReplacedMember} is noted on the new host until the new member is listed.
