@@ -4,6 +4,7 @@ import static io.clusterrecovery.drill.outages.Outages.BAD_DATABASE;
 import static io.clusterrecovery.drill.outages.Outages.crash;
 
 import io.clusterrecovery.drill.LabTools;
+import io.clusterrecovery.drill.LeftTasks;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.OpenShift4Layout;
@@ -15,13 +16,29 @@ import java.util.regex.Pattern;
 public final class OpenShift4Outages {
   private static final String BACKUP = "/home/core/backup/";
 
+  /** These are true in this untidy lab. */
+  private static final List<String> OPTIONAL_TASKS =
+      List.of(
+          LeftTasks.DEGRADED_OPERATOR,
+          LeftTasks.DEAD_WORKER,
+          LeftTasks.OLD_MACHINES,
+          LeftTasks.RESTART_WATCHERS,
+          "etcd's operator may still restart the members",
+          "Add master-3 to the API's load balancers");
+
   private OpenShift4Outages() {}
 
   /** {@return the outages, in the order in which they run} */
   public static List<Outage> all(OpenShift4Layout layout) {
     String platform = layout == OpenShift4Layout.FROM_4_12 ? "openshift412" : "openshift4";
     Outage.Kind kind =
-        new Outage.Kind(3, lab -> lab.openShift4(layout), true, true, OpenShift4Outages::backUp);
+        new Outage.Kind(
+            3,
+            lab -> lab.openShift4(layout),
+            true,
+            true,
+            OpenShift4Outages::backUp,
+            OPTIONAL_TASKS);
     return List.of(
         Outage.of(platform + "-healthy", kind, "all 3 members serve", lab -> {}),
         Outage.of(platform + "-stopped", kind, "Start etcd on master-1", lab -> lab.stop(1)),

@@ -2,6 +2,7 @@ package io.clusterrecovery.drill.outages;
 
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -29,15 +30,17 @@ public record Outage(
    * A lab. Each outage leaves its lab healthy, so the next one uses it too.
    *
    * @param backUp saves a snapshot in the lab's folder, and gives its name
+   * @param optionalTasks the beginnings of true tasks whose subjects only some commands look at
    */
   public record Kind(
       int hosts,
       UnaryOperator<LabBuilder> setUp,
       boolean hasKubernetes,
       boolean hasPods,
-      Function<OutageLab, String> backUp) {
+      Function<OutageLab, String> backUp,
+      List<String> optionalTasks) {
     Kind(int hosts, UnaryOperator<LabBuilder> setUp, boolean hasKubernetes, boolean hasPods) {
-      this(hosts, setUp, hasKubernetes, hasPods, OutageLab::saveSnapshot);
+      this(hosts, setUp, hasKubernetes, hasPods, OutageLab::saveSnapshot, List.of());
     }
 
     Lab boot() {

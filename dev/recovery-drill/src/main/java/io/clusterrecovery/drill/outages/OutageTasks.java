@@ -11,21 +11,11 @@ import java.util.regex.Pattern;
 final class OutageTasks {
   private static final Pattern LOST = Pattern.compile("--lost[\\s\\\\]+(\\S+)");
 
-  /** Tasks that are true in OpenShift's untidy lab. Only some commands look at their subjects. */
-  private static final List<String> OF_OPENSHIFT =
-      List.of(
-          LeftTasks.DEGRADED_OPERATOR,
-          LeftTasks.DEAD_WORKER,
-          LeftTasks.OLD_MACHINES,
-          LeftTasks.RESTART_WATCHERS,
-          "etcd's operator may still restart the members",
-          "Add master-3 to the API's load balancers");
-
   private OutageTasks() {}
 
   /** {@return whether a command has ended with the tasks that are left} */
   static Check check(Outage outage, String command, List<String> printed) {
-    List<String> optional = outage.name().startsWith("openshift") ? OF_OPENSHIFT : List.of();
+    List<String> optional = outage.kind().optionalTasks();
     Predicate<String> counts = task -> optional.stream().noneMatch(task::startsWith);
     return LeftTasks.check(
         after(command).stream().filter(counts).toList(), printed.stream().filter(counts).toList());
