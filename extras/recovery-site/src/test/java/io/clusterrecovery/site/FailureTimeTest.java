@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The API is a server of this test, which has one lease. */
+// Takes about 62 s: one case waits until the retries of a failing API have ended.
 class FailureTimeTest {
   private static final Instant NOW = Instant.parse("2026-05-01T10:00:00Z");
 
