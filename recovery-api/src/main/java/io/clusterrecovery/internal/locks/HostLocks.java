@@ -284,11 +284,23 @@ public final class HostLocks {
       return;
     }
     try {
-      new HostLock(lock.host()).set(lock.text(), "");
+      unlock(lock);
     } catch (RecoveryException e) {
       String line =
           "The lock on %s could not be removed: %s The lock remains there and belongs to %s.";
       tell.accept(line.formatted(name, e.found(), operator.owner()));
+    }
+  }
+
+  /** A lock that stays refuses the next run. The removal compares first, so it can be repeated. */
+  private static void unlock(Held lock) {
+    try {
+      new HostLock(lock.host()).set(lock.text(), "");
+    } catch (RecoveryException e) {
+      if (e.code() != Code.CONNECTION_LOST) {
+        throw e;
+      }
+      new HostLock(lock.host()).set(lock.text(), "");
     }
   }
 
