@@ -21,7 +21,16 @@ class HostScriptsTest {
   @Test
   void load_readsTheResourceOfTheOwnersPackage() {
     assertThat(HostScripts.load(HostScriptsTest.class, "greet.sh"))
-        .isEqualTo("# shellcheck shell=sh\necho \"hello $1\"\n");
+        .isEqualTo("# shellcheck shell=sh\necho \"hello $1\"\n# script: greet.sh\n");
+  }
+
+  @Test
+  void nameOf_isTheFileOfTheLastPart() {
+    String greet = HostScripts.load(HostScriptsTest.class, "greet.sh");
+
+    assertThat(HostScripts.nameOf(HostScripts.sh(HostPrograms.SCRIPT + greet, "you")))
+        .isEqualTo("greet.sh");
+    assertThat(HostScripts.nameOf(HostScripts.sh(greet + "id"))).isEqualTo("sh");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,10 +22,9 @@ import java.util.Optional;
 record ReplacedMember(String clusterId, String id, String name) {
   private static final String FILE = "/replaced-member";
 
-  private static final String READ =
-      "cat /var/lib/cluster-recovery/*" + FILE + " 2>/dev/null; true";
+  private static final String READ = HostScripts.load(ReplacedMember.class, "read-replaced.sh");
 
-  private static final String FORGET = "rm -f -- /var/lib/cluster-recovery/*" + FILE;
+  private static final String FORGET = HostScripts.load(ReplacedMember.class, "forget-replaced.sh");
 
   /** Those that any run has written down on a host. */
   static List<ReplacedMember> on(RemoteHost host) {

@@ -40,21 +40,11 @@ public record RestoreRecord(
 
   /** Argument: the folder of a run that is left out. */
   private static final String REVISIONS =
-      """
-      for run in /var/lib/cluster-recovery/*; do
-        [ "$run" != "$1" ] || continue
-        for name in restore.json restore-undone.json restored-revision; do
-          [ ! -f "$run/$name" ] || { cat "$run/$name" && echo; } || exit 1
-        done
-      done
-      """;
+      HostScripts.load(RestoreRecord.class, "restored-revisions.sh");
 
   /** Every record on the host, whichever run wrote it. */
   public static List<RestoreRecord> readAll(RemoteHost host) {
-    String script =
-        "for f in /var/lib/cluster-recovery/*/"
-            + NAME
-            + "; do [ -f \"$f\" ] && cat \"$f\" && echo; done; true";
+    String script = HostScripts.load(RestoreRecord.class, "restore-records.sh");
     CommandResult result = host.run(HostScripts.sh(script).asRoot());
     return result.wholeOut().lines().flatMap(line -> parse(line).stream()).toList();
   }

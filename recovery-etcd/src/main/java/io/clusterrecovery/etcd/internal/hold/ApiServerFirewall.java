@@ -25,7 +25,7 @@ record ApiServerFirewall(RemoteHost host, String port, Optional<InetAddress> cli
   private static final String SERVICE = "cluster-recovery-api-door.service";
   private static final String UNIT = "/etc/systemd/system/" + SERVICE;
   private static final String SCRIPT = "/var/lib/cluster-recovery/api-door.sh";
-  private static final String RULES = HostScripts.load(ApiServerFirewall.class, "api-door.sh");
+  private static final String RULES = HostScripts.text(ApiServerFirewall.class, "api-door.sh");
 
   /** The services that load a host's own rules begin by deleting all others. */
   private static final String SERVICE_TEXT =

@@ -27,23 +27,8 @@ public sealed interface HostData {
   /** What a look at a host that may have stopped answering may take. */
   Duration LOOK_LIMIT = Duration.ofSeconds(10);
 
-  /** Sets {@code last} to the newest file of etcd's log, which is the last by name, if any. */
-  String NEWEST_LOG =
-      """
-      last=
-      for file in "$1"/member/wal/*.wal; do [ -f "$file" ] && last=$file; done
-      """;
-
   /** Argument: data directory. */
-  String SCRIPT =
-      """
-      [ -e "$1/member" ] || { echo none; exit 0; }
-      """
-          + NEWEST_LOG
-          + """
-      [ -n "$last" ] || { echo nolog; exit 0; }
-      echo "log $(head -c 4096 -- "$last" | base64 | tr -d '\\n')"
-      """;
+  String SCRIPT = HostScripts.load(HostData.class, "data-owner.sh");
 
   /** Looks, without changing anything. */
   static HostData on(RemoteHost host, String dataDirectory) {
@@ -58,7 +43,7 @@ public sealed interface HostData {
 
   /** How many bytes of a database are there, those that are still coming included. */
   static OptionalLong received(RemoteHost host, String dataDirectory) {
-    String script = "du -s -B1 -- \"$1/member/snap\" 2>/dev/null | cut -f1";
+    String script = HostScripts.load(HostData.class, "received-bytes.sh");
     CommandResult size = host.run(HostScripts.sh(script, dataDirectory).asRoot().limit(LOOK_LIMIT));
     return size.text().matches("\\d{1,18}")
         ? OptionalLong.of(Long.parseLong(size.text()))

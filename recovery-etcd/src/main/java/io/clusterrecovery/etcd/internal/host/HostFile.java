@@ -8,9 +8,7 @@ import io.clusterrecovery.internal.shared.HostScripts;
 
 /** Writes small files on a host as root. */
 public final class HostFile {
-  private static final String WRITE =
-      "umask 077 && mkdir -p \"$(dirname \"$1\")\" && cat > \"$1.part\" && sync \"$1.part\""
-          + " && mv -T \"$1.part\" \"$1\"";
+  private static final String WRITE = HostScripts.load(HostFile.class, "write-file.sh");
 
   private HostFile() {}
 

@@ -28,15 +28,7 @@ public record HostIdentity(
 
   /** Arguments: names to resolve. */
   private static final String SCRIPT =
-      HostAddresses.FUNCTION
-          + """
-          addresses=$(own_addresses) || exit
-          echo "machine $(cat /etc/machine-id 2>/dev/null)"
-          echo "addresses $addresses"
-          for name in "$@"; do
-            echo "name $name $(timeout 3 getent ahosts "$name" | cut -d' ' -f1 | sort -u | tr '\\n' ' ')"
-          done
-          """;
+      HostAddresses.FUNCTION + HostScripts.load(HostIdentity.class, "identity.sh");
 
   /** Copies what it is given. */
   public HostIdentity {

@@ -25,19 +25,7 @@ public final class PeerPorts {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   /** Arguments: host and port in turn. Prints "INDEX open" or "INDEX unresolved". */
-  private static final String SCRIPT =
-      """
-      for tool in timeout getent; do command -v "$tool" >/dev/null || exit 127; done
-      i=0
-      while [ $# -gt 1 ]; do
-        (timeout 3 getent ahosts "$1" >/dev/null || echo "$i unresolved") &
-        (timeout 3 bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" 2>/dev/null && echo "$i open") &
-        i=$((i + 1))
-        shift 2
-      done
-      wait
-      echo asked
-      """;
+  private static final String SCRIPT = HostScripts.load(PeerPorts.class, "peer-ports.sh");
 
   private PeerPorts() {}
 

@@ -32,49 +32,21 @@ record RestoreMarker(RunId run, String begunAt, Undoing undoing) {
     DONE
   }
 
-  private static final String BEGIN =
-      """
-      set -eu
-      umask 077
-      mkdir -p "$1"
-      [ ! -e "$1/begun" ] || exit 0
-      date -u +%Y-%m-%dT%H:%M:%S.%NZ > "$1/.begun"
-      sync "$1/.begun"
-      mv -T "$1/.begun" "$1/begun"
-      """;
+  private static final String BEGIN = HostScripts.load(RestoreMarker.class, "mark-begun.sh");
+
+  private static final String UNDOING = HostScripts.load(RestoreMarker.class, "mark-undoing.sh");
 
   /** Its record goes too: what it describes is no more. */
-  private static final String UNDO =
-      """
-      set -eu
-      umask 077
-      [ ! -e "$1/restore.json" ] || mv -T "$1/restore.json" "$1/restore-undone.json"
-      : > "$1/undone"
-      rm -f -- "$1/snapshot.db" "$1/restored-revision" "$1/unit-was" "$1/undoing"
-      sync "$1"
-      """;
+  private static final String UNDO = HostScripts.load(RestoreMarker.class, "mark-undone.sh");
 
-  private static final String LIST =
-      """
-      cd /var/lib/cluster-recovery 2>/dev/null || exit 0
-      for run in *; do
-        [ -e "$run/begun" ] || continue
-        how=NOT
-        [ ! -e "$run/undoing" ] || how=BEGUN
-        [ ! -e "$run/undone" ] || how=DONE
-        echo "$(cat "$run/begun") $how $run"
-      done
-      """;
+  private static final String LIST = HostScripts.load(RestoreMarker.class, "list-markers.sh");
 
   static void begin(RemoteHost host, RunId run) {
     runChecked(host, "recording the start of the restore", script(BEGIN, run));
   }
 
   static void undoing(RemoteHost host, RunId run) {
-    runChecked(
-        host,
-        "recording the start of the rollback",
-        script(": > \"$1/undoing\" && sync \"$1\"", run));
+    runChecked(host, "recording the start of the rollback", script(UNDOING, run));
   }
 
   static void undone(RemoteHost host, RunId run) {

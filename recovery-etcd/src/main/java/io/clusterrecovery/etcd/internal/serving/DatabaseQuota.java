@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.serving;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,27 +30,7 @@ public record DatabaseQuota(long bytes, boolean set) {
    * gives; then {@code etcd} if there is any of these. A restored etcd starts by the files, which
    * may have been changed since the running one was started.
    */
-  private static final String SCRIPT =
-      """
-      texts() {
-        for process in /proc/[0-9]*; do
-          case $(readlink "$process/exe") in */etcd | */etcd' (deleted)') ;; *) continue ;; esac
-          tr '\\0' ' ' < "$process/cmdline"; echo
-          tr '\\0' '\\n' < "$process/environ"
-          file=$(tr '\\0' '\\n' < "$process/cmdline" | sed -n 's/^--*config-file=//p')
-          [ -z "$file" ] || cat "$process/root$file"
-        done
-        for file in /etc/kubernetes/manifests/*etcd*.y*ml /etc/etcd.env /etc/etcd/* \
-          /etc/default/etcd /etc/sysconfig/etcd /etc/systemd/system/etcd*.service \
-          /etc/systemd/system/etcd*.service.d/* /lib/systemd/system/etcd*.service; do
-          [ ! -f "$file" ] || { echo; cat "$file"; }
-        done
-      }
-      texts 2>/dev/null | sed -nE \
-        -e '/^[[:space:]]*#/d' \
-        -e 's/.*quota[-_]backend[-_]bytes["'\\'']?[=: ]+["'\\'']?(-?[0-9]+).*/\\1/Ip' \
-        -e '/etcd/Is/.*/etcd/p' | sort -u
-      """;
+  private static final String SCRIPT = HostScripts.load(DatabaseQuota.class, "quota.sh");
 
   /** {@return the quota on a host; empty if no etcd is set up there, as far as its files tell} */
   public static Optional<DatabaseQuota> of(RemoteHost host) {

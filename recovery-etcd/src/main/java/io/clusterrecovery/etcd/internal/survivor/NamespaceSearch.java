@@ -21,8 +21,7 @@ final class NamespaceSearch {
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
   /** Arguments: file, how the key ends. Prints where that is, the last of them. */
-  private static final String SCRIPT =
-      "LC_ALL=C grep -abo -- \"$(printf \"$2\")\" \"$1\" | cut -d: -f1 | tail -n 20";
+  private static final String SCRIPT = HostScripts.load(NamespaceSearch.class, "find-namespace.sh");
 
   private NamespaceSearch() {}
 

@@ -33,13 +33,7 @@ final class PublishedMembers {
    * after its length, in a raft snapshot after other fields, and with escaped quotes there.
    */
   private static final String SCRIPT =
-      """
-      for file in "$1"/member/snap/*.snap "$1"/member/wal/*.wal; do
-        [ ! -f "$file" ] || LC_ALL=C grep -aohE \
-          '/0/members/[0-9a-f]{1,16}/attributes[^{}]{1,200}[{][^{}]{1,2000}[}]' -- "$file"
-      done
-      true
-      """;
+      HostScripts.load(PublishedMembers.class, "published-members.sh");
 
   private static final Pattern PUBLISHED =
       Pattern.compile("/0/members/([0-9a-f]+)/attributes[^{]*(\\{.*})", Pattern.DOTALL);

@@ -29,8 +29,7 @@ final class RemoteBlocks implements BoltSource {
   private static final long MOST_UNCACHED = 256L << 20;
 
   /** Arguments: the file, the number of its first byte from 1 on, how many bytes. */
-  private static final String SCRIPT =
-      "tail -c \"+$2\" -- \"$1\" | head -c \"$3\" | base64 | tr -d '\\n'";
+  private static final String SCRIPT = HostScripts.load(RemoteBlocks.class, "read-bytes.sh");
 
   private final RemoteHost host;
   private final String path;

@@ -33,12 +33,7 @@ final class RemotePages implements BoltSource {
   /**
    * Arguments: the file, the page size. Reads lines with a page and how many are wanted from it.
    */
-  private static final String SCRIPT =
-      """
-      while read -r page count; do
-        dd if="$1" bs="$2" skip="$page" count="$count" 2>/dev/null
-      done | base64 | tr -d '\\n'
-      """;
+  private static final String SCRIPT = HostScripts.load(RemotePages.class, "read-pages.sh");
 
   private final RemoteBlocks blocks;
   private final String path;

@@ -34,12 +34,7 @@ record RemoteWal(RemoteHost host, String dataDirectory) {
   private static final long MOST_BYTES = 512L << 20;
 
   /** Argument: data directory. Prints size and path of each file, in the order of their names. */
-  private static final String FILES =
-      """
-      for file in "$1"/member/snap/*.snap "$1"/member/wal/*.wal; do
-        [ ! -f "$file" ] || stat -L -c '%s %n' -- "$file" || exit 1
-      done
-      """;
+  private static final String FILES = HostScripts.load(RemoteWal.class, "log-files.sh");
 
   /** The name of a file of the log ends with the index of its first entry. */
   private static final Pattern LINE = Pattern.compile("(\\d+) (.*[/-]([0-9a-f]{16})\\.(snap|wal))");

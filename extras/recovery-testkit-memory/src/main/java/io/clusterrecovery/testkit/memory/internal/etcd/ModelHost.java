@@ -14,6 +14,7 @@ import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.Upload;
+import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,7 +60,7 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost {
 
   @Override
   public CommandResult run(Command command) {
-    return does(command.toString(), at -> new HostScripts(world, at).run(command));
+    return does(HostScripts.nameOf(command), at -> ModelShell.run(world, at, command));
   }
 
   /**
@@ -117,7 +118,7 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost {
 
   @Override
   public RemoteFile download(String path, Path to, Consumer<TransferProgress> progress) {
-    byte[] content = does("download", at -> new HostScripts(world, at).file(path));
+    byte[] content = does("download", at -> DataAnswers.file(at, path));
     try {
       Files.write(to, content);
       String sha256 = SnapshotFile.digest(content);

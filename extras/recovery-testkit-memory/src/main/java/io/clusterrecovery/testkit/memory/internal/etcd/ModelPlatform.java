@@ -18,13 +18,10 @@ import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreMethod.Gate;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
-import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
-import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.health.Supervised;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,25 +46,7 @@ final class ModelPlatform implements RestoreMethod, MemberStarter, Supervised {
 
   @Override
   public EtcdService service() {
-    return new EtcdService() {
-      @Override
-      public Map<String, String> settings(RemoteHost host) {
-        return Map.of();
-      }
-
-      @Override
-      public ServiceState state(RemoteHost host) {
-        return on(host, "is it fenced", at -> at.fenced)
-            ? new ServiceState(
-                ServiceState.Supervision.FENCED,
-                "",
-                0,
-                EtcdLog.EMPTY,
-                ServiceState.Controls.NONE,
-                List.of())
-            : ServiceState.UNKNOWN;
-      }
-    };
+    return new ModelService();
   }
 
   private static String folder(RunId run) {

@@ -1,0 +1,55 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Answers the scripts that read a host's programs, processes and network. */
+final class SystemAnswers {
+  private SystemAnswers() {}
+
+  static void addTo(ModelShell shell) {
+    shell.print("true", call -> "");
+    shell.print("missing-programs.sh", call -> "");
+    shell.print("api-servers.sh", call -> "");
+    shell.print("quota.sh", call -> "");
+    shell.print("host-facts.sh", call -> "member=yes\nlooked=yes\n");
+    shell.print("etcd-processes.sh", call -> processes(call.machine()));
+    shell.print(
+        "getent", call -> call.world().at(call.argument(2)).map(Machine::address).orElse(""));
+    shell.print("peer-ports.sh", call -> openPorts(call.world(), call.machine(), call.arguments()));
+    shell.print("identity.sh", call -> identity(call.world(), call.machine(), call.arguments()));
+  }
+
+  private static String processes(Machine machine) {
+    return (machine.runs ? "log data host etcd " + DataAnswers.logHead(machine) + "\n" : "")
+        + "looked\n";
+  }
+
+  /** Host and port in turn. */
+  private static String openPorts(ModelWorld world, Machine machine, List<String> places) {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < places.size() / 2; i++) {
+      Optional<Machine> there = world.at(places.get(2 * i));
+      if (there.isEmpty()) {
+        lines.add(i + " unresolved");
+      } else if (there.get().runs
+          && world.connected(machine, there.get())
+          && (there.get().flaw != Flaw.PEER_PORT || world.lacks(Rule.PEER_PORT))
+          && !world.lacks(Rule.SIGNS_OF_LIFE)) {
+        lines.add(i + " open");
+      }
+    }
+    lines.add("asked");
+    return String.join("\n", lines) + "\n";
+  }
+
+  private static String identity(ModelWorld world, Machine machine, List<String> names) {
+    return "machine id-%1$s\naddresses %2$s\n".formatted(machine.name(), machine.address())
+        + names.stream()
+            .map(name -> "name " + name + world.at(name).map(m -> " " + m.address()).orElse(""))
+            .collect(Collectors.joining("\n"))
+        + "\n";
+  }
+}

@@ -1,0 +1,30 @@
+# shellcheck shell=sh
+set -eu
+umask 077
+folder=${3%/*}
+until
+  mkdir -p "$folder"
+  exec 9< "$folder"
+  flock -w 10 9 || exit 11
+  [ /proc/self/fd/9 -ef "$folder" ]
+do
+  :
+done
+seen=
+if [ -e "$3" ]; then
+  seen=$(cat "$3")
+  [ -n "$seen" ] || seen='?'
+fi
+[ "$seen" != "$2" ] || exit 0
+if [ "$seen" != "$1" ]; then
+  printf %s "$seen"
+  exit 10
+fi
+if [ -n "$2" ]; then
+  printf %s "$2" > "$3.new"
+  sync "$3.new" 2>/dev/null || :
+  mv -f "$3.new" "$3"
+else
+  rm -f "$3"
+  rmdir "$folder" 2>/dev/null || :
+fi

@@ -1,0 +1,2 @@
+# shellcheck shell=sh
+: > "$1/undoing" && sync "$1"
