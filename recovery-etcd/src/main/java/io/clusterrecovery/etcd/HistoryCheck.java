@@ -6,6 +6,7 @@ import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -14,6 +15,7 @@ import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.HistoryRules;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.history.StartRules;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +59,21 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
    */
   public List<String> check() {
     return RunContext.builder().listener(EventListener.NONE).build().carryOut(this);
+  }
+
+  /**
+   * Checks a change that gives no data up, and only restarts these members.
+   *
+   * @throws RefusedException if their start could bring a second cluster to life
+   */
+  public void checkRestartOf(List<String> members) {
+    if (guard.hasAnythingToCompare(List.of())) {
+      Optional<Refusal> refusal =
+          StartRules.ofRestart(members, guard.observe(List.of()).histories());
+      if (refusal.isPresent()) {
+        throw new RefusedException(List.of(refusal.get()));
+      }
+    }
   }
 
   @Override

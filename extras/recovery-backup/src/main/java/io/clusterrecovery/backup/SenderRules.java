@@ -15,8 +15,10 @@ import java.util.stream.Stream;
  *
  * @param asked the hosts with etcd, in the order of the site
  * @param together whether the members on two hosts that have answered are of one etcd cluster
+ * @param kept the hosts of a cluster that has provably taken the place of another; or none
  */
-record SenderRules(List<Answer> asked, BiPredicate<String, String> together, Trust trust) {
+record SenderRules(
+    List<Answer> asked, BiPredicate<String, String> together, List<String> kept, Trust trust) {
 
   private static final String LOST =
       "If etcd has lost its data, restore a backup with 'recover rewind'; 'recover backup list' shows them. ";
@@ -69,15 +71,22 @@ record SenderRules(List<Answer> asked, BiPredicate<String, String> together, Tru
 
   /**
    * {@return the candidates of one etcd cluster, if they are more than half of all} A member that
-   * has founded a cluster of its own is current too.
+   * has founded a cluster of its own is current too. After a restore the old side is the larger
+   * one, so it does not count.
    */
   private List<Answer> majority() {
-    List<Answer> all = candidates();
+    List<Answer> proven = candidates().stream().filter(one -> kept.contains(one.host())).toList();
+    List<Answer> all = proven.isEmpty() ? candidates() : proven;
     return all.stream()
         .map(one -> all.stream().filter(other -> together.test(one.host(), other.host())).toList())
         .max(Comparator.comparingInt(List::size))
         .filter(side -> side.size() * 2 > all.size())
         .orElse(List.of());
+  }
+
+  /** {@return whether the members that may have the data are of more than one cluster} */
+  boolean isSplit() {
+    return majority().size() < candidates().size();
   }
 
   /** {@return why no backup can be taken} */

@@ -2,13 +2,17 @@ package io.clusterrecovery.backup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.SnapshotSender;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
+import io.clusterrecovery.site.ClusterOperations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +57,27 @@ record Senders(SenderRules rules, Map<String, SnapshotSender> byHost) {
     BiPredicate<String, String> together =
         (one, other) ->
             requireNonNull(byHost.get(one)).sharesClusterWith(requireNonNull(byHost.get(other)));
-    return new Senders(new SenderRules(answers, together, trust), byHost);
+    SenderRules rules = new SenderRules(answers, together, List.of(), trust);
+    return new Senders(
+        rules.isSplit() ? new SenderRules(answers, together, kept(cluster), trust) : rules, byHost);
+  }
+
+  /**
+   * The comparison warns of each side that it finds obsolete. Without a warning, it has proved
+   * nothing.
+   */
+  private static List<String> kept(ClusterDescription cluster) {
+    RunContext run = RunContext.builder().listener(EventListener.NONE).build();
+    Prepared<List<String>> compared =
+        ClusterOperations.of(cluster).historyCheck().build().prepare(run);
+    if (!compared.plan().refusals().isEmpty() || compared.plan().warnings().isEmpty()) {
+      return List.of();
+    }
+    List<String> members = compared.act().apply(run);
+    return cluster.hosts().stream()
+        .filter(host -> members.contains(host.member()))
+        .map(ClusterHost::name)
+        .toList();
   }
 
   private static SenderRules.Answer answer(String host, SnapshotSender sender, Trust trust) {

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * A member is "-" if silent. Else its letters say whether it is current or stale, its revision, and
  * its keys: the namespace of the pinned cluster (a), of another (b), an encrypted one (e), other
- * keys (o), or none (n). "!" marks a member of a second cluster of etcd.
+ * keys (o), or none (n). "!" marks a member of a second cluster of etcd, and "!!" one whose restore
+ * is recorded.
  */
 class SenderRulesTest {
 
@@ -37,6 +38,8 @@ class SenderRulesTest {
     "c9e! s5a -, UID, m1, possibly stale",
     "c5e c5e -, UID, m0, was not checked",
     "c9a! c5a c5a, UID, m1, 'data on m0, which belongs to a second cluster'",
+    "c9a!! c5a c5a, UID, m0, 'data on m1, m2, which belongs to a second cluster'",
+    "s5a c9a!! -, UID, m1, second cluster",
     "c5o c5o -, billing, m0, ''",
     "c1n! s5o -, billing, m1, has no keys",
     "c9o! s5o s5o, billing, m1, second cluster"
@@ -120,6 +123,7 @@ class SenderRulesTest {
     return new SenderRules(
         answers,
         (one, other) -> second.contains(one) == second.contains(other),
+        members.contains("!!") ? List.copyOf(second) : List.of(),
         new Trust(Optional.of(pin.replace("UID", UID)).filter(text -> !text.isEmpty()), List.of()));
   }
 

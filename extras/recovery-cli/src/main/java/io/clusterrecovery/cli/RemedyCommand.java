@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -51,6 +52,15 @@ abstract class RemedyCommand implements Callable<Integer> {
     if (!masters.isEmpty()) {
       throw new IllegalArgumentException("this run has no new masters");
     }
+  }
+
+  /** Takes this value in place of that of {@code --keep-cluster-of}. */
+  void keepClusterOf(String master) {
+    OptionSpec option = output.command.findOption("--keep-cluster-of");
+    if (option == null) {
+      throw new IllegalArgumentException("this run gives up no cluster");
+    }
+    option.setValue(master);
   }
 
   /** {@return the options of its restore; empty if it restores nothing} */

@@ -35,6 +35,7 @@ final class ResumeCommand implements Callable<Integer> {
   @Mixin Acceptance acceptance = new Acceptance();
   @Mixin PlanDetail detail = new PlanDetail();
   @Mixin Output output = new Output();
+  @Mixin KeepOption keep = new KeepOption();
 
   @Option(
       names = "--new",
@@ -55,7 +56,7 @@ final class ResumeCommand implements Callable<Integer> {
     if (run.isRolledBack()) {
       throw ended(run, "was rolled back");
     }
-    boolean withPlan = acceptance.fingerprint != null || !fresh.isEmpty();
+    boolean withPlan = acceptance.fingerprint != null || !fresh.isEmpty() || keep.master != null;
     Recording recording =
         new Recording(
             output,
@@ -71,7 +72,7 @@ final class ResumeCommand implements Callable<Integer> {
   }
 
   private int resume(StoredRun run, Recording recording, boolean withPlan) throws Exception {
-    try (StoredRemedy recovery = StoredRemedy.open(run, ssh, limits, fresh)) {
+    try (StoredRemedy recovery = StoredRemedy.open(run, ssh, limits, fresh, keep)) {
       if (withPlan) {
         return decide(run, recovery, recording);
       }
@@ -108,6 +109,9 @@ final class ResumeCommand implements Callable<Integer> {
       throws IOException {
     if (!fresh.isEmpty()) {
       run.correctNewMasters(fresh);
+    }
+    if (keep.master != null) {
+      run.keepClusterOf(keep.master);
     }
     return recording.of(
         run, Recording.Part.RECOVERY, recovery.runbook(), book -> book.resume(plan));

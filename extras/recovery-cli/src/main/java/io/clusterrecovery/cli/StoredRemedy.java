@@ -13,6 +13,7 @@ import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.site.Remedy;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** The remedy of a stored run, as it was asked for, with its connections. */
 final class StoredRemedy implements AutoCloseable {
@@ -34,7 +35,8 @@ final class StoredRemedy implements AutoCloseable {
    *
    * @param fresh names and addresses that replace those of the run's new masters; or none
    */
-  static StoredRemedy open(StoredRun run, SshOptions ssh, LimitOptions limits, List<String> fresh)
+  static StoredRemedy open(
+      StoredRun run, SshOptions ssh, LimitOptions limits, List<String> fresh, KeepOption keep)
       throws IOException {
     RemedyCommand command = asked(run, ssh);
     command.run.limits.override(limits);
@@ -42,11 +44,16 @@ final class StoredRemedy implements AutoCloseable {
     if (!corrected.isEmpty()) {
       command.correctNewMasters(corrected);
     }
+    Optional<String> kept = keep.master == null ? run.keptCluster() : Optional.of(keep.master);
+    kept.ifPresent(command::keepClusterOf);
     try {
       return open(run, command, ssh);
     } catch (InvalidSiteException e) {
       throw e;
     } catch (IllegalArgumentException e) {
+      if (keep.master != null) {
+        throw e;
+      }
       throw new IllegalArgumentException(
           "%s. To correct a new master: recover resume %s --new NAME=ADDRESS"
               .formatted(FailureText.of(e), run.name()),

@@ -36,6 +36,7 @@ record StoredRun(Path folder) {
 
   private static final String ASKED = "asked.properties";
   private static final String NEW_MASTERS = "new-masters";
+  private static final String KEPT = "keep-cluster-of";
   private static final String SITE = "site";
   private static final String REJOIN = "rejoin";
   private static final String FOLDER = "folder";
@@ -191,6 +192,17 @@ record StoredRun(Path folder) {
     return Files.exists(file)
         ? read(file).lines().filter(line -> !line.isBlank()).toList()
         : List.of();
+  }
+
+  /** Keeps the name that replaces that of {@code --keep-cluster-of}. */
+  void keepClusterOf(String master) throws IOException {
+    write(KEPT, master + "\n");
+  }
+
+  /** {@return that name, if a resume has given one} */
+  Optional<String> keptCluster() throws IOException {
+    Path file = folder.resolve(KEPT);
+    return Files.exists(file) ? Optional.of(read(file).strip()) : Optional.empty();
   }
 
   /** Keeps a report in the forms that people and programs read. */

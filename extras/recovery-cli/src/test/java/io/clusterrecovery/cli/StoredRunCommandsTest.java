@@ -151,6 +151,21 @@ class StoredRunCommandsTest {
   }
 
   @Test
+  void resume_namesTheClusterToKeep_givesThatToTheRemedy() throws Exception {
+    StoredRun run = stored("10.0.0.4");
+
+    assertThat(recover("resume", run.toString(), "--keep-cluster-of=typed")).isEqualTo(2);
+    assertThat(screen.toString()).contains("'typed'").doesNotContain("--new");
+    assertThat(run.keptCluster()).isEmpty();
+
+    run.keepClusterOf("stored");
+    recover("resume", run.toString());
+    assertThat(screen.toString()).contains("'stored'");
+    recover("resume", run.toString(), "--keep-cluster-of=a");
+    assertThat(screen.toString()).contains("HOST_");
+  }
+
+  @Test
   void rollbackOfDns_membersHaveJoinedByName_isRefused() throws Exception {
     StoredRun run = stored("10.0.0.4");
     Files.writeString(

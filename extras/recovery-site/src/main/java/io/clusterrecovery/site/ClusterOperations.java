@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
+import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.k8s.CsrApprover;
@@ -88,6 +89,19 @@ public final class ClusterOperations {
   /** {@return what is wrong, as {@link ClusterDiagnoser} finds it} Changes nothing. */
   public Diagnosis diagnose() {
     return ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new)).build().diagnose();
+  }
+
+  /** {@return a builder that compares the data on all masters that are not lost} */
+  public HistoryCheck.Builder historyCheck() {
+    HistoryCheck.Builder check =
+        HistoryCheck.by(cluster.platform().method(cluster.site().platformSettings()));
+    cluster.etcdHosts().stream()
+        .filter(host -> !lost.contains(host.name()))
+        .forEach(
+            host ->
+                check.staying(
+                    host.member(), cluster.connect(host.name()), () -> cluster.etcd(host.name())));
+    return check;
   }
 
   /**

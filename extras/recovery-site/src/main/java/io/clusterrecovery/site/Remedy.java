@@ -4,6 +4,7 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Runbook;
@@ -58,14 +59,16 @@ public final class Remedy {
         names.length == 0
             ? cluster.hosts()
             : Stream.of(names).distinct().map(cluster::host).toList();
-    Map<String, KubeadmCertificates> steps = new LinkedHashMap<>();
+    Map<String, RecoveryStep<Boolean>> steps = new LinkedHashMap<>();
     for (ClusterHost each : hosts) {
       RemoteHost host = cluster.connect(each.name());
-      steps.put(
-          "renew certificates: " + each.name(),
+      KubeadmCertificates renewal =
           each.runs(ClusterHost.Role.ETCD)
               ? KubeadmCertificates.on(host, cluster.etcd(each.name()))
-              : KubeadmCertificates.on(host));
+              : KubeadmCertificates.on(host);
+      steps.put(
+          "renew certificates: " + each.name(),
+          steps.isEmpty() ? new FirstRenewal(renewal, cluster, hosts) : renewal);
     }
     return new Remedy(
         "renew certificates",

@@ -35,6 +35,26 @@ public final class Histories {
         Stream.concat(Stream.of(first), undecided(all).stream()).distinct().toList(), all);
   }
 
+  /** {@return the sides of all data, blank and fenced data included} */
+  public static List<Side> allSides(List<MemberHistory> all) {
+    return grouped(all, all);
+  }
+
+  /**
+   * {@return the members whose data can be the source of a restore} Of the data that {@link #sides}
+   * leaves out, that is fenced data with writes, unless it is of another history than the rest.
+   */
+  public static List<MemberHistory> sources(List<MemberHistory> all) {
+    List<MemberHistory> open = undecided(all);
+    return all.stream()
+        .filter(
+            one ->
+                open.contains(one)
+                    || (!one.isBlank()
+                        && open.stream().noneMatch(other -> areApart(one, other, all))))
+        .toList();
+  }
+
   private static List<MemberHistory> undecided(List<MemberHistory> all) {
     boolean written = all.stream().anyMatch(one -> one.revision() > 1);
     List<MemberHistory> counted =

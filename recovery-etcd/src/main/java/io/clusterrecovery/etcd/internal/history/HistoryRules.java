@@ -91,7 +91,18 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
         .toList();
   }
 
-  private List<MemberHistory> histories() {
+  /** {@return the members outside this member's side, if a host has writes of that side} */
+  public List<String> apartFrom(MemberHistory through) {
+    List<MemberHistory> kept = Histories.sidesFrom(through, histories()).get(0).members();
+    return histories().stream().filter(kept::contains).allMatch(MemberHistory::isBlank)
+        ? List.of()
+        : histories().stream()
+            .filter(one -> !kept.contains(one) && one.state() != MemberHistory.State.FENCED)
+            .map(MemberHistory::name)
+            .toList();
+  }
+
+  public List<MemberHistory> histories() {
     return hosts.stream().flatMap(host -> host.history().stream()).toList();
   }
 
@@ -173,7 +184,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
     return !readsRecords()
         && other.members().stream().allMatch(MemberHistory::isStopped)
         && !Histories.areOtherClusters(kept.identity(), other.identity())
-        && kept.revision() / Side.BUMPED > other.revision() / Side.BUMPED;
+        && kept.revision() / RestoreRecord.BUMP > other.revision() / RestoreRecord.BUMP;
   }
 
   private boolean readsRecords() {
@@ -221,7 +232,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                         .collect(Collectors.joining(", "))));
   }
 
-  private static String describe(List<Side> sides) {
+  static String describe(List<Side> sides) {
     return "The hosts have the data of different clusters: "
         + sides.stream()
             .sorted(Comparator.comparing(Side::words))

@@ -47,7 +47,7 @@ public record PastRestore(RestoreRecord record, List<String> superseded) {
   }
 
   /** A member that joins after a restore has a new id, and at least the restored revision. */
-  boolean supersedes(MemberHistory old) {
+  public boolean supersedes(MemberHistory old) {
     if (superseded.isEmpty()) {
       return !old.members().isEmpty() && old.revision() <= record.revision();
     }

@@ -32,6 +32,9 @@ public record RestoreRecord(
     String verifiedAt,
     long revision) {
 
+  /** A restore adds so much to the highest revision that it has seen, where etcd's tool can. */
+  public static final long BUMP = 1_000_000_000;
+
   /** A later version may know more of it. */
   private static final ObjectMapper JSON =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);

@@ -17,9 +17,6 @@ public record Side(List<MemberHistory> members) {
   /** The leases of an idle control plane take more than a week to reach this revision. */
   private static final long YOUNG = 1_000_000;
 
-  /** A restore raises revisions at least so far, where etcd's tool can. */
-  static final long BUMPED = 1_000_000_000;
-
   public Side {
     members = List.copyOf(members);
   }
@@ -66,7 +63,7 @@ public record Side(List<MemberHistory> members) {
                     one.serves()
                         && one.members().size() == 1
                         && one.removed().filter(Set::isEmpty).isPresent());
-    return (isBare() || alwaysAlone) && revision() < BUMPED && restore().isEmpty();
+    return (isBare() || alwaysAlone) && revision() < RestoreRecord.BUMP && restore().isEmpty();
   }
 
   /** {@return whether this side was founded without the other's data} */
@@ -91,7 +88,7 @@ public record Side(List<MemberHistory> members) {
   }
 
   /** {@return the recorded restore by which this side has taken the other's place} */
-  private Optional<PastRestore> superseding(Side old) {
+  Optional<PastRestore> superseding(Side old) {
     if (isFoundedEmptyBeside(old) || Histories.areOtherClusters(identity(), old.identity())) {
       return Optional.empty();
     }

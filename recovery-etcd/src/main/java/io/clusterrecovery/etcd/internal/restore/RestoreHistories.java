@@ -3,7 +3,6 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.etcd.internal.history.HistoryObserver;
 import io.clusterrecovery.etcd.internal.history.HistoryRules;
 import io.clusterrecovery.etcd.internal.history.HostHistory;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
@@ -13,19 +12,56 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the data on the hosts that a restore fences with the data that it restores. The hosts of
  * lost members are left out: the caller has given their data up.
  */
 final class RestoreHistories {
-  private final RestoreSettings settings;
-  private final CompletableFuture<List<HostHistory>> asked;
+  /** In the journal, with a member's name: an attempt has found it on the survivor's side. */
+  private static final String KEPT = "kept-";
 
-  /** Begins to ask the hosts, so that silent ones are awaited together with the other looks. */
-  RestoreHistories(RestoreSettings settings) {
+  /** Likewise, on another side. The fences of an attempt can hide that from the next one. */
+  private static final String APART = "apart-";
+
+  private final RestoreSettings settings;
+  private final RunContext run;
+  private @Nullable CompletableFuture<List<HostHistory>> asked;
+
+  /**
+   * Begins to ask the hosts if that is due, so that silent ones are awaited with the other looks.
+   */
+  RestoreHistories(RestoreSettings settings, RunContext run) {
     this.settings = settings;
+    this.run = run;
+    if (isDue()) {
+      asked = ask();
+    }
+  }
+
+  /** {@return whether no earlier attempt has made this comparison} */
+  boolean isDue() {
+    return RestoreCheckpoint.of(run).isEmpty() || hasNewWord();
+  }
+
+  /** {@return whether a person has named a side to keep, and no attempt has checked that name} */
+  boolean hasNewWord() {
+    return settings.kind().keep().filter(name -> run.remembered(KEPT + name).isEmpty()).isPresent();
+  }
+
+  private List<HostHistory> answers() {
+    if (asked == null) {
+      asked = ask();
+    }
+    return Concurrently.join(asked);
+  }
+
+  private CompletableFuture<List<HostHistory>> ask() {
     List<KnownHost> hosts = new ArrayList<>();
     settings
         .memberHosts()
@@ -36,18 +72,15 @@ final class RestoreHistories {
               }
             });
     if (hosts.isEmpty()) {
-      this.asked = CompletableFuture.completedFuture(List.of());
-    } else {
-      hosts.add(0, KnownHost.of(settings.memberName(), KnownHost.Part.STAYS, settings.survivor()));
-      this.asked =
-          Concurrently.start(
-              () -> new HistoryObserver(settings.method(), settings.service()).observe(hosts));
+      return CompletableFuture.completedFuture(List.of());
     }
+    hosts.add(0, KnownHost.of(settings.memberName(), KnownHost.Part.STAYS, settings.survivor()));
+    return Concurrently.start(() -> settings.histories().observe(hosts));
   }
 
   /** Adds refusals and warnings. The gate decides on hosts that it does not reach either. */
-  void tell(RestoreSource source, QuorumObservation seen, RunContext run, Plan.Builder plan) {
-    List<HostHistory> all = Concurrently.join(asked);
+  void tell(RestoreSource source, QuorumObservation seen, Plan.Builder plan) {
+    List<HostHistory> all = answers();
     if (all.isEmpty()) {
       return;
     }
@@ -62,20 +95,40 @@ final class RestoreHistories {
                             .filter(member -> member.host().isReached())
                             .isPresent())
             .toList();
-    Optional<MemberHistory> kept =
-        source instanceof RestoreSource.FromSnapshot from
-            ? survivor
-                .history()
-                .filter(own -> !own.isBlank())
-                .or(() -> Optional.of(restored(from.snapshot())))
-            : survivor.history();
-    // An earlier attempt has found the named member on the survivor's side, and may have fenced it.
+    // The attempt that has found the named member on the survivor's side may have fenced it.
     Optional<String> keep =
-        settings
-            .kind()
-            .keep()
-            .map(name -> RestoreCheckpoint.of(run).isPresent() ? settings.memberName() : name);
-    kept.map(new HistoryRules(reached, keep)::decide).ifPresent(plan::addAll);
+        settings.kind().keep().map(name -> isDue() ? name : settings.memberName());
+    Optional<Plan> decided = kept(source, survivor).map(new HistoryRules(reached, keep)::decide);
+    decided.ifPresent(plan::addAll);
+    if (decided.filter(found -> found.refusals().isEmpty()).isPresent()) {
+      settings.kind().keep().ifPresent(name -> run.once(KEPT + name, () -> "yes"));
+    }
+  }
+
+  /**
+   * {@return the names of the members with another history} None, if nobody has written to the kept
+   * one.
+   */
+  Set<String> givenUp(RestoreSource source) {
+    List<HostHistory> all = answers();
+    all.stream()
+        .findFirst()
+        .flatMap(survivor -> kept(source, survivor))
+        .map(new HistoryRules(all, Optional.empty())::apartFrom)
+        .ifPresent(names -> names.forEach(name -> run.once(APART + name, () -> "yes")));
+    return all.stream()
+        .filter(host -> run.remembered(APART + host.name()).isPresent())
+        .flatMap(host -> Stream.concat(Stream.of(host.name()), host.found().stream()))
+        .collect(Collectors.toSet());
+  }
+
+  private Optional<MemberHistory> kept(RestoreSource source, HostHistory survivor) {
+    return source instanceof RestoreSource.FromSnapshot from
+        ? survivor
+            .history()
+            .filter(own -> !own.isBlank())
+            .or(() -> Optional.of(restored(from.snapshot())))
+        : survivor.history();
   }
 
   /** A survivor without data will have the snapshot's Kubernetes cluster, with new ids. */

@@ -73,7 +73,7 @@ public final class RestorePlanner {
   }
 
   public Prepared<RestoreResult> prepared() {
-    return prepared(() -> new RestoreHistories(settings));
+    return prepared(() -> new RestoreHistories(settings, run));
   }
 
   private Prepared<RestoreResult> prepared(Supplier<RestoreHistories> asking) {
@@ -108,8 +108,8 @@ public final class RestorePlanner {
         earlierRestore(records, source, seen).or(() -> endedRestore(records, source, seen, own));
     if (earlier.isPresent()) {
       // The later steps of a recovery rely on this comparison, also if another run has restored.
-      if (RestoreCheckpoint.of(run).isEmpty()) {
-        histories.tell(source, seen, run, plan);
+      if (histories.isDue()) {
+        histories.tell(source, seen, plan);
       }
       return satisfied(earlier.get(), source);
     }
@@ -245,7 +245,10 @@ public final class RestorePlanner {
                 again,
                 observer::survivorStatus);
     PlannedGate gate =
-        settings.rewind() ? new RewindGate(settings, seen, again, kubernetes, run) : ordinary.get();
+        settings.rewind()
+            ? new RewindGate(
+                settings, seen, again, () -> histories.givenUp(source), kubernetes, run)
+            : ordinary.get();
     Set<String> fenced = MemberFence.addAll(settings, seen, gate, run, plan);
     boolean waiting = kubernetes && isHolding(gate);
     if (settings.rewind()) {
@@ -286,7 +289,9 @@ public final class RestorePlanner {
     }
     if (!restoration.inPlace()) {
       plan.addAll(comparison.found());
-      histories.tell(source, seen, run, plan);
+    }
+    if (!restoration.inPlace() || histories.hasNewWord()) {
+      histories.tell(source, seen, plan);
     }
     SafetySnapshots safety =
         new SafetySnapshots(settings, seen.status().isPresent() && !restoration.inPlace());

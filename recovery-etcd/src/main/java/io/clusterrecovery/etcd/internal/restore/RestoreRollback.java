@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
@@ -20,9 +21,15 @@ import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.history.HostHistory;
+import io.clusterrecovery.etcd.internal.history.KnownHost;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
+import io.clusterrecovery.etcd.internal.history.StartRules;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.hold.ControllerRelease;
+import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
@@ -31,6 +38,7 @@ import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -87,9 +95,11 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     RunId undone = trace.run();
     Undo undo = settings.method().prepareUndo(settings.survivor(), undone, run, plan);
     List<RemoteHost> emptied = undo.stage() == Undo.Stage.RESTORED ? emptied(plan) : List.of();
+    List<RemoteHost> fenced = fencedHosts(undone);
+    List<RemoteHost> superseded = superseded(fenced, undone, undo, plan);
     List<Consumer<RunContext>> unfences =
-        fencedHosts(undone).stream()
-            .filter(host -> !emptied.contains(host))
+        fenced.stream()
+            .filter(host -> !emptied.contains(host) && !superseded.contains(host))
             .map(host -> settings.method().prepareUnfence(host, run, plan))
             .toList();
     if (undo.stage() == Undo.Stage.RESTORED) {
@@ -129,14 +139,65 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
                   && DataCheck.of(host, settings.method(), () -> EtcdLog.EMPTY).data()
                       == MemberHealth.Data.NONE) {
                 emptied.add(host);
-                plan.warn(
-                    "%s has no data of etcd any more, so the rollback does not start it."
-                        .formatted(name));
-                plan.remains(
-                    "Let %s join again; 'recover diagnose' prints the command.".formatted(name));
+                leaveStopped(name, "has no data of etcd any more", plan);
               }
             });
     return emptied;
+  }
+
+  /**
+   * {@return the hosts whose cluster the restore of another run has replaced} Together they could
+   * have quorum beside the restored cluster.
+   */
+  private List<RemoteHost> superseded(
+      List<RemoteHost> fenced, RunId undone, Undo undo, Plan.Builder plan) {
+    Map<String, RemoteHost> hosts = settings.otherHosts();
+    hosts.values().retainAll(fenced);
+    if (hosts.isEmpty()) {
+      return List.of();
+    }
+    boolean restored = undo.stage() == Undo.Stage.RESTORED;
+    if (!restored) {
+      hosts.put(settings.memberName(), settings.survivor());
+    }
+    List<KnownHost> known = new ArrayList<>();
+    hosts.forEach((name, host) -> known.add(KnownHost.of(name, KnownHost.Part.STAYS, host)));
+    List<HostHistory> seen = settings.histories().observe(known);
+    seen.forEach(host -> host.failure().ifPresent(plan::refuse));
+    List<MemberHistory> all = seen.stream().flatMap(host -> host.history().stream()).toList();
+    Map<String, PastRestore> old = StartRules.superseded(all);
+    List<RemoteHost> staying = new ArrayList<>();
+    for (MemberHistory member : all) {
+      RemoteHost host = requireNonNull(hosts.get(member.name()));
+      Optional<PastRestore> by =
+          Optional.ofNullable(old.get(member.name()))
+              .or(() -> restored ? fencedBefore(undone, host, member) : Optional.empty())
+              .filter(past -> !past.record().run().equals(undone.value()));
+      if (by.isPresent() && member.state() == MemberHistory.State.FENCED) {
+        staying.add(host);
+        leaveStopped(
+            member.name(),
+            "has data from before the restore of run " + by.get().record().run(),
+            plan);
+      }
+    }
+    return staying;
+  }
+
+  /**
+   * {@return an earlier restore on the survivor that has superseded a member which this run has not
+   * touched} The data of that restore is moved aside, so only its record can be compared.
+   */
+  private Optional<PastRestore> fencedBefore(RunId undone, RemoteHost host, MemberHistory member) {
+    return PastRestore.readAll(settings.survivor()).stream()
+        .filter(past -> !past.record().run().equals(undone.value()) && past.supersedes(member))
+        .findFirst()
+        .filter(any -> !new LostHost(host, false).hasRecordOf(undone));
+  }
+
+  private static void leaveStopped(String member, String why, Plan.Builder plan) {
+    plan.warn("%s %s, so the rollback does not start it.".formatted(member, why));
+    plan.remains("Let %s join again; 'recover diagnose' prints the command.".formatted(member));
   }
 
   /** {@return the hosts that this restore may have fenced} */

@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.SnapshotSource;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.history.HistoryObserver;
 import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
@@ -100,6 +101,10 @@ public record RestoreSettings(
         witnesses,
         method,
         kind.emptyHost());
+  }
+
+  HistoryObserver histories() {
+    return new HistoryObserver(method, service);
   }
 
   /** {@return the hosts of all other members, lost or not, by the members' names} */

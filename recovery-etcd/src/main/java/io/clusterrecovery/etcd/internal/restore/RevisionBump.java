@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 
 /**
  * Computes how far a restore bumps the revision, so that no watcher sees it go backwards.
@@ -14,7 +15,6 @@ import io.clusterrecovery.etcd.Snapshot;
  * @param highest the highest revision seen anywhere
  */
 record RevisionBump(long snapshot, long highest) {
-  private static final long UNSEEN = 1_000_000_000L;
 
   /**
    * {@return the raise for what was seen}
@@ -29,7 +29,7 @@ record RevisionBump(long snapshot, long highest) {
 
   /** {@return what is added to the snapshot's revision} */
   long bump() {
-    return highest - snapshot + UNSEEN;
+    return highest - snapshot + RestoreRecord.BUMP;
   }
 
   /** A note: a survivor that starts anew may still be applying its log. */

@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ final class RewindGate implements PlannedGate {
   private final RestoreSettings settings;
   private final QuorumObservation planned;
   private final Supplier<QuorumObservation> voters;
+  private final Supplier<Set<String>> givenUp;
   private final RewindSnapshot wayBack;
   private final List<RemoteHost> apiHosts;
   private final List<Consumer<RunContext>> fences = new ArrayList<>();
@@ -40,17 +42,20 @@ final class RewindGate implements PlannedGate {
   /**
    * Makes a gate without fences.
    *
+   * @param givenUp the members of a second cluster, by their names
    * @param kubernetes whether there are API servers to stop
    */
   RewindGate(
       RestoreSettings settings,
       QuorumObservation planned,
       Supplier<QuorumObservation> voters,
+      Supplier<Set<String>> givenUp,
       boolean kubernetes,
       RunContext run) {
     this.settings = settings;
     this.planned = planned;
     this.voters = voters;
+    this.givenUp = givenUp;
     this.wayBack = new RewindSnapshot(settings, run);
     this.apiHosts = kubernetes ? settings.hosts() : List.of();
   }
@@ -58,7 +63,7 @@ final class RewindGate implements PlannedGate {
   @Override
   public List<Refusal> refusals() {
     List<Refusal> members = memberRefusals();
-    return members.isEmpty() ? wayBack.refusals(planned) : members;
+    return members.isEmpty() ? wayBack.refusals(planned, givenUp) : members;
   }
 
   /** A former member that only the snapshot lists needs the caller's word, as in any restore. */
@@ -110,11 +115,12 @@ final class RewindGate implements PlannedGate {
   @Override
   public void pass(RunContext run) {
     QuorumObservation before = run.await(RestoreGate.LOOK, () -> Poll.done(voters.get()));
-    InnerSteps.requireNone(new RewindGate(settings, before, voters, false, run).refusals(), run);
+    InnerSteps.requireNone(
+        new RewindGate(settings, before, voters, givenUp, false, run).refusals(), run);
     apiHosts.forEach(
         host -> run.change(ApiServerStop.change(host), () -> ApiServerStop.stop(host, run)));
     RewindSnapshot snapshot = new RewindSnapshot(settings, run);
-    snapshot.renew(before);
+    snapshot.renew(before, givenUp);
     fences.forEach(fence -> fence.accept(run));
     snapshot.report();
     QuorumObservation stopped = run.await(RestoreGate.LOOK, () -> Poll.done(withSurvivor()));

@@ -10,6 +10,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
@@ -24,7 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -76,20 +79,20 @@ final class RewindSnapshot {
         && (RestoreCheckpoint.of(run).isEmpty() || run.remembered(REQUIRED).isPresent());
   }
 
-  List<Refusal> refusals(QuorumObservation seen) {
-    if (!isRequired() || !readers(seen).isEmpty() || attempts() > 0) {
+  List<Refusal> refusals(QuorumObservation seen, Supplier<Set<String>> givenUp) {
+    if (!isRequired() || attempts() > 0 || !readers(seen, givenUp).isEmpty()) {
       return List.of();
     }
     return List.of(
         new Refusal(
             Code.ETCD_UNREACHABLE,
-            "A rewind first saves the present state, but no member answers a read with quorum. So a snapshot could lack acknowledged writes.",
+            "A rewind first saves the present state, but no member of the survivor's cluster answers a read with quorum. So a snapshot could lack acknowledged writes.",
             "Bring quorum back; 'recover diagnose' tells how. To rewind without a way back, use withoutSafetySnapshots()."));
   }
 
   /** Saves the present state while there is quorum. Otherwise the earlier snapshot stays. */
-  void renew(QuorumObservation seen) {
-    List<URI> readers = readers(seen);
+  void renew(QuorumObservation seen, Supplier<Set<String>> givenUp) {
+    List<URI> readers = readers(seen, givenUp);
     if (settings.withoutSafetySnapshots() || readers.isEmpty()) {
       return;
     }
@@ -114,9 +117,11 @@ final class RewindSnapshot {
                 .formatted(saved.contents().revision(), saved.contents().consistentIndex(), kept));
   }
 
-  private List<URI> readers(QuorumObservation seen) {
+  /** A member of a second cluster passes the read too. */
+  private List<URI> readers(QuorumObservation seen, Supplier<Set<String>> givenUp) {
     return seen.members().stream()
         .filter(m -> m.client() == MemberEvidence.ClientAnswer.READ_SUCCEEDED)
+        .filter(m -> givenUp.get().stream().noneMatch(name -> MemberName.means(name, m.member())))
         .flatMap(
             m ->
                 m.standing() == MemberEvidence.Standing.SURVIVOR
@@ -126,10 +131,7 @@ final class RewindSnapshot {
         .toList();
   }
 
-  /**
-   * A member of a second cluster passes the read too. As in {@link RestoreHistories}, the
-   * survivor's cluster is the one that counts, unless nobody has written to it.
-   */
+  /** Prefers the survivor, whose endpoint the caller has given, unless nobody has written to it. */
   private Poll<Map.Entry<URI, Long>> source(List<URI> readers) {
     URI survivor = EtcdEndpoints.of(settings.etcd()).first();
     List<Map.Entry<URI, Long>> revisions =

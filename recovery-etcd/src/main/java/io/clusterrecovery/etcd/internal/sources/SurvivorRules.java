@@ -35,11 +35,18 @@ public final class SurvivorRules {
   private final List<Unknown> unknown;
   private final Optional<Snapshot> compared;
   private final boolean leavesSnapshotOut;
+  private final List<Candidate> leftOut;
 
   private SurvivorRules(List<Candidate> candidates, Optional<Snapshot> snapshot) {
-    List<SurvivorState> states = candidates.stream().map(Candidate::state).toList();
     this.candidates = candidates;
-    this.histories = candidates.stream().flatMap(one -> one.history().stream()).toList();
+    this.histories =
+        Histories.sources(candidates.stream().flatMap(one -> one.history().stream()).toList());
+    this.leftOut =
+        candidates.stream()
+            .filter(one -> !one.history().map(histories::contains).orElse(true))
+            .toList();
+    List<SurvivorState> states =
+        candidates.stream().filter(one -> !leftOut.contains(one)).map(Candidate::state).toList();
     this.unknown = only(Unknown.class, states).toList();
     this.compared =
         snapshot.filter(file -> histories.stream().anyMatch(one -> Histories.shares(one, file)));
@@ -92,6 +99,15 @@ public final class SurvivorRules {
         u ->
             reasons.add(
                 "The data of %s is unknown and may be newer: %s.".formatted(u.name(), u.why())));
+    for (Candidate one : leftOut) {
+      reasons.add(
+          "The data of %s was not compared, because %s."
+              .formatted(
+                  one.state().name(),
+                  one.history().orElseThrow().isBlank()
+                      ? "it has never had a write"
+                      : "it is of another cluster, which a run has fenced"));
+    }
     if (leavesSnapshotOut) {
       reasons.add(
           "The snapshot was not compared, because nothing shows that it is from the same cluster.");
@@ -104,7 +120,7 @@ public final class SurvivorRules {
   }
 
   private List<String> mixedClusters() {
-    List<Side> sides = Histories.sides(histories);
+    List<Side> sides = Histories.allSides(histories);
     if (sides.size() < 2) {
       return List.of();
     }

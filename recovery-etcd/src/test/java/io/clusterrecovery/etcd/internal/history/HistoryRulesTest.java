@@ -144,6 +144,44 @@ class HistoryRulesTest {
         .isEqualTo(refused);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      a stopped abc 9, b runs abc 8                                  | ab | false
+      a serves a 6 restored=bc, b stopped abc 9, c runs abc 9        | c  | true
+      a stopped a 6 restored=bc, b stopped abc 9, c runs abc 9       | a  | false
+      a serves a 6 restored=bc, b fenced abc 9                       | ab | false
+      a serves a 20, b stopped abc 9, c stopped abc 9                | b  | true
+      a serves a 20, b serves abc 9                                  | ab | false
+      """)
+  void ofRestart_table(String given, String restarted, boolean refused) {
+    assertThat(StartRules.ofRestart(letters(restarted), histories(given)).isPresent())
+        .isEqualTo(refused);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      a stopped abc 9, b fenced abc 9                                     | -
+      a serves a 20 restored=bc, b fenced abc 9, c fenced abc 9           | bc
+      a serves a 20 restored=bc cluster=2, b fenced abc 9, c fenced abc 9 | bc
+      a fenced abc 9, b stopped b 20 restored=ac, c fenced abc 9          | ac
+      a stopped ade 20 restored=bc, d fenced ade 20                       | -
+      a stopped abc 20 restored=bc, b fenced abc 20                       | -
+      """)
+  void superseded_table(String given, String names) {
+    assertThat(StartRules.superseded(histories(given)).keySet())
+        .containsExactlyElementsOf(letters(names));
+  }
+
+  private static List<MemberHistory> histories(String text) {
+    return new HistoryRules(hosts(text), Optional.empty()).histories();
+  }
+
   private static List<HostHistory> hosts(String text) {
     return Stream.of(text.split(", ", -1)).map(HistoryRulesTest::host).toList();
   }

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.sources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdMember.Role;
 import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
@@ -21,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SurvivorRulesTest {
   private static final Instant NOON = Instant.parse("2026-05-01T12:00:00Z");
@@ -142,6 +145,60 @@ class SurvivorRulesTest {
     assertThat(newer.toString())
         .startsWith("Restore on m1.")
         .contains("Of m1, only a copy of the database", "would lose 7 revisions");
+  }
+
+  /** The raft index of m1 is the higher one. */
+  @ParameterizedTest
+  @CsvSource({
+    "STOPPED, STOPPED, c, 1, m0",
+    "STOPPED, FENCED, d, 70, m0",
+    "STOPPED, FENCED, c, 70, m1",
+    "FENCED, FENCED, c, 70, m1",
+    "FENCED, FENCED, d, 70, ''"
+  })
+  void advice_blankOrFencedData_countsOnlyWithinOneHistory(
+      MemberHistory.State first,
+      MemberHistory.State second,
+      String cluster,
+      long revision,
+      String best) {
+    SurvivorAdvice advice =
+        SurvivorRules.advice(
+            List.of(stored("m0", first, "c", 5, 40), stored("m1", second, cluster, 90, revision)),
+            Optional.empty());
+
+    assertThat(advice.recommended().orElse("")).isEqualTo(best);
+    assertThat(advice.toString().contains("m1 was not compared")).isEqualTo(best.equals("m0"));
+  }
+
+  private static Candidate stored(
+      String name, MemberHistory.State state, String cluster, long index, long revision) {
+    List<EtcdMember> members =
+        Stream.of("m0", "m1")
+            .map(id -> new EtcdMember(id, id, List.of(), List.of(), Role.VOTER))
+            .toList();
+    return new Candidate(
+        new Known(
+            name,
+            cluster,
+            Optional.empty(),
+            Role.VOTER,
+            index,
+            revision,
+            Optional.empty(),
+            Source.OWN_DATA),
+        Optional.of(
+            new MemberHistory(
+                name,
+                state,
+                Optional.of(new WalHead(name, cluster)),
+                members,
+                Optional.empty(),
+                revision,
+                Optional.empty(),
+                false,
+                List.of())),
+        Optional.empty());
   }
 
   private static Candidate damaged(long index, long revision) {

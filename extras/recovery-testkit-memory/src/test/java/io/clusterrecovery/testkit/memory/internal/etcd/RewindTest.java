@@ -81,6 +81,40 @@ class RewindTest {
   }
 
   @Test
+  void rewind_survivorIsStoppedAndOnlyASecondClusterServes_savesTheSurvivorsCluster() {
+    forceClusterOnC();
+    stop(a);
+    rewind.keepClusterOf("a");
+
+    assertThat(attempt(host -> true).failure()).hasMessageContaining("Bring quorum back");
+
+    world.cut("c", "a");
+    world.cut("c", "b");
+    world.etcd().start(a);
+    world.scheduler().pass(SETTLING);
+    assertSaved(attempt(host -> true));
+  }
+
+  @Test
+  void resume_namesASideForTheFirstTime_goesOnOnlyForTheSurvivorsSide() {
+    assertThat(attempt(host -> false).failure()).isNotNull();
+    forceClusterOnC();
+    rewind.keepClusterOf("c");
+
+    assertThat(attempt(host -> true).failure()).hasMessageContaining("You keep the cluster of c");
+    assertThat(c.fenced).isFalse();
+  }
+
+  @Test
+  void resume_namedMemberIsFencedByNow_goesOn() {
+    forceClusterOnC();
+    rewind.keepClusterOf("b");
+    assertThat(attempt(host -> !b.fenced).failure()).isNotNull();
+
+    assertSaved(attempt(host -> true));
+  }
+
+  @Test
   void resume_clusterHasTakenWritesSince_savesAgain() {
     assertThat(attempt(host -> false).failure()).isNotNull();
     write();
@@ -150,9 +184,14 @@ class RewindTest {
         .noneMatch(task -> task.contains("rewind"));
   }
 
-  private void assertWayBack(Report report) {
+  private Path assertSaved(Report report) {
     Path file = report.orThrow().result(step).orElseThrow().before().file().orElseThrow();
     assertThat(Snapshot.inspect(file).contents().revision()).isEqualTo(acknowledged);
+    return file;
+  }
+
+  private void assertWayBack(Report report) {
+    Path file = assertSaved(report);
     assertThat(report.remaining())
         .filteredOn(task -> task.contains("rewind"))
         .singleElement()
@@ -164,6 +203,16 @@ class RewindTest {
     world.write(b);
     assertThat(b.data().agreed().revision()).isGreaterThan(acknowledged);
     acknowledged = b.data().agreed().revision();
+  }
+
+  private void forceClusterOnC() {
+    stop(c);
+    world.cut("c", "a");
+    world.cut("c", "b");
+    c.replace(world.etcd().forced(c.data()));
+    world.etcd().start(c);
+    world.scheduler().pass(SETTLING);
+    world.write(c);
   }
 
   private void stop(Machine machine) {
