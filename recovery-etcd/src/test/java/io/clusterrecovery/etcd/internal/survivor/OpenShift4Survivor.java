@@ -42,6 +42,10 @@ public final class OpenShift4Survivor implements AutoCloseable {
     return new OpenShift4Survivor(EtcdLab.openShift4(layout, NAME), folder);
   }
 
+  public EtcdLab lab() {
+    return lab;
+  }
+
   public LabHost host() {
     return host;
   }
