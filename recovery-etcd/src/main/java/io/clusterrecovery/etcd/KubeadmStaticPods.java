@@ -8,24 +8,17 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
-import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
-import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.platform.StandardMethod;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletPod;
-import io.clusterrecovery.etcd.internal.platform.staticpod.ManifestCopies;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodCaches;
-import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodFence;
-import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodJoin;
-import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodOwnData;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRestart;
-import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRestore;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRules;
+import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRuntime;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodService;
-import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodUndo;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -53,7 +46,7 @@ import java.util.function.Consumer;
  *       all if it has not reached an API server since it started;
  *   <li>moves the data directory's {@code member} aside, moves the restored one in;
  *   <li>writes {@code etcd.yaml} back, beside and by rename, starts the kubelet, and waits for a
- *       container of etcd with another id than before;
+ *       container of etcd;
  *   <li>once etcd is verified, moves the other manifests back likewise, and waits for a container
  *       of each.
  * </ol>
@@ -69,7 +62,7 @@ import java.util.function.Consumer;
  *   <li>writes {@code etcd.yaml} with {@code --force-new-cluster} at its end, starts the kubelet,
  *       and waits until a linearizable read succeeds and there is one member;
  *   <li>stops again, puts the manifest back as it was, byte by byte, starts the kubelet, and waits
- *       for a container of etcd with another id than the forced one.
+ *       for a container of etcd .
  * </ol>
  */
 public final class KubeadmStaticPods extends SupervisedEtcd
@@ -97,34 +90,17 @@ public final class KubeadmStaticPods extends SupervisedEtcd
 
   @Override
   public Restoration prepare(Order order, RunContext run, Plan.Builder plan) {
-    StaticPodFiles files = files(order.host(), run);
-    if (isRefused(order.host(), files, order.memberName(), plan)) {
-      return new RefusedRestoration();
-    }
-    return StaticPodRestore.prepare(order, files, tools, run, plan);
+    return method().prepare(order, run, plan);
   }
 
   @Override
   public Restoration prepareOwnData(OwnDataOrder order, RunContext run, Plan.Builder plan) {
-    StaticPodFiles files = files(order.host(), run);
-    return isRefused(order.host(), files, order.memberName(), plan)
-        ? new RefusedRestoration()
-        : StaticPodOwnData.prepare(order, files, run, plan);
+    return method().prepareOwnData(order, run, plan);
   }
 
   @Override
   public boolean restoresOwnData() {
     return true;
-  }
-
-  private static boolean isRefused(
-      RemoteHost host, StaticPodFiles files, String memberName, Plan.Builder plan) {
-    boolean kubelet = SystemdUnit.of(host, "kubelet").exists();
-    List<Refusal> refusals =
-        new ArrayList<>(StaticPodRules.refusals(host.name(), files, kubelet, memberName));
-    refusals.addAll(ManifestCopies.refusals(host, files.folder()));
-    refusals.forEach(plan::refuse);
-    return !refusals.isEmpty();
   }
 
   @Override
@@ -140,7 +116,7 @@ public final class KubeadmStaticPods extends SupervisedEtcd
   public EtcdPresence presence(RemoteHost host, EtcdMember member) {
     StaticPodFiles files = StaticPodFiles.of(host, "/nonexistent");
     Optional<PodManifest> etcd =
-        files.etcd().or(() -> StaticPodFence.fenced(host).flatMap(StaticPodFiles::etcd));
+        files.etcd().or(() -> StaticPodRuntime.fencedFiles(host).flatMap(StaticPodFiles::etcd));
     return new KubeletPod(host, files.folder() + "/" + StaticPodFiles.ETCD)
         .presence(member, etcd.flatMap(StaticPodRules::dataDir));
   }
@@ -152,7 +128,7 @@ public final class KubeadmStaticPods extends SupervisedEtcd
   @Override
   public Consumer<RunContext> prepareRestart(Restart order, RunContext run, Plan.Builder plan) {
     RemoteHost host = order.host();
-    StaticPodFiles files = files(host, run);
+    StaticPodFiles files = StaticPodFiles.of(host, RunFolder.of(run.runId()));
     Consumer<RunContext> others =
         order.revisionsRaised()
             ? nothing -> {}
@@ -179,18 +155,13 @@ public final class KubeadmStaticPods extends SupervisedEtcd
    */
   @Override
   public Consumer<RunContext> prepareFence(RemoteHost other, RunContext run, Plan.Builder plan) {
-    StaticPodFiles files = files(other, run);
-    ManifestCopies.refusals(other, files.folder()).forEach(plan::refuse);
-    if (files.etcd().isEmpty()) {
-      EtcdProcesses.refuseAny(other, this, plan);
-    }
-    return new StaticPodFence(other, files).prepare(plan);
+    return method().prepareFence(other, this, run, plan);
   }
 
   /** Moves the manifests back from where a fence has moved them; the kubelet starts them. */
   @Override
   public Consumer<RunContext> prepareUnfence(RemoteHost other, RunContext run, Plan.Builder plan) {
-    return StaticPodFence.prepareLift(other, plan);
+    return method().prepareUnfence(other, run, plan);
   }
 
   /**
@@ -201,8 +172,7 @@ public final class KubeadmStaticPods extends SupervisedEtcd
    */
   @Override
   public Undo prepareUndo(RemoteHost host, RunId undone, RunContext run, Plan.Builder plan) {
-    StaticPodFiles files = StaticPodFiles.of(host, RunFolder.of(undone));
-    return StaticPodUndo.prepare(host, undone, files, plan);
+    return method().prepareUndo(host, undone, plan);
   }
 
   /**
@@ -212,14 +182,12 @@ public final class KubeadmStaticPods extends SupervisedEtcd
    */
   @Override
   public Start prepareStart(JoiningMember member, RunContext run, Plan.Builder plan) {
-    return StaticPodJoin.prepare(member, run, plan);
+    return method().prepareStart(member, run, plan);
   }
 
   @Override
   public List<Refusal> check(String name, RemoteHost host) {
-    Plan.Builder plan = Plan.of("check", host.name());
-    isRefused(host, StaticPodService.files(host), name, plan);
-    return plan.build().refusals();
+    return method().check(name, host);
   }
 
   @Override
@@ -227,8 +195,8 @@ public final class KubeadmStaticPods extends SupervisedEtcd
     return new StaticPodService();
   }
 
-  private static StaticPodFiles files(RemoteHost host, RunContext run) {
-    return StaticPodFiles.of(host, RunFolder.of(run.runId()));
+  private StandardMethod method() {
+    return new StandardMethod(StaticPodRuntime::read, tools);
   }
 
   @Override

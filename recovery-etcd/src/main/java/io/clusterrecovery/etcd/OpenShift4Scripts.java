@@ -6,6 +6,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.platform.RefusedRestoration;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Fence;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Files;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Restart;

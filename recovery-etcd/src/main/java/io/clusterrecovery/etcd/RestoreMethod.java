@@ -9,6 +9,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.etcd.internal.platform.RefusedRestoration;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

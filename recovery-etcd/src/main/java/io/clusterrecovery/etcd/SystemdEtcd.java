@@ -12,20 +12,16 @@ import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.host.UnitName;
+import io.clusterrecovery.etcd.internal.platform.StandardMethod;
 import io.clusterrecovery.etcd.internal.platform.systemd.SystemdCaches;
-import io.clusterrecovery.etcd.internal.platform.systemd.SystemdFence;
-import io.clusterrecovery.etcd.internal.platform.systemd.SystemdJoin;
-import io.clusterrecovery.etcd.internal.platform.systemd.SystemdOwnData;
-import io.clusterrecovery.etcd.internal.platform.systemd.SystemdRestore;
+import io.clusterrecovery.etcd.internal.platform.systemd.SystemdRuntime;
 import io.clusterrecovery.etcd.internal.platform.systemd.SystemdService;
-import io.clusterrecovery.etcd.internal.platform.systemd.SystemdUndo;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * etcd run by systemd, as kubespray, packages of distributions and many hand-made clusters have it.
@@ -106,12 +102,12 @@ public final class SystemdEtcd extends SupervisedEtcd implements RestoreMethod, 
 
   @Override
   public Restoration prepare(Order order, RunContext run, Plan.Builder plan) {
-    return SystemdRestore.prepare(unit, order, tools, run, plan);
+    return method().prepare(order, run, plan);
   }
 
   @Override
   public Restoration prepareOwnData(OwnDataOrder order, RunContext run, Plan.Builder plan) {
-    return SystemdOwnData.prepare(unit, order, run, plan).orElseGet(RefusedRestoration::new);
+    return method().prepareOwnData(order, run, plan);
   }
 
   @Override
@@ -163,42 +159,38 @@ public final class SystemdEtcd extends SupervisedEtcd implements RestoreMethod, 
    */
   @Override
   public Consumer<RunContext> prepareFence(RemoteHost other, RunContext run, Plan.Builder plan) {
-    EtcdUnit seen = EtcdUnit.of(other, unit);
-    if (!seen.exists()) {
-      EtcdProcesses.refuseAny(other, this, plan);
-    }
-    SystemdFence.refusal(other.name(), seen).ifPresent(plan::refuse);
-    return new SystemdFence(fenced(), other, run.runId()).prepare(plan);
-  }
-
-  /** What uses etcd is stopped first. */
-  private List<String> fenced() {
-    return Stream.concat(restarting.stream(), Stream.of(unit)).toList();
+    return method().prepareFence(other, this, run, plan);
   }
 
   @Override
   public Consumer<RunContext> prepareUnfence(RemoteHost other, RunContext run, Plan.Builder plan) {
-    return SystemdFence.prepareLift(fenced(), other, plan);
+    return method().prepareUnfence(other, run, plan);
   }
 
   @Override
   public Undo prepareUndo(RemoteHost host, RunId undone, RunContext run, Plan.Builder plan) {
-    return SystemdUndo.prepare(unit, new SystemdCaches(unit, restarting, host), host, undone, plan);
+    return method().prepareUndo(host, undone, plan);
   }
 
   @Override
   public Start prepareStart(JoiningMember member, RunContext run, Plan.Builder plan) {
-    return SystemdJoin.prepare(unit, restarting, member, run, plan);
+    return method().prepareStart(member, run, plan);
   }
 
   @Override
   public List<Refusal> check(String name, RemoteHost host) {
-    return SystemdJoin.check(unit, name, host);
+    return method().check(name, host);
   }
 
   @Override
   EtcdService service() {
     return new SystemdService(unit);
+  }
+
+  private StandardMethod method() {
+    return new StandardMethod(
+        (host, folder) -> new SystemdRuntime(host, EtcdUnit.of(host, unit), restarting, folder),
+        tools);
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import io.clusterrecovery.etcd.internal.members.QuorumDecisionTest;
+import io.clusterrecovery.etcd.internal.platform.RefusedRestoration;
 import io.clusterrecovery.etcd.internal.restore.MemberFence;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

@@ -15,6 +15,7 @@ import io.clusterrecovery.StepRef;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.aws.LoadBalancerUpdater;
 import io.clusterrecovery.etcd.MemberExpander;
+import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.k8s.CsrApprover;
@@ -240,7 +241,7 @@ class InMemoryClusterTest {
   }
 
   @Test
-  void expand_beforeDnsLeadsToTheHost_takesTheMemberOutAgain() {
+  void expand_beforeDnsLeadsToTheHost_isRefused() {
     cluster.lose("m2");
     cluster.create("m3");
     MemberExpander expander =
@@ -249,13 +250,28 @@ class InMemoryClusterTest {
             .replace("m2", "m3", cluster.peerUrl("etcd-2"), cluster.host("m3"))
             .build();
 
-    assertFails(() -> cluster.carryOut(expander), Code.ETCD_UNREACHABLE);
-    assertThat(cluster.voters()).containsExactly("m0", "m1");
+    assertFails(() -> cluster.carryOut(expander), Code.NAME_RESOLUTION);
+    assertThat(cluster.voters()).containsExactly("m0", "m1", "m2");
 
     cluster.carryOut(cluster.dnsUpdater().record("etcd-2", ip("m3")).build());
     cluster.carryOut(expander);
 
     assertThat(cluster.voters()).containsExactly("m0", "m1", "m3");
+  }
+
+  @Test
+  void rollback_afterARestore_bringsTheOldDataBack() {
+    cluster.write("/after-the-snapshot");
+    cluster.lose("m1", "m2");
+    QuorumRestorer restorer = fromSnapshot().lost("m1", "m2").build();
+    RestoreResult restored = cluster.carryOut(restorer);
+    assertThat(cluster.keys()).doesNotContain("/after-the-snapshot");
+
+    restorer.rollback(restored);
+
+    assertThat(cluster.hasQuorum()).isFalse();
+    cluster.carryOut(cluster.restorer("m0").fromOwnData().lost("m1", "m2").build());
+    assertThat(cluster.keys()).contains("/after-the-snapshot");
   }
 
   @Test

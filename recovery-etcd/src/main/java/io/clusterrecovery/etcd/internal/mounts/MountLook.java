@@ -15,46 +15,13 @@ public final class MountLook {
    * Argument: the data directory. What systemctl shows comes last, as it is. {@code systemctl
    * list-unit-files} would look at every unit there is, which takes a second and more.
    */
-  private static final String TABLES =
-      """
-      set -f
-      sed 's/^/mount /' /proc/self/mountinfo || exit 1
-      [ ! -e /etc/fstab ] || grep -n . /etc/fstab | sed 's/^/fstab /'
-      find "$1" -maxdepth 0 -type l -printf 'link %p\\t%l\\n' 2>/dev/null
-      find "$1/member" -type l -printf 'link %p\\t%l\\n' 2>/dev/null
-      paths=$(systemctl show --property=UnitPath) || exit 1
-      set -- $(for at in ${paths#UnitPath=}; do ls -- "$at" 2>/dev/null; done | grep '\\.mount$' | sort -u)
-      [ $# = 0 ] || systemctl show --property=Id,LoadState,Where,FragmentPath,SourcePath "$@"
-      true
-      """;
+  private static final String TABLES = HostScripts.load(MountLook.class, "mount-tables.sh");
 
   /**
    * Arguments: paths. Prints for each, by its number, every place that it leads through, links
    * followed one by one, and where it ends.
    */
-  private static final String WALK =
-      """
-      number=0
-      for rest; do
-        at= links=0
-        while [ -n "$rest" ]; do
-          name=${rest%%/*}
-          case $rest in */*) rest=${rest#*/} ;; *) rest= ;; esac
-          case $name in
-            '' | .) continue ;;
-            ..) at=${at%/*}; continue ;;
-          esac
-          at=$at/$name
-          echo "via $number $at"
-          [ -L "$at" ] && [ $links -lt 40 ] || continue
-          links=$((links + 1)) to=$(readlink -- "$at")
-          case $to in /*) at= ;; *) at=${at%/*} ;; esac
-          rest=$to/$rest
-        done
-        echo "end $number ${at:-/}"
-        number=$((number + 1))
-      done
-      """;
+  private static final String WALK = HostScripts.load(MountLook.class, "follow-links.sh");
 
   private MountLook() {}
 

@@ -21,38 +21,13 @@ public final class DataDirectoryScripts {
    * SELinux label of the old data.
    */
   static final String OWN =
-      SelinuxLabels.FUNCTION
-          + """
-          set -eu
-          [ -s "$2/member/snap/db" ] && [ -d "$2/member/wal" ] || { echo "nothing was restored" >&2; exit 1; }
-          chown -R --reference="$1" "$2"
-          chmod -R go= "$2"
-          for old in "$1/member" "$3-1/member" "$1"; do [ ! -e "$old" ] || break; done
-          copy_label "$old" "$2"
-          """;
+      SelinuxLabels.FUNCTION + HostScripts.load(DataDirectoryScripts.class, "own-data.sh");
 
   /**
    * Moves data to a new numbered folder with a manifest, unless that was done. Arguments: data
    * directory, where it goes, what it is, and what must be there to take its place, if anything.
    */
-  static final String MOVE =
-      """
-      set -eu
-      [ -z "${4:-}" ] || [ -e "$4" ] || { echo "there is nothing to move in" >&2; exit 1; }
-      [ -e "$1/member" ] || exit 0
-      n=1
-      while [ -e "$2-$n" ]; do n=$((n + 1)); done
-      umask 077
-      mkdir -p "$2-$n"
-      { echo "what=$3"
-        echo "from=$1/member"
-        echo "to=$2-$n/member"
-        echo "owner=$(stat -c %u:%g "$1/member")"
-        echo "mode=$(stat -c %a "$1/member")"
-        echo "moved=$(date -u +%Y-%m-%dT%H:%M:%SZ)"; } > "$2-$n/manifest"
-      mv -T "$1/member" "$2-$n/member"
-      sync "$1"
-      """;
+  static final String MOVE = HostScripts.load(DataDirectoryScripts.class, "move-aside.sh");
 
   /**
    * Copies the data to a folder with a manifest, unless that was done. Arguments: data directory,
@@ -78,19 +53,7 @@ public final class DataDirectoryScripts {
    * Moves the restored data in by one rename: either it is there, or nothing is. What was found
    * before is always on record, so that an interrupted attempt knows whose data is in place.
    */
-  static final String MOVE_IN =
-      """
-      set -eu
-      [ ! -e "$1/member" ] || { echo "other data came in between" >&2; exit 1; }
-      if ! [ -e "$3-1" ]; then
-        umask 077
-        mkdir -p "$3-1"
-        echo "what=there was no etcd data before the restore" > "$3-1/none"
-      fi
-      mv -T "$2/member" "$1/member"
-      rmdir "$2"
-      sync "$1"
-      """;
+  static final String MOVE_IN = HostScripts.load(DataDirectoryScripts.class, "move-in.sh");
 
   /** Writes down how a unit is, unless that was done. Arguments: unit, file. */
   private static final String NOTE_UNIT =
@@ -105,19 +68,7 @@ public final class DataDirectoryScripts {
       """;
 
   /** Moves the data of before a restore back, if there was any. */
-  static final String MOVE_BACK =
-      """
-      set -eu
-      if [ -e "$3-1/member" ]; then
-        [ ! -e "$1/member" ] || { echo "other data came in between" >&2; exit 1; }
-        mv -T "$3-1/member" "$1/member"
-        rm -f -- "$3-1/manifest"
-      else
-        rm -f -- "$3-1/none"
-      fi
-      rmdir "$3-1"
-      sync "$1"
-      """;
+  static final String MOVE_BACK = HostScripts.load(DataDirectoryScripts.class, "move-back.sh");
 
   /** Prints what a unit has logged since its latest start. Arguments: unit, phrases by line. */
   public static final String LOGGED =
@@ -129,15 +80,7 @@ public final class DataDirectoryScripts {
       """;
 
   /** Removes what was restored aside and never moved in, and what is left of half a copy. */
-  static final String DROP_ASIDE =
-      """
-      set -eu
-      rm -rf -- "$2"
-      [ -d "$3-1" ] && [ ! -e "$3-1/member" ] && [ ! -e "$3-1/none" ] || exit 0
-      rm -rf -- "$3-1/member.part"
-      rm -f -- "$3-1/manifest"
-      rmdir -- "$3-1"
-      """;
+  static final String DROP_ASIDE = HostScripts.load(DataDirectoryScripts.class, "drop-aside.sh");
 
   private DataDirectoryScripts() {}
 

@@ -1,13 +1,12 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
-import io.clusterrecovery.Change;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import java.util.List;
+import io.clusterrecovery.etcd.internal.mounts.DataFate;
 
 /**
  * Puts data that was made beside etcd's data in its place, and the old data aside, while etcd is
@@ -24,13 +23,11 @@ public record DataSwap(RemoteHost host, RestorePaths paths, HostFacts facts) {
     return facts.hasMovedData() && facts.hasMember() && !facts.hasRestoredAside();
   }
 
-  /** {@return whether an earlier attempt has moved the old data aside, and then no more} */
-  public boolean isHalfDone() {
-    return facts.hasMovedData() && facts.hasRestoredAside();
-  }
-
-  public List<Change> planned() {
-    return facts.hasMember() ? List.of(moveAside(), moveIn()) : List.of(moveIn());
+  /**
+   * {@return whether an earlier attempt has had the new data ready, and has moved the old aside}
+   */
+  public boolean hasBegun() {
+    return facts.hasMovedData() && (facts.hasMember() || facts.hasRestoredAside());
   }
 
   /** Proves that there is new data, and gives it the owner of the data directory. */
@@ -38,40 +35,32 @@ public record DataSwap(RemoteHost host, RestorePaths paths, HostFacts facts) {
     runScript("setting the owner of the restored data", DataDirectoryScripts.OWN);
   }
 
-  /** Moves the old data aside, if there is any, and the new data to its place. */
-  public void carryOut(RunContext run) {
-    if (facts.hasMember()) {
-      run.change(
-          moveAside(),
-          () ->
-              runChecked(
-                  host, "moving etcd's old data aside", DataDirectoryScripts.moveAside(paths)));
-    }
-    run.change(
-        moveIn(), () -> runScript("moving the restored data in", DataDirectoryScripts.MOVE_IN));
+  /** {@return the move of the old data aside, if there is any, and of the new data to its place} */
+  public Actions actions() {
+    String member = paths.dataDir() + "/member";
+    RestorePaths shown = paths.shown();
+    Actions aside =
+        Actions.of(
+            change(host, "move-aside", "move the old data aside", member, shown.oldData() + "-1"),
+            run ->
+                runChecked(
+                    host, "moving etcd's old data aside", DataDirectoryScripts.moveAside(paths)));
+    Actions in =
+        Actions.of(
+            change(host, "move-in", "move the restored data into place", shown.restored(), member),
+            run -> runScript("moving the restored data in", DataDirectoryScripts.MOVE_IN));
+    return aside.onlyIf(facts.hasMember()).then(in);
   }
 
   /** {@return where the data is now, in words; looks at the host anew} */
-  public String whereDataIs() {
-    return HostFacts.of(host, paths.dataDir(), "localhost", paths.runFolder()).whereDataIs(paths);
+  String whereDataIs(DataFate fate) {
+    HostFacts now = HostFacts.of(host, paths.dataDir(), "localhost", paths.runFolder());
+    return fate == DataFate.COPIED && now.hasMovedData()
+        ? "The data is in place, and a copy of the old data is in " + paths.oldData() + "-1"
+        : now.whereDataIs(paths);
   }
 
   private void runScript(String action, String script) {
     runChecked(host, action, DataDirectoryScripts.command(script, paths));
-  }
-
-  private Change moveAside() {
-    String to = paths.shown().oldData() + "-1";
-    return change("move-aside", "move the old data aside", paths.dataDir() + "/member", to);
-  }
-
-  private Change moveIn() {
-    String from = paths.shown().restored();
-    return change(
-        "move-in", "move the restored data into place", from, paths.dataDir() + "/member");
-  }
-
-  private Change change(String id, String what, String from, String to) {
-    return Change.of("restore/" + id + "@" + host.name(), what, host.name(), from, to);
   }
 }

@@ -7,8 +7,8 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.RestoreMethod.Undo;
 import io.clusterrecovery.etcd.RestoreMethod.Undo.Stage;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
@@ -16,7 +16,7 @@ import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.mounts.MountLook;
 import io.clusterrecovery.etcd.internal.mounts.MountRules;
-import java.util.List;
+import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
 
 /**
  * Puts back the data that a restore has moved or copied, while nothing uses it.
@@ -74,23 +74,24 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
     }
   }
 
-  public List<Change> planned() {
-    return switch (stage()) {
-      case NOT_MOVED -> List.of();
-      case MOVED_ASIDE -> List.of(moveBack());
-      case RESTORED -> List.of(moveOut(), moveBack());
-    };
+  /**
+   * Plans the rollback: stop, move the restored data out and the old data back, start.
+   *
+   * @param moveBack puts the old data into the empty data directory
+   */
+  public Undo prepare(RunId undone, Downtime downtime, Runnable moveBack, Plan.Builder plan) {
+    Actions actions =
+        Actions.unplanned(run -> RestoreCommand.end(host, undone))
+            .then(downtime.stop())
+            .then(Actions.of(moveOut(), run -> moveRestoredOut()).onlyIf(isRestored()))
+            .then(Actions.of(moveBack(), run -> moveBack.run()).onlyIf(isMoved()))
+            .then(downtime.start())
+            .then(Actions.unplanned(run -> dropAside()));
+    return new Undo(stage(), actions.addTo(plan));
   }
 
-  public void carryOut(RunContext run) {
-    if (isRestored()) {
-      run.change(moveOut(), this::moveRestoredOut);
-    }
-    if (isMoved()) {
-      run.change(
-          moveBack(),
-          () -> runScript("moving etcd's old data back", DataDirectoryScripts.MOVE_BACK));
-    }
+  void moveOldBack() {
+    runScript("moving etcd's old data back", DataDirectoryScripts.MOVE_BACK);
   }
 
   /** Moves restored data out of the way again. To another file system, that is a copy. */

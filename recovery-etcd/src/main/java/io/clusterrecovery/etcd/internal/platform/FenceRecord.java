@@ -2,7 +2,6 @@ package io.clusterrecovery.etcd.internal.platform;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
-import io.clusterrecovery.Change;
 import io.clusterrecovery.RemoteHost;
 import java.util.Optional;
 
@@ -25,15 +24,5 @@ public final class FenceRecord {
   public static Optional<String> runFolder(RemoteHost host) {
     String folder = runScript(host, "the search for an earlier fence", FIND).text();
     return Optional.of(folder).filter(found -> !found.isEmpty());
-  }
-
-  /** {@return the change that lets the static pods of a fenced host start again} */
-  public static Change lifting(RemoteHost host) {
-    return Change.of(
-        "unfence/static-pods@" + host.name(),
-        "move the manifests back",
-        host.name(),
-        "aside",
-        "as they were before");
   }
 }

@@ -24,15 +24,7 @@ public final class RestoreCommand {
    * the tool, its arguments.
    */
   private static final String WRITING_EARLY =
-      """
-      copy=$1
-      shift
-      while sleep 0.1 && kill -0 $$; do sync -d "$copy"; done > /dev/null 2>&1 &
-      "$@"
-      status=$?
-      kill $! 2> /dev/null
-      exit $status
-      """;
+      HostScripts.load(RestoreCommand.class, "run-restore.sh");
 
   private RestoreCommand() {}
 

@@ -1,8 +1,9 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -22,14 +23,12 @@ import io.clusterrecovery.internal.shared.HostCommands;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Brings a snapshot to the host, and what restores it where the caller brings that along; restores
- * it beside etcd's data, which is not touched; and moves it in once etcd is stopped, however it is
- * run.
+ * it beside etcd's data, which is not touched.
  */
 public final class SnapshotStaging {
   private static final Duration LIMIT = Duration.ofMinutes(15);
@@ -44,17 +43,15 @@ public final class SnapshotStaging {
   /**
    * Readies it.
    *
-   * @param facts what the host has
    * @param brought a tool that is used instead of the host's
    */
-  public SnapshotStaging(
-      Order order, RestorePaths paths, HostFacts facts, Optional<TemporaryTool> brought) {
+  SnapshotStaging(Order order, DataSwap swap, Optional<TemporaryTool> brought) {
     this.order = order;
-    this.paths = paths;
-    this.facts = facts;
+    this.paths = swap.paths();
+    this.facts = swap.facts();
     this.brought = brought;
     this.host = order.host();
-    this.swap = new DataSwap(host, paths, facts);
+    this.swap = swap;
   }
 
   /** {@return what speaks against it} */
@@ -65,7 +62,7 @@ public final class SnapshotStaging {
         .map(TemporaryTool::refusals)
         .orElseGet(() -> RestorePrerequisites.toolRefusals(host.name(), facts))
         .forEach(refusals::add);
-    if (brought.isPresent() && !inPlace()) {
+    if (brought.isPresent() && !swap.isDone()) {
       facts
           .obstacles()
           .againstCopy(
@@ -75,11 +72,6 @@ public final class SnapshotStaging {
           .ifPresent(refusals::add);
     }
     return refusals;
-  }
-
-  /** {@return whether an earlier attempt of the run has moved it in already} */
-  public boolean inPlace() {
-    return swap.isDone();
   }
 
   /** {@return whether revisions are known to be raised} */
@@ -98,53 +90,30 @@ public final class SnapshotStaging {
     }
   }
 
-  /**
-   * {@return the changes of the whole restore, in order}
-   *
-   * @param stopping those that stop etcd
-   * @param start the one that starts it
-   */
-  public List<Change> planned(List<Change> stopping, Change start) {
-    if (inPlace()) {
-      return List.of(start);
-    }
-    List<Change> all = new ArrayList<>();
-    if (brought.isPresent()) {
-      all.add(uploadTool());
-    }
-    all.addAll(List.of(upload(), restoreAside()));
-    all.addAll(order.gate().changes());
-    all.addAll(stopping);
-    all.addAll(swap.planned());
-    all.add(start);
-    return all;
-  }
-
   /** A tool that does not work on that host is found out before the snapshot is copied. */
-  public void restore(RunContext run) {
-    RestoreTool tool = brought.map(its -> install(its, run)).orElseGet(facts::tool);
-    run.change(upload(), () -> upload(order.snapshot(), host, paths.snapshot(), run));
-    run.change(restoreAside(), () -> restore(tool, run));
-    brought.ifPresent(
-        its ->
-            runChecked(
-                host, "removing " + its.path(), Command.of("rm", "-f", "--", its.path()).asRoot()));
-  }
-
-  /** Moves the old data aside, if there is any, and what was restored to its place. */
-  public void moveIn(RunContext run) {
-    swap.carryOut(run);
-  }
-
-  /** {@return where the data is now, in words; looks at the host anew} */
-  public String whereDataIs() {
-    return swap.whereDataIs();
-  }
-
-  private RestoreTool install(TemporaryTool its, RunContext run) {
-    AtomicReference<RestoreTool> installed = new AtomicReference<>();
-    run.change(uploadTool(), () -> installed.set(its.install(host, run)));
-    return Objects.requireNonNull(installed.get());
+  Actions actions() {
+    AtomicReference<RestoreTool> tool = new AtomicReference<>(facts.tool());
+    RestorePaths shown = paths.shown();
+    Actions copy =
+        Actions.of(
+            change(host, "copy-snapshot", "copy the snapshot", "not there", shown.snapshot()),
+            run -> upload(order.snapshot(), host, paths.snapshot(), run));
+    Actions restore =
+        Actions.of(
+            change(
+                host, "restore-aside", "restore the snapshot aside", "not there", shown.restored()),
+            run -> restore(requireNonNull(tool.get()), run));
+    if (brought.isEmpty()) {
+      return copy.then(restore);
+    }
+    TemporaryTool temporary = brought.get();
+    Command remove = Command.of("rm", "-f", "--", temporary.path()).asRoot();
+    return Actions.of(
+            change(host, "copy-tool", "copy etcdutl", "not there", "deleted after the restore"),
+            run -> tool.set(temporary.install(host, run)))
+        .then(copy)
+        .then(restore)
+        .then(Actions.unplanned(run -> runChecked(host, "removing " + temporary.path(), remove)));
   }
 
   /** Copies a snapshot to a host; the copy is proven to be what was inspected. */
@@ -189,22 +158,5 @@ public final class SnapshotStaging {
 
   private static boolean failed(DetachedCommand job) {
     return job.result().filter(r -> !r.succeeded()).isPresent();
-  }
-
-  private Change uploadTool() {
-    return change("copy-tool", "copy etcdutl", "not there", "deleted after the restore");
-  }
-
-  private Change upload() {
-    return change("copy-snapshot", "copy the snapshot", "not there", paths.shown().snapshot());
-  }
-
-  private Change restoreAside() {
-    String to = paths.shown().restored();
-    return change("restore-aside", "restore the snapshot aside", "not there", to);
-  }
-
-  private Change change(String id, String what, String from, String to) {
-    return Change.of("restore/" + id + "@" + host.name(), what, host.name(), from, to);
   }
 }

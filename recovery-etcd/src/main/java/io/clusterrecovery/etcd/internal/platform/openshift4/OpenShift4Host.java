@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.Poll;
@@ -8,8 +7,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.host.ManifestMoves;
-import io.clusterrecovery.etcd.internal.host.SystemdUnit;
-import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
+import io.clusterrecovery.etcd.internal.platform.staticpod.PodGroup;
 import java.time.Duration;
 import java.util.List;
 
@@ -26,12 +24,8 @@ record OpenShift4Host(RemoteHost host, String runFolder) {
   private static final Duration START_LIMIT = Duration.ofMinutes(10);
   private static final Duration PACE = Duration.ofMillis(300);
 
-  /** Moves manifests aside, and ends their pods. */
-  void stop(List<String> manifests, String noted, RunContext run) {
-    runChecked(
-        host, "recording the kubelet's state", DataDirectoryScripts.noteUnit("kubelet", noted));
-    moves("manifests").aside(manifests);
-    end(manifests, run);
+  PodGroup group(List<String> manifests) {
+    return new PodGroup(moves("manifests"), manifests, run -> end(manifests, run));
   }
 
   /** Stops the kubelet and the pods of manifests; when it returns none is left or can come. */
@@ -63,7 +57,7 @@ record OpenShift4Host(RemoteHost host, String runFolder) {
   }
 
   void startKubelet() {
-    runChecked(host, "starting the kubelet", SystemdUnit.start("kubelet"));
+    PodGroup.startKubelet(host);
   }
 
   /** Waits until a container runs. */

@@ -14,6 +14,8 @@ import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
+import io.clusterrecovery.etcd.internal.platform.Actions;
+import io.clusterrecovery.etcd.internal.platform.RestoreSequence;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -72,12 +74,7 @@ public final class OpenShift4Restore implements Restoration {
     facts.release().ifPresent(release -> plan.fact("release", release.toString()));
     plan.fact("script", "/usr/local/bin/" + order.source().script());
     plan.fact("image of etcd", facts.image());
-    for (OpenShift4Action action : actions) {
-      if (action == STOP && !inPlace) {
-        order.gate().changes().forEach(plan::change);
-      }
-      plan.change(changes.of(action));
-    }
+    sequence().then(settling()).addTo(plan);
     if (order.source() == OpenShift4Source.OWN_DATA && !inPlace) {
       plan.warn(
           "The new cluster keeps the id of the old one. Lost masters that start their old etcd later go on as the old cluster, so keep them off.");
@@ -105,29 +102,49 @@ public final class OpenShift4Restore implements Restoration {
     return order.raisesRevisions(facts);
   }
 
-  /** The usual pod comes after the first look at the restored etcd, unless it has to start it. */
   @Override
   public void carryOut(RunContext run) {
-    for (OpenShift4Action action : actions) {
-      if (action == STOP && !inPlace) {
-        order.gate().pass(run, List.of(changes.of(STOP)));
-      }
-      if (action != USUAL_POD || !actions.contains(START)) {
-        run.change(changes.of(action), () -> work.act(action, run));
-      }
-    }
+    sequence().act().accept(run);
     if (!actions.contains(USUAL_POD)) {
       work.clean();
     }
   }
 
+  /** The script replaces the data and prepares the start in one go. */
+  private Actions sequence() {
+    List<OpenShift4Action> now =
+        settles() ? actions.subList(0, actions.indexOf(USUAL_POD)) : actions;
+    int stop = now.indexOf(STOP);
+    if (inPlace || stop < 0) {
+      return of(now);
+    }
+    return new RestoreSequence(
+            of(now.subList(0, stop)),
+            of(List.of(STOP)),
+            of(now.subList(stop + 1, now.size())),
+            Actions.NONE)
+        .remaining(order.gate(), false);
+  }
+
+  /** The usual pod comes after the first look at the restored etcd, unless it has to start it. */
+  private boolean settles() {
+    return actions.contains(USUAL_POD) && actions.contains(START);
+  }
+
+  private Actions settling() {
+    return of(List.of(USUAL_POD)).onlyIf(settles());
+  }
+
+  private Actions of(List<OpenShift4Action> some) {
+    return some.stream()
+        .map(action -> Actions.of(changes.of(action), run -> work.act(action, run)))
+        .reduce(Actions.NONE, Actions::then);
+  }
+
   @Override
   public boolean settle(RunContext run) {
-    if (!actions.contains(USUAL_POD) || !actions.contains(START)) {
-      return false;
-    }
-    run.change(changes.of(USUAL_POD), () -> work.act(USUAL_POD, run));
-    return true;
+    settling().act().accept(run);
+    return settles();
   }
 
   @Override

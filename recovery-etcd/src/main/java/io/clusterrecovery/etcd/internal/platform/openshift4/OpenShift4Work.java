@@ -76,7 +76,7 @@ final class OpenShift4Work {
       case PULL -> pull(run);
       case SAVE -> save(run);
       case UPLOAD -> upload(order.backup().orElseThrow(), run);
-      case STOP -> pods.stop(OpenShift4Files.CONTROL_PLANE, folder + "/unit-was", run);
+      case STOP -> pods.group(OpenShift4Files.CONTROL_PLANE).stop(folder + "/unit-was", run);
       case COPY_DATA -> copyData();
       case MOVE_DATA -> moveData();
       case TIDY -> tidy();

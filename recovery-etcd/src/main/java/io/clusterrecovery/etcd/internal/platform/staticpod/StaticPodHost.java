@@ -12,21 +12,13 @@ import io.clusterrecovery.etcd.internal.host.ManifestMoves;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
-import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses.PodProcess;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Stops and starts the static pods of a host.
- *
- * <p>The kubelet is stopped meanwhile. One that has not reached an API server since it started does
- * not end pods whose manifest is gone; and one that has looked at a manifest a moment ago may start
- * its container when its data is already being moved.
- */
+/** The static pods of a control plane that kubeadm has set up, found by their processes. */
 public final class StaticPodHost {
   private static final Duration STOP_LIMIT = Duration.ofMinutes(5);
   private static final Duration START_LIMIT = Duration.ofMinutes(10);
@@ -48,8 +40,8 @@ public final class StaticPodHost {
     moves().back(names);
   }
 
-  void moveAllBack() {
-    moveBack(withEtcd());
+  PodGroup group() {
+    return new PodGroup(moves(), withEtcd(), this::stop);
   }
 
   /** Writes a manifest of this run's own in the place of one that was moved aside. */
@@ -64,8 +56,7 @@ public final class StaticPodHost {
 
   /** As {@link #stop(RunContext)}, after it was written down how the kubelet was. */
   void stop(String noted, RunContext run) {
-    runChecked(
-        host, "recording the kubelet's state", DataDirectoryScripts.noteUnit("kubelet", noted));
+    group().noteKubelet(noted);
     stop(run);
   }
 
@@ -91,28 +82,29 @@ public final class StaticPodHost {
   public void restart(RunContext run) {
     stop(run);
     startKubelet();
-    files.manifests().values().forEach(manifest -> awaitNew(manifest, "", run));
+    files.manifests().values().forEach(manifest -> awaitNew(manifest, run));
   }
 
   void startKubelet() {
-    runChecked(host, "starting the kubelet", SystemdUnit.start("kubelet"));
+    PodGroup.startKubelet(host);
   }
 
-  /**
-   * Waits until the container of a manifest runs, and is another one than before.
-   *
-   * @param before the id of the container that ran before; empty if none did
-   */
-  void awaitNew(PodManifest manifest, String before, RunContext run) {
+  /** Waits until the container of a manifest runs. After {@link #stop}, that is a new one. */
+  void awaitNew(PodManifest manifest, RunContext run) {
     String what = "new container of " + manifest.command().get(0) + " on " + host.name();
     run.await(
         Wait.named(what, START_LIMIT).every(PACE),
         () -> {
-          Optional<PodProcess> now = StaticPodProcesses.on(host).running(manifest);
-          return now.filter(process -> !process.container().equals(before)).isPresent()
-              ? Poll.done(now.get().container())
-              : Poll.notYet(now.isPresent() ? "the old container still runs" : "no container runs");
+          String id = container(manifest);
+          return id.isEmpty() ? Poll.notYet("no container runs") : Poll.done(id);
         });
+  }
+
+  /** Puts etcd's own manifest back, and waits until the kubelet has started it. */
+  void startEtcd(RunContext run) {
+    moveBack(List.of(StaticPodFiles.ETCD));
+    startKubelet();
+    awaitNew(files.etcd().orElseThrow(), run);
   }
 
   /** {@return how manifests and kubelet are, as the end of a sentence} */
@@ -124,7 +116,7 @@ public final class StaticPodHost {
   }
 
   /** The id of the container that runs a manifest now; empty if none does. */
-  String container(PodManifest manifest) {
+  private String container(PodManifest manifest) {
     return StaticPodProcesses.on(host).running(manifest).map(PodProcess::container).orElse("");
   }
 

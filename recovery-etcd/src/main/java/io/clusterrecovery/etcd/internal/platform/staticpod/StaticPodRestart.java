@@ -43,6 +43,6 @@ public final class StaticPodRestart {
     Map<String, PodManifest> users = new LinkedHashMap<>(files.manifests());
     users.remove(StaticPodFiles.ETCD);
     pods.moveBack(files.users());
-    users.values().forEach(manifest -> pods.awaitNew(manifest, "", run));
+    users.values().forEach(manifest -> pods.awaitNew(manifest, run));
   }
 }

@@ -24,7 +24,9 @@ public record StaticPodService() implements EtcdService {
   /** {@return the manifests of a host, also if a run has fenced it} */
   public static StaticPodFiles files(RemoteHost host) {
     StaticPodFiles inPlace = StaticPodFiles.of(host, "/nonexistent");
-    return inPlace.etcd().isPresent() ? inPlace : StaticPodFence.fenced(host).orElse(inPlace);
+    return inPlace.etcd().isPresent()
+        ? inPlace
+        : StaticPodRuntime.fencedFiles(host).orElse(inPlace);
   }
 
   @Override

@@ -1,24 +1,36 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
+
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataSwap;
 import io.clusterrecovery.etcd.internal.platform.RestoreCommand;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
+import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
-/** A copy of etcd's data, made beside it while etcd is stopped, and then made a cluster of one. */
+/**
+ * A copy of etcd's data, made beside it while etcd is stopped, and then made a cluster of one. Only
+ * the copy ever starts with {@code --force-new-cluster}. So a crash or a reboot leaves either the
+ * old data or the new, and none that is forced once more after it has grown.
+ */
 record OwnDataCopy(RemoteHost host, RestorePaths paths, DataSwap swap) {
   private static final Duration LIMIT = Duration.ofMinutes(15);
 
@@ -36,8 +48,35 @@ record OwnDataCopy(RemoteHost host, RestorePaths paths, DataSwap swap) {
       sync
       """;
 
+  Actions prepare(EtcdUnit unit, URI peerUrl, Plan.Builder plan) {
+    EtcdProgram program = EtcdProgram.of(host, unit);
+    program
+        .version()
+        .ifPresent(version -> plan.fact("etcd program", program.path() + ", " + version));
+    String forced = ForcedEtcd.text(program.path(), paths.restored(), peerUrl, unit, quotaOf(unit));
+    Change copy =
+        change(
+            host, "copy", "copy the data", paths.dataDir() + "/member", paths.shown().restored());
+    Change force =
+        change(
+            host,
+            "force",
+            "start a separate etcd on the copy, with --force-new-cluster",
+            "members without quorum",
+            "one member");
+    return Actions.of(copy, this::make).then(Actions.of(force, run -> force(forced, run)));
+  }
+
+  /** A script that starts etcd may give it a quota that the unit does not show. */
+  private DatabaseQuota quotaOf(EtcdUnit unit) {
+    return DatabaseQuota.ofFlag(unit.settings().value("quota-backend-bytes"))
+        .filter(DatabaseQuota::set)
+        .or(() -> DatabaseQuota.of(host))
+        .orElse(DatabaseQuota.OF_ETCD);
+  }
+
   /** What an earlier attempt has copied may be older than the data, so it is copied anew. */
-  void make(RunContext run) {
+  private void make(RunContext run) {
     RestoreCommand.end(host, run.runId());
     new ForcedEtcd(host).end(run);
     Command copy = HostScripts.sh(COPY, paths.dataDir(), paths.restored());
@@ -60,7 +99,7 @@ record OwnDataCopy(RemoteHost host, RestorePaths paths, DataSwap swap) {
    *
    * @param unit the text of the unit that does it
    */
-  void force(String unit, RunContext run) {
+  private void force(String unit, RunContext run) {
     new ForcedEtcd(host).run(unit, run);
     swap.own();
     try {

@@ -3,21 +3,19 @@ package io.clusterrecovery.etcd.internal.platform.systemd;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.Change;
-import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.setup.StartCommand;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Stops units of a host that must not run beside a restored cluster, and keeps them stopped. */
-public final class SystemdFence {
+record SystemdFence(RemoteHost host, List<String> units) {
   /**
    * Arguments: unit, drop-in, record. The record says how the unit was, for whoever lets it start
    * again; the first condition names it. The second one holds as long as the drop-in itself is
@@ -42,45 +40,33 @@ public final class SystemdFence {
       systemctl stop --no-block "$1"
       """;
 
-  private final List<String> units;
-  private final RemoteHost host;
-  private final RunId run;
-
-  public SystemdFence(List<String> units, RemoteHost host, RunId run) {
-    this.units = units;
-    this.host = host;
-    this.run = run;
-  }
-
   /** {@return why a unit cannot be fenced: to end it would not end the container that it runs} */
-  public static Optional<Refusal> refusal(String host, EtcdUnit etcd) {
+  static Optional<Refusal> refusal(String host, EtcdUnit etcd) {
     return etcd.command().kind() == StartCommand.Kind.CONTAINER && etcd.exists()
         ? EtcdUnitRules.unreadable(host, etcd)
         : Optional.empty();
   }
 
-  public Consumer<RunContext> prepare(Plan.Builder plan) {
-    List<String> open = units.stream().filter(this::mayRun).toList();
-    open.forEach(unit -> plan.change(change(unit)));
-    return acting -> open.forEach(unit -> acting.change(change(unit), () -> fence(unit, acting)));
+  Actions fence(String runFolder) {
+    return units.stream()
+        .filter(this::mayRun)
+        .map(unit -> Actions.of(change(unit), run -> kill(unit, runFolder, run)))
+        .reduce(Actions.NONE, Actions::then);
   }
 
-  /** Lets fenced units of a host go again, etcd first. */
-  public static Consumer<RunContext> prepareLift(
-      List<String> units, RemoteHost host, Plan.Builder plan) {
-    List<String> fenced =
-        units.stream().filter(unit -> host.read(UnitFence.dropIn(unit)).isPresent()).toList();
-    List<Change> changes = fenced.stream().map(unit -> lifting(unit, host)).toList();
-    changes.forEach(plan::change);
-    return acting -> {
-      for (int i = fenced.size() - 1; i >= 0; i--) {
-        String unit = fenced.get(i);
-        acting.change(changes.get(i), () -> UnitFence.liftAndStart(host, unit));
-      }
-    };
+  /**
+   * Lets fenced units go again, the last one first. Released plans list them the other way round.
+   */
+  Actions lift() {
+    List<String> fenced = units.stream().filter(unit -> UnitFence.exists(host, unit)).toList();
+    Actions reversed =
+        fenced.stream()
+            .map(unit -> Actions.of(lifting(unit), run -> UnitFence.liftAndStart(host, unit)))
+            .reduce(Actions.NONE, (earlier, later) -> later.then(earlier));
+    return new Actions(fenced.stream().map(this::lifting).toList(), reversed.act());
   }
 
-  private static Change lifting(String unit, RemoteHost host) {
+  private Change lifting(String unit) {
     return Change.of(
         "unfence/" + unit + "@" + host.name(),
         "let " + unit + " start again",
@@ -107,8 +93,8 @@ public final class SystemdFence {
    * It is killed, as it would be by a power cut, which etcd is made for: asked to end, etcd without
    * quorum takes seconds and an API server a minute.
    */
-  private void fence(String unit, RunContext acting) {
-    String record = UnitFence.record(run, unit);
+  private void kill(String unit, String runFolder, RunContext acting) {
+    String record = UnitFence.record(runFolder, unit);
     runScript(host, "fencing " + unit, FENCE, unit, UnitFence.dropIn(unit), record);
     SystemdStop.await(unit, host, acting);
   }

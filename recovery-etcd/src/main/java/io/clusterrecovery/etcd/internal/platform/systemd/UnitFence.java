@@ -3,13 +3,8 @@ package io.clusterrecovery.etcd.internal.platform.systemd;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.Code;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.RunId;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** What keeps a unit from starting: a drop-in with a condition, and a record of how it was. */
@@ -56,24 +51,12 @@ final class UnitFence {
         || blocking.stream().anyMatch(record -> host.read(record).isPresent());
   }
 
-  /** {@return why a unit would not start on a survivor: a restore on another host has fenced it} */
-  static Optional<Refusal> refusal(RemoteHost host, String unit, RunId run) {
-    String dropIn = dropIn(unit);
-    return host.read(dropIn)
-            .filter(text -> !new String(text, UTF_8).contains(record(run, unit)))
-            .isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Code.ETCD_CONFIG_UNSUPPORTED,
-                "A restore on another host keeps %s from starting on %s."
-                    .formatted(unit, host.name()),
-                "Roll that restore back. If its host is lost too, delete %s, run 'systemctl daemon-reload', and plan again."
-                    .formatted(dropIn)));
+  static boolean exists(RemoteHost host, String unit) {
+    return host.read(dropIn(unit)).isPresent();
   }
 
-  static String record(RunId run, String unit) {
-    return RunFolder.of(run) + "/fence-" + service(unit);
+  static String record(String runFolder, String unit) {
+    return runFolder + "/fence-" + service(unit);
   }
 
   /** Lets the unit start again, and starts it if it ran before. */

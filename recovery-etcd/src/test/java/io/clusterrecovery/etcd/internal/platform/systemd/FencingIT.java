@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.restore.OldMembers;
+import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
 import java.net.URI;
@@ -149,7 +150,8 @@ class FencingIT {
 
           @Override
           public List<String> logged(List<String> phrases) {
-            return SystemdRestore.logged(ssh, "etcd", phrases);
+            return new SystemdRuntime(ssh, EtcdUnit.of(ssh, "etcd"), List.of(), "/unused")
+                .logged(phrases);
           }
         };
     List<EtcdMember> old = Snapshot.inspect(snapshot).members();

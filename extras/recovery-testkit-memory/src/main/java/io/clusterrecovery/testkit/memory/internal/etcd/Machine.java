@@ -2,6 +2,7 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.etcd.MemberHealth;
 import java.net.URI;
 import java.time.Duration;
@@ -41,6 +42,15 @@ final class Machine {
 
   /** Its etcd may not start, also after a reboot. */
   boolean fenced;
+
+  /** The folder of the run that fenced it last. */
+  String fencedBy = "";
+
+  /** A run has stopped its etcd for work on the data, so a reboot does not start it. */
+  boolean blocked;
+
+  /** The results of detached commands, by their names. */
+  final SortedMap<String, CommandResult> jobs = new TreeMap<>();
 
   /** Whether a supervisor keeps etcd running, also after a reboot. */
   boolean enabled;
@@ -105,7 +115,7 @@ final class Machine {
   /** The host starts anew, and with it etcd, unless that is fenced. */
   void boot() {
     endEtcd();
-    enabled = data != null;
+    enabled = data != null && !blocked;
   }
 
   /** Whether etcd ends at once when it is started. */

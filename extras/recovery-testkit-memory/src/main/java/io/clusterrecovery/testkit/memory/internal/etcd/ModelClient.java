@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
 
 /** A client of an etcd of the model, which waits for five seconds as the SDK's own does. */
 final class ModelClient implements EtcdClient {
+  static final String VERSION = "3.5.35";
+
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
   private final ModelWorld world;
@@ -62,7 +64,7 @@ final class ModelClient implements EtcdClient {
     if (world.lacks(Rule.LEARNERS)) {
       return "3.3.10";
     }
-    return at.flaw == Flaw.VERSION ? "3.8.0" : "3.5.16";
+    return at.flaw == Flaw.VERSION ? "3.8.0" : VERSION;
   }
 
   @Override

@@ -42,6 +42,11 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost {
         machine, what, new Ends(LIMIT, unreachable(), broken()), at -> Optional.of(act.apply(at)));
   }
 
+  /** Starts slow work there, and waits as long as that takes. */
+  void pause(String what, Function<SlowWork, Duration> starts) {
+    world.slowWork.ifPresent(work -> world.pause(does(what, at -> starts.apply(work))));
+  }
+
   private RuntimeException unreachable() {
     return new RefusedException(
         new Refusal(Code.HOST_UNREACHABLE, name() + " does not answer.", "Make it reachable."),
@@ -79,6 +84,7 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost {
 
   @Override
   public RemoteFile upload(Upload upload, Consumer<TransferProgress> progress) {
+    pause("begin the upload", SlowWork::uploadStarts);
     byte[] content = bytes(upload.from());
     try {
       String sha256 = SnapshotFile.digest(content);
@@ -108,12 +114,13 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost {
 
   @Override
   public DetachedCommand start(String job, Command command) {
-    throw new UnsupportedOperationException("the model has no detached commands");
+    return new ModelJob(this, job).start(command);
   }
 
   @Override
   public Optional<DetachedCommand> find(String job) {
-    return Optional.empty();
+    ModelJob earlier = new ModelJob(this, job);
+    return earlier.result().map(ended -> earlier);
   }
 
   @Override

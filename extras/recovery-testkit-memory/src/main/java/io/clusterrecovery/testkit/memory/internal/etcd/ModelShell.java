@@ -23,6 +23,7 @@ final class ModelShell {
   static {
     RecordAnswers.addTo(SHELL);
     DataAnswers.addTo(SHELL);
+    MoveAnswers.addTo(SHELL);
     SystemAnswers.addTo(SHELL);
   }
 
@@ -68,10 +69,11 @@ final class ModelShell {
 
   /** One command on one machine. */
   record Call(ModelWorld world, Machine machine, Command command) {
-    /** {@return the words after the program, or after {@code sh -c SCRIPT NAME}} */
+    /** {@return the words after the program, or after the last {@code sh -c SCRIPT NAME}} */
     List<String> arguments() {
       List<String> words = command.arguments();
-      return words.stream().skip(HostScripts.nameOf(command).equals(words.get(0)) ? 1 : 4).toList();
+      boolean program = HostScripts.nameOf(command).equals(words.get(0));
+      return words.stream().skip(program ? 1 : words.lastIndexOf("-c") + 3).toList();
     }
 
     /** {@return {@code $1}, {@code $2} and so on} */

@@ -26,6 +26,9 @@ abstract class ModelWorld {
   /** Whether lost members have returned after the SDK's last look at all members. */
   boolean backSinceTheLook;
 
+  /** The events during slow work. Without it, nothing takes time. */
+  Optional<SlowWork> slowWork = Optional.empty();
+
   private final Map<String, Agreed> snapshots = new ConcurrentHashMap<>();
   private final ModelEtcd etcd = new ModelEtcd(machines.values(), this::connected, this::elapsed);
 

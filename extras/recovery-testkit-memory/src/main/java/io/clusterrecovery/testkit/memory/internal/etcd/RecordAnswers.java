@@ -35,7 +35,12 @@ final class RecordAnswers {
     shell.perform(
         "forget-replaced.sh",
         call -> call.machine().files.keySet().removeIf(path -> path.endsWith("/replaced-member")));
-    shell.perform("rm", call -> call.machine().files.keySet().removeAll(call.arguments()));
+    shell.perform(
+        "rm",
+        call -> {
+          call.machine().files.keySet().removeAll(call.arguments());
+          call.machine().kept.keySet().removeAll(call.arguments());
+        });
   }
 
   private static CommandResult write(Machine machine, String path, String content, boolean anew) {

@@ -14,7 +14,7 @@ final class SystemAnswers {
     shell.print("missing-programs.sh", call -> "");
     shell.print("api-servers.sh", call -> "");
     shell.print("quota.sh", call -> "");
-    shell.print("host-facts.sh", call -> "member=yes\nlooked=yes\n");
+
     shell.print("etcd-processes.sh", call -> processes(call.machine()));
     shell.print(
         "getent", call -> call.world().at(call.argument(2)).map(Machine::address).orElse(""));

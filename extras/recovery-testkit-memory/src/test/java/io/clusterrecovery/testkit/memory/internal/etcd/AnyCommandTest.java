@@ -213,7 +213,10 @@ class AnyCommandTest {
                                 .clock(world.scheduler())
                                 .listener(EventListener.NONE)
                                 .build())));
-    return plan.get().refusals();
+    // A change of masters fences the host between the removal and the growth.
+    return plan.get().refusals().stream()
+        .filter(refusal -> refusal.code() != Code.MEMBER_ALREADY_THERE)
+        .toList();
   }
 
   private void found(String... names) {

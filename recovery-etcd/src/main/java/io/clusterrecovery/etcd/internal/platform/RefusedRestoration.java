@@ -1,10 +1,10 @@
-package io.clusterrecovery.etcd;
+package io.clusterrecovery.etcd.internal.platform;
 
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 
 /** Stands in for a restore that the plan refuses. */
-record RefusedRestoration() implements Restoration {
+public record RefusedRestoration() implements Restoration {
   @Override
   public boolean inPlace() {
     return false;

@@ -1,0 +1,236 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
+
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
+import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.etcd.internal.mounts.DataFate;
+import io.clusterrecovery.etcd.internal.platform.Actions;
+import io.clusterrecovery.etcd.internal.platform.DataSwap;
+import io.clusterrecovery.etcd.internal.platform.DataUndo;
+import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
+import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
+import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Stops and starts etcd on a host of the model. A stop lasts over a reboot, as with static pods.
+ * Own data is forced in a copy, as under systemd.
+ *
+ * @param peerUrl the peer URL with which etcd would join
+ */
+record ModelRuntime(ModelHost host, String runFolder, URI peerUrl) implements EtcdRuntime {
+  ModelRuntime(ModelHost host, String runFolder) {
+    this(host, runFolder, host.machine().peerUrl());
+  }
+
+  @Override
+  public boolean isInstalled() {
+    return true;
+  }
+
+  @Override
+  public List<Refusal> refusals(String memberName) {
+    return List.of();
+  }
+
+  @Override
+  public Optional<EtcdSettings> settings() {
+    return Optional.of(EtcdSettings.ofPod(List.of("etcd"), Map.of()));
+  }
+
+  @Override
+  public Optional<String> dataDirectory() {
+    return Optional.of(ModelPlatform.DATA);
+  }
+
+  @Override
+  public Optional<Version> version() {
+    return Version.in(ModelClient.VERSION);
+  }
+
+  @Override
+  public String state() {
+    return host.does("look for etcd", at -> at.runs ? "etcd runs" : "etcd is stopped");
+  }
+
+  @Override
+  public List<String> logged(List<String> phrases) {
+    return List.of();
+  }
+
+  @Override
+  public Downtime forRestore(RestorePaths paths) {
+    return new Downtime(
+        act(
+            change(host, "stop", "stop etcd", "as it is", "stopped"),
+            at -> {
+              at.files.putIfAbsent(paths.unitState(), at.enabled ? "ActiveState=active" : "");
+              block(at);
+            }),
+        act(
+            change(host, "start", "start etcd", "stopped", "a cluster of one"),
+            at -> {
+              release(at);
+              etcd().start(at);
+            }));
+  }
+
+  @Override
+  public Downtime forUndo(DataUndo data, Plan.Builder plan) {
+    Actions stop =
+        act(data.change("stop", "stop etcd", "a cluster of one", "stopped"), this::block);
+    boolean ranBefore = data.ranBefore();
+    Actions start =
+        act(
+            data.change("start", "start etcd", "stopped", "as it was before the restore"),
+            at -> {
+              at.blocked = false;
+              if (ranBefore) {
+                etcd().start(at);
+              }
+            });
+    boolean starts = data.isMoved() || host.does("is it blocked", at -> at.blocked);
+    return new Downtime(stop.onlyIf(data.isMoved()), start.onlyIf(starts));
+  }
+
+  @Override
+  public Forcing force(OwnDataOrder order, DataSwap swap, Plan.Builder plan) {
+    Actions copy =
+        act(
+            change(
+                host, "force", "force a copy of the data", "members without quorum", "one member"),
+            at -> at.kept.put(swap.paths().restored(), etcd().forced(at.data())));
+    return new Forcing(
+        DataFate.MOVED,
+        copy.onlyIf(!swap.hasBegun()).then(swap.actions()),
+        forRestore(swap.paths()).start());
+  }
+
+  @Override
+  public Actions fence(Plan.Builder plan) {
+    Change fence =
+        Change.of("fence@" + host.name(), "fence", host.name(), "may start", "stopped for good");
+    return Actions.of(
+            fence,
+            run -> {
+              perform(
+                  "fence",
+                  at -> {
+                    at.fenced = !host.world().lacks(Rule.FENCE);
+                    at.fencedBy = runFolder;
+                    etcd().stop(at);
+                  });
+              host.pause("wait for the stop", SlowWork::fenceStarts);
+            })
+        .onlyIf(!hasFence());
+  }
+
+  @Override
+  public Actions unfence() {
+    Change unfence =
+        Change.of(
+            "unfence@" + host.name(), "unfence", host.name(), "stopped for good", "may start");
+    return act(
+            unfence,
+            at -> {
+              release(at);
+              if (at.data != null) {
+                etcd().start(at);
+              }
+            })
+        .onlyIf(hasFence());
+  }
+
+  @Override
+  public Optional<String> foreignFence() {
+    boolean foreign =
+        host.does("who has fenced it", at -> at.fenced && !at.fencedBy.equals(runFolder));
+    return foreign ? Optional.of("lift the fence") : Optional.empty();
+  }
+
+  @Override
+  public Join join() {
+    return new Join() {
+      @Override
+      public String subject(JoiningMember member) {
+        return host.name();
+      }
+
+      @Override
+      public boolean isFenced() {
+        return hasFence();
+      }
+
+      @Override
+      public boolean hasBegun() {
+        return host.does("does it join", at -> at.enabled && !at.joining.isEmpty());
+      }
+
+      @Override
+      public void stop(RunContext run) {
+        perform("stop etcd", ModelRuntime.this::block);
+      }
+
+      @Override
+      public void start(List<String> initialCluster, RunContext run) {
+        perform(
+            "start etcd",
+            at -> {
+              release(at);
+              at.peerUrl = peerUrl;
+              etcd().join(at, initialCluster);
+            });
+      }
+
+      @Override
+      public Optional<String> failure() {
+        return Optional.empty();
+      }
+
+      /** The model's hosts run no clients of etcd. */
+      @Override
+      public void unfence() {}
+    };
+  }
+
+  private boolean hasFence() {
+    return host.does("is it fenced", at -> at.fenced);
+  }
+
+  private void block(Machine at) {
+    at.blocked = true;
+    etcd().stop(at);
+  }
+
+  private static void release(Machine at) {
+    at.blocked = false;
+    at.fenced = false;
+  }
+
+  private ModelEtcd etcd() {
+    return host.world().etcd();
+  }
+
+  private Actions act(Change change, Consumer<Machine> effect) {
+    return Actions.of(change, run -> perform(change.what(), effect));
+  }
+
+  private void perform(String what, Consumer<Machine> effect) {
+    host.does(
+        what,
+        at -> {
+          effect.accept(at);
+          return true;
+        });
+  }
+}

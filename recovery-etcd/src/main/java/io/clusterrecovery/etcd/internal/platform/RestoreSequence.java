@@ -1,0 +1,32 @@
+package io.clusterrecovery.etcd.internal.platform;
+
+import io.clusterrecovery.Change;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.RestoreMethod.Gate;
+
+/**
+ * The order of a restore. All slow work comes before the gate, because lost members can return at
+ * any time. Nothing destructive comes before it.
+ *
+ * @param stage prepares the new data, and leaves etcd and its data alone
+ * @param stop stops etcd, and keeps it from starting
+ * @param replace puts the new data in the place of the old, or saves the old
+ * @param start starts etcd; safe to repeat
+ */
+public record RestoreSequence(Actions stage, Actions stop, Actions replace, Actions start) {
+  /**
+   * {@return the actions that are left}
+   *
+   * @param inPlace whether an earlier attempt of the run has replaced the data. The gate would then
+   *     find the restored cluster's quorum
+   */
+  public Actions remaining(Gate gate, boolean inPlace) {
+    Actions proof = new Actions(gate.changes(), run -> gate.pass(run, stop.changes()));
+    return inPlace ? start : stage.then(proof).then(stop).then(replace).then(start);
+  }
+
+  /** {@return a change of a restore} Journals of earlier releases hold these ids. */
+  public static Change change(RemoteHost host, String id, String what, String from, String to) {
+    return Change.of("restore/" + id + "@" + host.name(), what, host.name(), from, to);
+  }
+}

@@ -1,0 +1,115 @@
+package io.clusterrecovery.etcd.internal.platform;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.RestoreMethod.Order;
+import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
+import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.etcd.internal.mounts.DataFate;
+import io.clusterrecovery.etcd.internal.mounts.DataMounts;
+import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
+import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Forcing;
+import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A planned restore of {@link StandardMethod}, from a snapshot or from the survivor's own data. */
+record StandardRestore(
+    CheckedHost survivor, DataFate fate, boolean raisesRevisions, Consumer<RunContext> act)
+    implements Restoration {
+
+  static Restoration fromSnapshot(
+      CheckedHost survivor, Order order, Optional<Path> tool, Plan.Builder plan) {
+    EtcdRuntime etcd = survivor.etcd();
+    RestorePaths paths = survivor.paths();
+    DataSwap swap = survivor.swap();
+    boolean hasTool = !survivor.facts().tool().path().isEmpty();
+    Optional<TemporaryTool> brought =
+        tool.<TemporaryTool>map(file -> new UploadedTool(file, paths.tool()))
+            .or(() -> hasTool ? Optional.empty() : etcd.tool(paths.tool()));
+    SnapshotStaging staging = new SnapshotStaging(order, swap, brought);
+
+    describe(survivor, plan);
+    staging.describe(plan);
+    staging.refusals().forEach(plan::refuse);
+    checkStart(survivor, DataFate.MOVED, plan);
+
+    Downtime downtime = etcd.forRestore(paths);
+    Actions actions =
+        new RestoreSequence(staging.actions(), downtime.stop(), swap.actions(), downtime.start())
+            .remaining(order.gate(), swap.isDone());
+    return new StandardRestore(
+        survivor, DataFate.MOVED, staging.raisesRevisions(), actions.addTo(plan));
+  }
+
+  static Restoration fromOwnData(CheckedHost survivor, OwnDataOrder order, Plan.Builder plan) {
+    EtcdRuntime etcd = survivor.etcd();
+    DataSwap swap = survivor.swap();
+    String host = order.host().name();
+
+    describe(survivor, plan);
+    Forcing forcing = etcd.force(order, swap, plan);
+    boolean starts = checkStart(survivor, forcing.fate(), plan);
+    if (!swap.hasBegun()) {
+      RestorePrerequisites.ownDataRefusals(host, survivor.facts()).forEach(plan::refuse);
+      Optional<Version> version = etcd.version();
+      // A program that cannot run tells no version, and has its refusal already.
+      if (starts || version.isPresent()) {
+        ForceNewCluster.judge(host, version, order.learners(), plan);
+      }
+    }
+
+    Actions stop = etcd.forRestore(survivor.paths()).stop();
+    Actions actions =
+        new RestoreSequence(Actions.NONE, stop, forcing.replace(), forcing.start())
+            .remaining(order.gate(), swap.isDone());
+    return new StandardRestore(survivor, forcing.fate(), false, actions.addTo(plan));
+  }
+
+  private static void describe(CheckedHost survivor, Plan.Builder plan) {
+    plan.fact("data directory", survivor.paths().dataDir() + ", owner " + survivor.facts().owner());
+    survivor.etcd().describe(plan);
+  }
+
+  /** Adds refusals to the plan, and returns whether the runtime can start etcd. */
+  private static boolean checkStart(CheckedHost survivor, DataFate fate, Plan.Builder plan) {
+    DataMounts.judge(survivor.host(), survivor.paths().dataDir(), fate, plan);
+    List<Refusal> refusals = survivor.etcd().startRefusals(!survivor.swap().isDone());
+    refusals.forEach(plan::refuse);
+    return refusals.isEmpty();
+  }
+
+  @Override
+  public boolean inPlace() {
+    return survivor.swap().isDone();
+  }
+
+  @Override
+  public boolean serving() {
+    return survivor.etcd().isServing();
+  }
+
+  @Override
+  public void carryOut(RunContext run) {
+    act.accept(run);
+  }
+
+  @Override
+  public Optional<String> restoredDirectory() {
+    return Optional.of(survivor.paths().dataDir());
+  }
+
+  @Override
+  public List<String> logged(List<String> phrases) {
+    return survivor.etcd().logged(phrases);
+  }
+
+  @Override
+  public String state() {
+    return "%s; %s.".formatted(survivor.swap().whereDataIs(fate), survivor.etcd().state());
+  }
+}

@@ -1,0 +1,108 @@
+package io.clusterrecovery.etcd.internal.platform.staticpod;
+
+import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
+
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
+import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.host.CopyLock;
+import io.clusterrecovery.etcd.internal.host.PodManifest;
+import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
+import io.clusterrecovery.etcd.internal.mounts.DataFate;
+import io.clusterrecovery.etcd.internal.platform.Actions;
+import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
+import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Forcing;
+import java.time.Duration;
+
+/**
+ * Makes the data of a static pod a cluster of one in place, after it was copied aside. From the
+ * copy on, nothing but this run's own etcd can have started on the data.
+ */
+record ForcedPod(RemoteHost host, StaticPodFiles files, StaticPodHost pods, EtcdCluster endpoint) {
+  private static final Duration FORCE_LIMIT = Duration.ofMinutes(10);
+
+  private static final Duration PACE = Duration.ofMillis(300);
+  private static final String FLAG = "--force-new-cluster";
+
+  Forcing forcing(RestorePaths paths, Change start) {
+    Change copy =
+        change(
+            host,
+            "copy-aside",
+            "copy the data aside",
+            paths.dataDir() + "/member",
+            paths.shown().oldData() + "-1");
+    Change force =
+        change(
+            host,
+            "force",
+            "start kubelet with etcd alone, with --force-new-cluster",
+            "members without quorum",
+            "one member");
+    return new Forcing(
+        DataFate.COPIED,
+        Actions.of(copy, run -> copyAside(paths)),
+        Actions.of(force, this::force).then(Actions.of(start, this::start)));
+  }
+
+  private void copyAside(RestorePaths paths) {
+    CopyLock.run(
+        host,
+        "copying etcd's data",
+        DataDirectoryScripts.COPY_ASIDE,
+        paths.dataDir(),
+        paths.oldData());
+  }
+
+  /** As long as the original manifest is aside, etcd was not started without the flag. */
+  private void force(RunContext run) {
+    if (!isAside()) {
+      return;
+    }
+    PodManifest etcd = files.etcd().orElseThrow();
+    // An earlier attempt may have left an etcd that the kubelet started from another file.
+    if (StaticPodProcesses.on(host)
+        .running(etcd)
+        .filter(process -> !process.command().contains(FLAG))
+        .isPresent()) {
+      pods.stop(run);
+    }
+    pods.place(StaticPodFiles.ETCD, etcd.with(FLAG));
+    pods.startKubelet();
+    run.await(
+        Wait.named("a cluster of one on " + host.name(), FORCE_LIMIT).every(PACE), this::alone);
+  }
+
+  private Poll<Boolean> alone() {
+    EtcdEndpoints cluster = EtcdEndpoints.of(endpoint);
+    try (EtcdClient client = cluster.connect(cluster.first())) {
+      client.linearizableRead();
+      int members = client.members().size();
+      return members == 1 ? Poll.done(true) : Poll.notYet("etcd has " + members + " members");
+    } catch (EtcdCallException e) {
+      return e.kind() == EtcdCallException.Kind.ACCESS_DENIED
+          ? Poll.never(Code.ETCD_ACCESS_DENIED, FailureText.of(e) + ".", "Check the certificates.")
+          : Poll.notYet(FailureText.of(e));
+    }
+  }
+
+  private void start(RunContext run) {
+    if (isAside()) {
+      pods.stop(run);
+    }
+    pods.startEtcd(run);
+  }
+
+  private boolean isAside() {
+    return host.read(files.aside() + "/" + StaticPodFiles.ETCD).isPresent();
+  }
+}

@@ -1,0 +1,176 @@
+package io.clusterrecovery.etcd.internal.platform.staticpod;
+
+import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
+
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
+import io.clusterrecovery.etcd.internal.caches.CacheHolder;
+import io.clusterrecovery.etcd.internal.caches.CacheUndo;
+import io.clusterrecovery.etcd.internal.host.PodManifest;
+import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
+import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.platform.Actions;
+import io.clusterrecovery.etcd.internal.platform.DataSwap;
+import io.clusterrecovery.etcd.internal.platform.DataUndo;
+import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
+import io.clusterrecovery.etcd.internal.platform.FenceRecord;
+import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
+import io.clusterrecovery.etcd.internal.platform.TemporaryTool;
+import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** etcd as a static pod that kubeadm has set up. */
+public record StaticPodRuntime(RemoteHost host, StaticPodFiles files) implements EtcdRuntime {
+  public static StaticPodRuntime read(RemoteHost host, String runFolder) {
+    return new StaticPodRuntime(host, StaticPodFiles.of(host, runFolder));
+  }
+
+  /** {@return the manifests of a fenced host, from where that run has moved them} */
+  public static Optional<StaticPodFiles> fencedFiles(RemoteHost host) {
+    return FenceRecord.runFolder(host).map(run -> StaticPodFiles.of(host, run));
+  }
+
+  @Override
+  public boolean isInstalled() {
+    return files.etcd().isPresent();
+  }
+
+  @Override
+  public List<Refusal> refusals(String memberName) {
+    boolean kubelet = SystemdUnit.of(host, "kubelet").exists();
+    return Stream.concat(
+            StaticPodRules.refusals(host.name(), files, kubelet, memberName).stream(),
+            ManifestCopies.refusals(host, files.folder()).stream())
+        .toList();
+  }
+
+  @Override
+  public Optional<EtcdSettings> settings() {
+    return files.etcd().map(StaticPodRules::settings);
+  }
+
+  @Override
+  public Optional<String> dataDirectory() {
+    return files.etcd().flatMap(StaticPodRules::dataDir);
+  }
+
+  @Override
+  public Optional<String> onHost(String path) {
+    return etcd().fileOnHost(path);
+  }
+
+  @Override
+  public Optional<Version> version() {
+    return StaticPodVersion.of(host, etcd());
+  }
+
+  @Override
+  public void describe(Plan.Builder plan) {
+    plan.fact("image of etcd", etcd().image());
+  }
+
+  @Override
+  public String state() {
+    return pods().state();
+  }
+
+  @Override
+  public List<String> logged(List<String> phrases) {
+    return pods().logged(etcd(), phrases);
+  }
+
+  @Override
+  public Optional<TemporaryTool> tool(String path) {
+    return ImageTool.of(host, etcd(), path);
+  }
+
+  @Override
+  public Downtime forRestore(RestorePaths paths) {
+    String aside = paths.shown().runFolder() + "/manifests";
+    Actions moveAside =
+        Actions.of(
+            change(host, "manifests-aside", "move the manifests aside", files.folder(), aside),
+            run -> pods().moveAside());
+    Actions stop =
+        Actions.of(
+            change(host, "stop", "stop kubelet and the control plane", "as it is", "stopped"),
+            run -> pods().stop(paths.unitState(), run));
+    return new Downtime(moveAside.then(stop), Actions.of(starting(), pods()::startEtcd));
+  }
+
+  private Change starting() {
+    return change(host, "start", "start kubelet with etcd alone", "stopped", "a cluster of one");
+  }
+
+  @Override
+  public Downtime forUndo(DataUndo data, Plan.Builder plan) {
+    Downtime pods = pods().group().forUndo(data, files.isAnyAside(host));
+    List<CacheHolder> others =
+        data.isRestored() ? new StaticPodCaches(host, files).holders(plan) : List.of();
+    return others.isEmpty() ? pods : new CacheUndo(data, others).extend(pods);
+  }
+
+  @Override
+  public Forcing force(OwnDataOrder order, DataSwap swap, Plan.Builder plan) {
+    return new ForcedPod(host, files, pods(), order.etcd()).forcing(swap.paths(), starting());
+  }
+
+  @Override
+  public Actions fence(Plan.Builder plan) {
+    ManifestCopies.refusals(host, files.folder()).forEach(plan::refuse);
+    boolean mayRun =
+        Stream.concat(Stream.of(StaticPodFiles.ETCD), StaticPodFiles.USERS.stream())
+                .anyMatch(name -> host.read(files.folder() + "/" + name).isPresent())
+            || !StaticPodProcesses.on(host).of(files).isEmpty();
+    return pods()
+        .group()
+        .fencing("move the manifests aside and stop the control plane")
+        .onlyIf(mayRun);
+  }
+
+  @Override
+  public Actions unfence() {
+    return fencedFiles(host)
+        .map(fenced -> new StaticPodHost(host, fenced).group().unfencing())
+        .orElse(Actions.NONE);
+  }
+
+  @Override
+  public Optional<String> foreignFence() {
+    if (isInstalled()) {
+      return Optional.empty();
+    }
+    return Optional.of(behindFence())
+        .filter(StaticPodRuntime::isInstalled)
+        .map(
+            fenced ->
+                "move the files in %s to %s, delete %s"
+                    .formatted(
+                        fenced.files.aside(), files.folder(), fenced.pods().group().record()));
+  }
+
+  @Override
+  public StaticPodRuntime behindFence() {
+    return new StaticPodRuntime(
+        host, fencedFiles(host).filter(fenced -> fenced.isAnyAside(host)).orElse(files));
+  }
+
+  @Override
+  public Join join() {
+    return new StaticPodJoin(host, files);
+  }
+
+  private PodManifest etcd() {
+    return files.etcd().orElseThrow();
+  }
+
+  private StaticPodHost pods() {
+    return new StaticPodHost(host, files);
+  }
+}

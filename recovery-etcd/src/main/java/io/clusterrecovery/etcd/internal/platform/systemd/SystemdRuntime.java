@@ -1,0 +1,175 @@
+package io.clusterrecovery.etcd.internal.platform.systemd;
+
+import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
+import io.clusterrecovery.etcd.internal.caches.CacheHolder;
+import io.clusterrecovery.etcd.internal.caches.CacheUndo;
+import io.clusterrecovery.etcd.internal.host.RestorePaths;
+import io.clusterrecovery.etcd.internal.host.SystemdStop;
+import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.mounts.DataFate;
+import io.clusterrecovery.etcd.internal.platform.Actions;
+import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
+import io.clusterrecovery.etcd.internal.platform.DataSwap;
+import io.clusterrecovery.etcd.internal.platform.DataUndo;
+import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
+import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
+import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
+import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * etcd as a unit of systemd.
+ *
+ * @param users the units that use etcd
+ */
+public record SystemdRuntime(RemoteHost host, EtcdUnit unit, List<String> users, String runFolder)
+    implements EtcdRuntime {
+  @Override
+  public boolean isInstalled() {
+    return unit.exists();
+  }
+
+  @Override
+  public List<Refusal> refusals(String memberName) {
+    return EtcdUnitRules.refusals(host.name(), unit, memberName);
+  }
+
+  @Override
+  public List<Refusal> startRefusals(boolean reloads) {
+    return Stream.concat(
+            EtcdProgram.refusal(host, unit).stream(),
+            reloads ? UnloadedEdit.refusal(host, unit).stream() : Stream.empty())
+        .toList();
+  }
+
+  @Override
+  public Optional<EtcdSettings> settings() {
+    boolean known = unit.exists() && EtcdUnitRules.unreadable(host.name(), unit).isEmpty();
+    return known ? Optional.of(unit.settings()) : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> dataDirectory() {
+    return unit.dataDirectory();
+  }
+
+  @Override
+  public Optional<Version> version() {
+    return EtcdProgram.of(host, unit).version();
+  }
+
+  @Override
+  public boolean isServing() {
+    return unit.unit().activeState().equals("active");
+  }
+
+  @Override
+  public String state() {
+    return "etcd is " + SystemdUnit.of(host, name()).activeState();
+  }
+
+  @Override
+  public List<String> logged(List<String> phrases) {
+    String lines = String.join("\n", phrases);
+    return runScript(host, "reading etcd's log", DataDirectoryScripts.LOGGED, name(), lines)
+        .out()
+        .lines()
+        .toList();
+  }
+
+  @Override
+  public Downtime forRestore(RestorePaths paths) {
+    return new Downtime(
+        Actions.of(
+            change(host, "stop", "stop " + name(), "as it is", "stopped"),
+            run -> startBlock().stop(paths, run)),
+        Actions.of(
+            change(host, "start", "start " + name(), "stopped", "a cluster of one"),
+            run -> unfenceAndStart()));
+  }
+
+  void unfenceAndStart() {
+    if (UnitFence.exists(host, name())) {
+      UnitFence.lift(host, name());
+    }
+    startBlock().start();
+  }
+
+  @Override
+  public Downtime forUndo(DataUndo data, Plan.Builder plan) {
+    Actions endForced = Actions.unplanned(new ForcedEtcd(host)::end);
+    Actions unblock = Actions.unplanned(run -> startBlock().lift());
+    if (!data.isRestored() && (unit.unit().running() || !data.ranBefore())) {
+      return new Downtime(endForced, unblock);
+    }
+    // No program has read data that was never in place, so none of them is a reason to refuse.
+    Plan.Builder refusing = data.isRestored() ? plan : Plan.of("unused", name());
+    List<CacheHolder> holders = new SystemdCaches(name(), users, host).holders(false, refusing);
+    UnloadedEdit.refusal(host, unit).ifPresent(plan::refuse);
+    Actions stop =
+        Actions.of(
+            data.change("stop", "stop " + name(), "a cluster of one", "stopped"),
+            run -> SystemdStop.andAwait(name(), host, run));
+    Actions start =
+        Actions.of(
+            data.change("start", "start " + name(), "stopped", "as it was before the restore"),
+            run -> startBlock().start());
+    return new CacheUndo(data, holders)
+        .extend(new Downtime(endForced.then(stop.onlyIf(data.isRestored())), unblock.then(start)));
+  }
+
+  @Override
+  public Forcing force(OwnDataOrder order, DataSwap swap, Plan.Builder plan) {
+    Actions copy =
+        swap.hasBegun()
+            ? Actions.NONE
+            : new OwnDataCopy(host, swap.paths(), swap).prepare(unit, order.peerUrl(), plan);
+    return new Forcing(DataFate.MOVED, copy.then(swap.actions()), forRestore(swap.paths()).start());
+  }
+
+  @Override
+  public Actions fence(Plan.Builder plan) {
+    SystemdFence.refusal(host.name(), unit).ifPresent(plan::refuse);
+    return fenced().fence(runFolder);
+  }
+
+  @Override
+  public Actions unfence() {
+    return fenced().lift();
+  }
+
+  @Override
+  public Optional<String> foreignFence() {
+    return host.read(UnitFence.dropIn(name()))
+        .filter(text -> !new String(text, UTF_8).contains(UnitFence.record(runFolder, name())))
+        .map(
+            text -> "delete %s, run 'systemctl daemon-reload'".formatted(UnitFence.dropIn(name())));
+  }
+
+  @Override
+  public Join join() {
+    return new SystemdJoin(this, host, new JoinDropIn(host, name()));
+  }
+
+  String name() {
+    return unit.name();
+  }
+
+  /** etcd's clients are stopped first. */
+  private SystemdFence fenced() {
+    return new SystemdFence(host, Stream.concat(users.stream(), Stream.of(name())).toList());
+  }
+
+  private UnitStartBlock startBlock() {
+    return new UnitStartBlock(host, name());
+  }
+}
