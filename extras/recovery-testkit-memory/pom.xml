@@ -9,7 +9,7 @@
   </parent>
   <artifactId>recovery-testkit-memory</artifactId>
   <name>Recovery SDK: cluster in memory</name>
-  <description>A cluster in memory, on which the five operations run in unit tests.</description>
+  <description>A cluster in memory, on which operations, diagnoses and remedies run in unit tests.</description>
 
   <properties>
     <module.name>io.clusterrecovery.testkit.memory</module.name>
@@ -27,6 +27,10 @@
     <dependency>
       <groupId>io.clusterrecovery</groupId>
       <artifactId>recovery-aws</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterrecovery</groupId>
+      <artifactId>recovery-site</artifactId>
     </dependency>
     <dependency>
       <groupId>io.clusterrecovery</groupId>

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import java.util.concurrent.CompletableFuture;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.internal.shared.DaemonThreads;
@@ -26,7 +27,7 @@ final class ConcurrentPlans implements AutoCloseable {
   private ConcurrentPlans(List<RecoveryStep<?>> steps, RunContext run) {
     this.steps = steps;
     this.run = run;
-    this.threads = Executors.newCachedThreadPool(DaemonThreads.named("look"));
+    this.threads = Executors.newFixedThreadPool(Math.max(1, steps.size()), DaemonThreads.named("look"));
   }
 
   /** Begins to look at these. */
@@ -34,8 +35,8 @@ final class ConcurrentPlans implements AutoCloseable {
     ConcurrentPlans looks = new ConcurrentPlans(steps, run);
     for (RecoveryStep<?> step : steps) {
       RunContext own = run.forStep("look: " + step.operation());
-      looks.plans.add(looks.threads.submit(() -> own.plan(step)));
-    }
+      looks.plans.add(CompletableFuture.supplyAsync(() -> own.plan(step), looks.threads)); }
+looks.threads.shutdown();
     return looks;
   }
 

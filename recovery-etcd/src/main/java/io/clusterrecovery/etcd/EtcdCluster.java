@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.client.ClientCertificate;
 import io.clusterrecovery.etcd.internal.client.ClientUrls;
 import io.clusterrecovery.etcd.internal.client.EndpointRoute;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdConnector;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.client.EtcdTls;
 import io.clusterrecovery.etcd.internal.client.JetcdClient;
@@ -63,6 +64,9 @@ public final class EtcdCluster {
 
   private static EtcdClient connect(
       URI endpoint, @Nullable RemoteHost host, @Nullable EtcdTls tls, Duration callLimit) {
+    if (host instanceof EtcdConnector own) {
+      return own.connect(endpoint);
+    }
     EndpointRoute way =
         host == null ? EndpointRoute.direct(endpoint) : EndpointRoute.through(host, endpoint);
     boolean connected = false;

@@ -33,20 +33,7 @@ import java.util.function.Consumer;
  */
 public final class JournalCopier implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(15);
-  private static final String SCRIPT =
-      """
-      set -eu
-      umask 077
-      mkdir -p "$1"
-      new=$1/.journal.$$
-      cat > "$new"
-      if [ "$(wc -c < "$new")" -ne "$2" ]; then
-        rm -f "$new"
-        exit 1
-      fi
-      sync "$new" 2>/dev/null || :
-      mv -f "$new" "$1/journal"
-      """;
+  private static final String SCRIPT = HostScripts.load(JournalCopier.class, "copy-journal.sh");
 
   private final RemoteHost host;
   private final RunId run;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Report;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
@@ -12,11 +13,14 @@ import io.clusterrecovery.aws.LoadBalancerUpdater;
 import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.MemberExpander;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.k8s.CsrApprover;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.Remedy;
 import io.clusterrecovery.testkit.memory.internal.aws.ModelBalancer;
 import io.clusterrecovery.testkit.memory.internal.aws.ModelZone;
 import io.clusterrecovery.testkit.memory.internal.etcd.DirectWorld;
@@ -33,13 +37,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.route53.Route53Client;
 
 /**
  * A control plane in memory: hosts with etcd, an API server with certificate requests, a DNS zone
- * and a load balancer. The real five operations run on it, with their real checks and refusals. It
- * needs no root, opens no socket, and has nothing to close. Thread-safe.
+ * and a load balancer. The real operations, the diagnosis and its remedies run on it, with their
+ * real checks and refusals. It needs no root, opens no socket, and has nothing to close.
+ * Thread-safe.
  *
  * <pre>{@code
  * InMemoryCluster cluster = InMemoryCluster.start(folder, "master-0", "master-1", "master-2");
@@ -66,13 +72,15 @@ public final class InMemoryCluster {
   private static final Duration NOTICED = Duration.ofMinutes(2);
 
   private final Path folder;
+  private final List<String> founders;
   private final ClusterClock clock = new ClusterClock();
   private final ModelZone zone = new ModelZone(clock);
   private final DirectWorld world = new DirectWorld(clock, zone::resolve);
   private final ModelNodes nodes = new ModelNodes(clock, world::hasQuorum, world::isOn);
   private final ModelBalancer balancer = new ModelBalancer(clock, nodes::serves);
 
-  private InMemoryCluster(Path folder) {
+  private InMemoryCluster(Path folder, List<String> founders) {
+    this.founders = founders;
     this.folder = folder;
   }
 
@@ -87,14 +95,15 @@ public final class InMemoryCluster {
     if (masters.length == 0) {
       throw new IllegalArgumentException("a cluster needs at least one master");
     }
-    InMemoryCluster cluster = new InMemoryCluster(requireNonNull(folder, "folder"));
-    cluster.found(List.of(masters));
+    InMemoryCluster cluster =
+        new InMemoryCluster(requireNonNull(folder, "folder"), List.of(masters));
+    cluster.found();
     return cluster;
   }
 
-  private void found(List<String> masters) {
+  private void found() {
     Map<String, URI> peerUrls = new LinkedHashMap<>();
-    for (String name : masters) {
+    for (String name : founders) {
       String record = "etcd-" + peerUrls.size();
       world.create(name);
       peerUrls.put(name, peerUrl(record));
@@ -136,8 +145,51 @@ public final class InMemoryCluster {
 
   /** Switches hosts off for good. Two minutes pass on the {@link #clock()}, so all parts notice. */
   public void lose(String... hosts) {
+    change(hosts, world::lose);
+  }
+
+  /** Stops etcd on hosts that stay on. Two minutes pass. */
+  public void stopEtcd(String... hosts) {
+    change(hosts, world::stopEtcd);
+  }
+
+  /** Starts etcd again, unless it is fenced or has no sound data. Two minutes pass. */
+  public void startEtcd(String... hosts) {
+    change(hosts, world::startEtcd);
+  }
+
+  /**
+   * Overwrites pages of etcd's database, so that etcd crashes at each start. Two minutes pass.
+   *
+   * @throws IllegalStateException if a host has no data
+   */
+  public void damageDatabase(String... hosts) {
+    change(hosts, host -> world.damage(host, MemberHealth.Data.DATABASE_DAMAGED));
+  }
+
+  /**
+   * Breaks a checksum in etcd's log, so that etcd crashes at each start. A damaged database stays
+   * damaged. Two minutes pass.
+   *
+   * @throws IllegalStateException if a host has no data
+   */
+  public void damageLog(String... hosts) {
+    change(hosts, host -> world.damage(host, MemberHealth.Data.LOG_DAMAGED));
+  }
+
+  /** Cuts each of these hosts off from all others. The SDK still reaches it. Two minutes pass. */
+  public void cutOff(String... hosts) {
+    change(hosts, world::cutOff);
+  }
+
+  /** Ends {@link #cutOff}. Two minutes pass. */
+  public void reconnect(String... hosts) {
+    change(hosts, world::reconnect);
+  }
+
+  private void change(String[] hosts, Consumer<String> change) {
     nodes.catchUp();
-    List.of(hosts).forEach(world::lose);
+    List.of(hosts).forEach(change);
     clock.skip(NOTICED);
   }
 
@@ -190,6 +242,25 @@ public final class InMemoryCluster {
     return RunContext.builder().clock(clock).build().carryOut(operation);
   }
 
+  // ---- Diagnosis and remedies -------------------------------------------------------------------
+
+  /**
+   * {@return a description for {@code ClusterDiagnoser}, {@code ClusterRestore} and {@code
+   * MasterChange}} Its masters have only the role etcd, so remedies leave nodes, DNS and load
+   * balancer alone. {@link #create} new masters before this call.
+   *
+   * @param masters the hosts to describe; without any, those that the cluster was started with
+   * @throws UncheckedIOException if the site file cannot be written to the cluster's folder
+   */
+  public ClusterDescription description(String... masters) {
+    return world.describe(masters.length == 0 ? founders : List.of(masters), folder);
+  }
+
+  /** Runs a remedy by the cluster's {@link #clock()}. The report has a refusal or a failure. */
+  public Report run(Remedy remedy) {
+    return remedy.runbook().clock(clock).build().run();
+  }
+
   // ---- The parts, for code that makes its own builders ------------------------------------------
 
   /**
@@ -200,7 +271,7 @@ public final class InMemoryCluster {
     return clock;
   }
 
-  /** {@return that host} It runs only the commands of the restore and of the growth. */
+  /** {@return that host} It runs only the SDK's own commands for etcd. */
   public RemoteHost host(String name) {
     return world.host(name);
   }

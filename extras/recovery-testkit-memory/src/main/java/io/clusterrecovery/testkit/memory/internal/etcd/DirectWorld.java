@@ -4,18 +4,23 @@ import io.clusterrecovery.Clock;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.site.ClusterDescription;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -34,6 +39,8 @@ public final class DirectWorld extends ModelWorld {
   private final Clock clock;
   private final Function<String, Optional<String>> resolver;
   private final ModelPlatform platform = new ModelPlatform(this, Optional.empty());
+
+  private final Set<Machine> cutOff = new HashSet<>();
 
   /** The time up to which the etcds have come. */
   private Duration elapsed;
@@ -70,10 +77,48 @@ public final class DirectWorld extends ModelWorld {
     etcd().found(peerUrls.keySet().stream().map(this::machine).toList());
   }
 
-  public synchronized void lose(String name) {
+  public void lose(String name) {
+    change(name, machine -> machine.on = false);
+  }
+
+  public void stopEtcd(String name) {
+    change(name, etcd()::stop);
+  }
+
+  public void startEtcd(String name) {
+    change(name, etcd()::start);
+  }
+
+  public void damage(String name, MemberHealth.Data damage) {
+    change(
+        name,
+        machine -> {
+          if (machine.data == null) {
+            throw new IllegalStateException(name + " has no data to damage");
+          }
+          if (machine.condition != MemberHealth.Data.DATABASE_DAMAGED) {
+            machine.condition = damage;
+          }
+          machine.endEtcd();
+        });
+  }
+
+  public void cutOff(String name) {
+    change(name, cutOff::add);
+  }
+
+  public void reconnect(String name) {
+    change(name, cutOff::remove);
+  }
+
+  private synchronized void change(String name, Consumer<Machine> change) {
     catchUp();
-    machine(name).on = false;
+    change.accept(machine(name));
     etcd().settle();
+  }
+
+  public synchronized ClusterDescription describe(List<String> masters, Path folder) {
+    return new ModelSite(this).describe(masters.stream().map(this::machine).toList(), folder);
   }
 
   public synchronized void write(String key) {
@@ -187,7 +232,9 @@ public final class DirectWorld extends ModelWorld {
 
   @Override
   boolean connected(Machine one, Machine other) {
-    return one.on && other.on;
+    return one.on
+        && other.on
+        && (one == other || !(cutOff.contains(one) || cutOff.contains(other)));
   }
 
   @Override

@@ -152,7 +152,15 @@ final class ModelClient implements EtcdClient {
 
   @Override
   public KeyHash hash(long revision) {
-    throw new UnsupportedOperationException("no remedy compares hashes");
+    return call(
+        "hash",
+        at ->
+            new KeyHash(
+                0,
+                at.data().agreed().keys().entrySet().stream()
+                    .filter(key -> key.getValue() <= revision)
+                    .toList()
+                    .hashCode()));
   }
 
   @Override

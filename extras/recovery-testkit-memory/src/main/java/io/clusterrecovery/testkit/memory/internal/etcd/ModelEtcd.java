@@ -244,6 +244,7 @@ final class ModelEtcd {
               || running().stream()
                   .filter(m -> m.leader == m && leads(m) && connected.test(m, machine))
                   .filter(m -> m.data().cluster().equals(machine.data().cluster()))
+                  .filter(m -> !machine.data().agreed().removed().contains(m.data().member()))
                   .anyMatch(m -> m.data().agreed().removed().contains(machine.data().member()));
       if (removed) {
         machine.enabled = false;
@@ -282,7 +283,15 @@ final class ModelEtcd {
     if (leader == null || !leads(leader) || !hears(by, leader)) {
       return false;
     }
-    leader.data = leader.data().append(leader.data().term(), change.apply(leader.data().agreed()));
+    Data next = leader.data().append(leader.data().term(), change.apply(leader.data().agreed()));
+    if (next.agreed().removed().contains(next.member())) {
+      // A leader that removes itself ends only after its followers have that entry.
+      running().stream()
+          .filter(m -> m.leader == leader && !m.slow && hears(leader, m))
+          .toList()
+          .forEach(m -> m.data = next.of(m.data().member()));
+    }
+    leader.data = next;
     running().forEach(this::follow);
     return true;
   }

@@ -14,10 +14,13 @@ import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.Upload;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdConnector;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -28,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The way to a machine of the model, as the SDK has it. */
-record ModelHost(ModelWorld world, Machine machine) implements RemoteHost {
+record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, EtcdConnector {
   private static final Duration LIMIT = Duration.ofSeconds(15);
 
   @Override
@@ -65,20 +68,26 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost {
 
   @Override
   public CommandResult run(Command command) {
-    return does(HostScripts.nameOf(command), at -> ModelShell.run(world, at, command));
+    String name = HostScripts.nameOf(command);
+    Function<Machine, CommandResult> answer = at -> ModelShell.run(world, at, command);
+    return name.equals(HealthAnswers.PREFLIGHT) ? atOnce(answer) : does(name, answer);
+  }
+
+  @Override
+  public Optional<byte[]> read(String path) {
+    return atOnce(at -> Optional.ofNullable(at.files.get(path)).map(text -> text.getBytes(UTF_8)));
   }
 
   /**
-   * The locks of all hosts are read at the same time by threads that wait in another way than all
-   * others, so these reads take no time, and are always well.
+   * A {@code Fleet} reads the locks and runs the preflight. No scheduler can tell when its threads
+   * wait, so these calls take no time and have no faults.
    */
-  @Override
-  public Optional<byte[]> read(String path) {
+  private <T> T atOnce(Function<Machine, T> look) {
     synchronized (world) {
       if (!world.isReached(machine)) {
         throw unreachable();
       }
-      return Optional.ofNullable(machine.files.get(path)).map(text -> text.getBytes(UTF_8));
+      return look.apply(machine);
     }
   }
 
@@ -141,6 +150,11 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost {
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException("a test can write a file", e);
     }
+  }
+
+  @Override
+  public EtcdClient connect(URI endpoint) {
+    return new ModelClient(world, endpoint);
   }
 
   @Override

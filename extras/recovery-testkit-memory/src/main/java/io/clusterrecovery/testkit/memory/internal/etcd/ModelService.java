@@ -4,26 +4,62 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
 /** The supervisor of etcd on a host of the model. */
 final class ModelService implements EtcdService {
+  private static final String BIND_FAILED =
+      "{\"level\":\"fatal\",\"msg\":\"discovery failed\",\"error\":\"bind: address already in use\"}";
+
   @Override
   public Map<String, String> settings(RemoteHost host) {
-    return Map.of();
+    return ((ModelHost) host)
+        .does(
+            "read etcd's settings",
+            at ->
+                Map.of(
+                    "name",
+                    at.name(),
+                    "initial-advertise-peer-urls",
+                    at.peerUrl().toString(),
+                    "advertise-client-urls",
+                    at.clientUrl().toString()));
   }
 
   @Override
   public ServiceState state(RemoteHost host) {
-    return ((ModelHost) host).does("is it fenced", at -> at.fenced)
-        ? new ServiceState(
-            ServiceState.Supervision.FENCED,
-            "",
-            0,
-            EtcdLog.EMPTY,
-            ServiceState.Controls.NONE,
-            List.of())
-        : ServiceState.UNKNOWN;
+    ModelHost model = (ModelHost) host;
+    return model.does(
+        "ask the supervisor",
+        at ->
+            new ServiceState(
+                supervision(at),
+                ModelClient.VERSION,
+                0,
+                log(at, model.world().now()),
+                ServiceState.Controls.NONE,
+                List.of()));
+  }
+
+  @Override
+  public List<String> kubernetesCertificates(RemoteHost host) {
+    return List.of();
+  }
+
+  private static Supervision supervision(Machine at) {
+    if (at.fenced) {
+      return Supervision.FENCED;
+    }
+    return at.enabled ? Supervision.STARTED : Supervision.STOPPED;
+  }
+
+  /** Damage leaves no line here, so that the SDK has to find it in the files. */
+  private static EtcdLog log(Machine at, Instant now) {
+    return at.crashes() && at.portTaken
+        ? new EtcdLog(List.of(new EtcdLog.Line(now, BIND_FAILED)))
+        : EtcdLog.EMPTY;
   }
 }

@@ -21,6 +21,7 @@ final class ModelShell {
   private static final ModelShell SHELL = new ModelShell();
 
   static {
+    HealthAnswers.addTo(SHELL);
     RecordAnswers.addTo(SHELL);
     DataAnswers.addTo(SHELL);
     MoveAnswers.addTo(SHELL);

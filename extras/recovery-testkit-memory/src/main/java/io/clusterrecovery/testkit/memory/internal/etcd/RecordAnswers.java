@@ -21,6 +21,9 @@ final class RecordAnswers {
     shell.answer(
         "write-file.sh", call -> write(call.machine(), call.argument(1), call.stdin(), true));
     shell.answer(
+        "copy-journal.sh",
+        call -> write(call.machine(), call.argument(1) + "/journal", call.stdin(), true));
+    shell.answer(
         "mark-begun.sh",
         call ->
             write(

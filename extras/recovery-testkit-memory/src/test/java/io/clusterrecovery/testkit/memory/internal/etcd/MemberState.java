@@ -3,7 +3,12 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdMember.Role;
 import io.clusterrecovery.etcd.MemberHealth;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -24,32 +29,63 @@ enum MemberState {
   NEVER_STARTED,
   LEARNER,
   /** It is stopped, and has the data of another cluster. */
-  FOREIGN;
+  FOREIGN,
+  /** It is stopped, and lacks the newest write. */
+  STALE,
+  /** It runs, and only the SDK reaches it. */
+  CUT_OFF,
+  /** It has lost its data, and has founded an empty cluster. */
+  SELF_FOUNDED,
+  /** Likewise, and a client has written to that cluster. */
+  SELF_FOUNDED_IN_USE,
+  /** Somebody has forced a new cluster of its stale data, and a client has written to that. */
+  FORCED;
 
-  /** {@return each cluster of that size, up to symmetry, that has or had a voter with data} */
+  private static final Map<Integer, List<List<MemberState>>> CLUSTERS = new ConcurrentHashMap<>();
+
+  /**
+   * {@return each cluster of that size with states up to {@link #FOREIGN}, in one order, that has
+   * or had a voter with data}
+   */
   static List<List<MemberState>> clusters(int size) {
-    List<List<MemberState>> all = List.of(List.of());
-    for (int i = 0; i < size; i++) {
-      all =
-          all.stream()
-              .flatMap(
-                  first ->
-                      Stream.of(values())
-                          .filter(
-                              next ->
-                                  first.isEmpty()
-                                      || next.compareTo(first.get(first.size() - 1)) >= 0)
-                          .map(next -> Stream.concat(first.stream(), Stream.of(next)).toList()))
-              .toList();
-    }
-    return all.stream()
-        .filter(cluster -> cluster.stream().anyMatch(state -> state.compareTo(REMOVED) < 0))
+    return CLUSTERS.computeIfAbsent(size, MemberState::sorted);
+  }
+
+  private static List<List<MemberState>> sorted(int size) {
+    return orders(size, EnumSet.range(RUNNING, FOREIGN)).stream()
+        .filter(cluster -> cluster.equals(cluster.stream().sorted().toList()))
+        .filter(cluster -> cluster.stream().anyMatch(MemberState::wasVoter))
         .toList();
+  }
+
+  /** {@return each list of so many of these states} */
+  static List<List<MemberState>> orders(int size, Set<MemberState> states) {
+    return size == 0
+        ? List.of(List.of())
+        : orders(size - 1, states).stream()
+            .flatMap(
+                first ->
+                    states.stream()
+                        .map(next -> Stream.concat(first.stream(), Stream.of(next)).toList()))
+            .toList();
+  }
+
+  /** {@return whether it had the cluster's data and a vote when the outage began} */
+  boolean wasVoter() {
+    return compareTo(REMOVED) < 0 || fallsBehind();
   }
 
   /** {@return whether a start, at most after the cure of a cause, gives the cluster its vote} */
   boolean canVote() {
     return this == RUNNING || this == STOPPED || this == OFF || this == PORT_TAKEN;
+  }
+
+  boolean fallsBehind() {
+    return compareTo(STALE) >= 0;
+  }
+
+  boolean hasOwnWrite() {
+    return this == SELF_FOUNDED_IN_USE || this == FORCED;
   }
 
   boolean isVoter() {
@@ -79,7 +115,8 @@ enum MemberState {
     };
   }
 
-  void strike(Machine machine, ModelEtcd etcd) {
+  void strike(Machine machine, World world) {
+    ModelEtcd etcd = world.etcd();
     switch (this) {
       case RUNNING, LEARNER -> {
         return;
@@ -91,7 +128,19 @@ enum MemberState {
       case DATABASE_DAMAGED -> machine.condition = MemberHealth.Data.DATABASE_DAMAGED;
       case LOG_DAMAGED -> machine.condition = MemberHealth.Data.LOG_DAMAGED;
       case PORT_TAKEN -> machine.portTaken = true;
-      case STOPPED, REMOVED -> machine.enabled = false;
+      case CUT_OFF -> {
+        world.machines().stream()
+            .filter(other -> other != machine)
+            .forEach(other -> world.cut(machine.name(), other.name()));
+        return;
+      }
+      case SELF_FOUNDED, SELF_FOUNDED_IN_USE, FORCED -> {
+        Agreed empty = new Agreed(1, new TreeMap<>(), List.of(), Set.of());
+        machine.replace(
+            this == FORCED ? etcd.forced(machine.data) : etcd.restored(empty, machine, 0));
+        world.rivals.add(machine.data.life());
+      }
+      case STOPPED, STALE, REMOVED -> machine.enabled = false;
       case EMPTY, NEVER_STARTED -> {
         machine.enabled = false;
         machine.replace(null);

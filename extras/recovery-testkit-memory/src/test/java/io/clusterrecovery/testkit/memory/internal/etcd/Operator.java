@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 final class Operator {
   private final World world;
-  private final Consumer<Runbook.Builder> steps;
+  private final Supplier<Runbook.Builder> runbook;
   private final Runnable afterSuccess;
   private final Path folder;
   private int journals;
@@ -39,8 +39,21 @@ final class Operator {
    * @param folder for journals
    */
   Operator(World world, Consumer<Runbook.Builder> steps, Runnable afterSuccess, Path folder) {
+    this(
+        world,
+        () -> {
+          Runbook.Builder book = Runbook.named("recover");
+          steps.accept(book);
+          return book;
+        },
+        afterSuccess,
+        folder);
+  }
+
+  /** An operator who makes the runbook anew for each run and each resume. */
+  Operator(World world, Supplier<Runbook.Builder> runbook, Runnable afterSuccess, Path folder) {
     this.world = world;
-    this.steps = steps;
+    this.runbook = runbook;
     this.afterSuccess = afterSuccess;
     this.folder = folder;
   }
@@ -151,14 +164,13 @@ final class Operator {
   }
 
   private Runbook book() {
-    Runbook.Builder book =
-        Runbook.named("recover")
-            .journal(journal())
-            .clock(world.scheduler())
-            .listener(EventListener.NONE)
-            .owner("alice");
-    steps.accept(book);
-    return book.build();
+    return runbook
+        .get()
+        .journal(journal())
+        .clock(world.scheduler())
+        .listener(EventListener.NONE)
+        .owner("alice")
+        .build();
   }
 
   static EtcdCluster etcd(World world, String at) {

@@ -1,21 +1,20 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
+import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.Runbook;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
-import io.clusterrecovery.etcd.EtcdDiagnosis;
-import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.MemberRetirer;
-import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.Situation;
-import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.etcd.internal.diagnosis.ClusterLook;
-import io.clusterrecovery.etcd.internal.diagnosis.DiagnosisRules;
 import io.clusterrecovery.etcd.internal.members.Quorum;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterDiagnoser;
+import io.clusterrecovery.site.ClusterRestore;
+import io.clusterrecovery.site.Diagnosis;
+import io.clusterrecovery.site.MasterChange;
+import io.clusterrecovery.site.Remedy;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,16 +24,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
  * A cluster whose members are in given states, and an operator who diagnoses it, follows the first
- * advice, and diagnoses again. Remedies are the SDK's own operations, put together as {@code
- * recovery-site} does.
+ * advice, and diagnoses again.
  */
 @NullUnmarked
 final class OutageHistory {
@@ -46,11 +41,11 @@ final class OutageHistory {
   private final boolean withSnapshot;
   private final Optional<Random> chance;
   private final World world;
-  private final ModelPlatform platform;
+
   private final List<Machine> machines = new ArrayList<>();
   private final Set<String> off = new TreeSet<>();
   private final List<Action> taken = new ArrayList<>();
-  private Optional<Snapshot> snapshot = Optional.empty();
+  private ClusterDescription cluster;
   private Path folder = Path.of("");
 
   /**
@@ -64,7 +59,6 @@ final class OutageHistory {
     this.withSnapshot = withSnapshot;
     this.chance = chance;
     this.world = new World(chance.orElseGet(() -> new Random(0)), 100, Set.of());
-    this.platform = new ModelPlatform(world, Optional.empty());
   }
 
   static World calm(List<MemberState> states, boolean withSnapshot) {
@@ -94,79 +88,41 @@ final class OutageHistory {
 
   private void run(Path files) throws IOException {
     folder = files;
-    world.tell("states " + states);
-    breakCluster();
+    Outage outage = new Outage(world, states, folder);
+    machines.addAll(outage.machines);
+    cluster = new ModelSite(world).describe(machines, folder);
     if (world.rewinding) {
-
       carryOut(
-          book ->
-              restore(
-                  book,
-                  "a",
-                  List.of(),
-                  restorer -> restorer.fromSnapshot(snapshot.orElseThrow().file()).rewind()));
+          () ->
+              ClusterRestore.of(cluster)
+                  .survivor("a")
+                  .restoring(restorer -> restorer.fromSnapshot(outage.snapshot).rewind())
+                  .build());
       taken.add(Action.RESTORE_SNAPSHOT);
     }
     for (int step = 0; step < MOST_STEPS && world.violations().isEmpty(); step++) {
       world.scheduler().pass(SETTLING);
-      EtcdDiagnosis found =
-          DiagnosisRules.decide(
-              new ClusterLook(
-                  machines.stream().map(machine -> ModelLooks.at(machine, world.etcd())).toList(),
-                  List.of(),
-                  off,
-                  snapshot,
-                  false,
-                  Optional.empty()));
+      ClusterDiagnoser.Builder diagnoser =
+          ClusterDiagnoser.on(cluster).lost(off.toArray(String[]::new));
+      if (withSnapshot) {
+        diagnoser.snapshot(outage.snapshot);
+      }
+      Diagnosis found = world.scheduler().runAtOnce(diagnoser.build()::diagnose);
       world.tell(found.summary() + " " + found.advice());
       if (found.advice().isEmpty()) {
         requireWhole(found);
         return;
       }
-      if (!follow(found.advice().get(0))) {
+      if (!follow(found)) {
         return;
       }
     }
     world.violated("the advice leads in a circle: " + taken);
   }
 
-  private void breakCluster() throws IOException {
-    IntStream.range(0, states.size())
-        .forEach(i -> machines.add(world.machine("" + (char) ('a' + i))));
-    world.etcd().found(machines);
-    world.scheduler().pass(SETTLING);
-    world.write(machines.get(0));
-    if (withSnapshot) {
-      snapshot =
-          Optional.of(
-              Snapshot.inspect(
-                  Files.write(
-                      folder.resolve("snapshot.db"),
-                      SnapshotFile.of(machines.get(0).data.agreed(), world))));
-    }
-    world.write(machines.get(0));
-    Agreed agreed = machines.get(0).data.agreed();
-    for (MemberState state : MemberState.values()) {
-      for (int i = 0; i < states.size(); i++) {
-        if (states.get(i) == state) {
-          Agreed next = state.change(agreed, machines.get(i), world.etcd());
-          // A member has no need to hear of its own removal, but it knows of all earlier ones.
-          for (int j = 0; j < states.size() && !next.equals(agreed); j++) {
-            Machine machine = machines.get(j);
-            if (!next.removed().contains(machine.data.member())) {
-              machine.data = machine.data.append(machine.data.term(), next);
-            }
-          }
-          agreed = next;
-        }
-      }
-    }
-    IntStream.range(0, states.size())
-        .forEach(i -> states.get(i).strike(machines.get(i), world.etcd()));
-  }
-
   /** {@return whether the operator can go on} */
-  private boolean follow(Advice advice) {
+  private boolean follow(Diagnosis found) {
+    Advice advice = found.advice().get(0);
     List<Machine> named = advice.hosts().stream().map(world::machine).toList();
     taken.add(advice.action());
     if (advice.needs() == Need.CHOICE || advice.needs() == Need.SNAPSHOT || named.isEmpty()) {
@@ -185,16 +141,17 @@ final class OutageHistory {
                   off.add(machine.name());
                 }
               });
-      case ADD, REPLACE, REMOVE -> change(advice, named);
-      case RESTORE_OWN_DATA -> restore(advice, QuorumRestorerBuilder::fromOwnData);
-      case RESTORE_DATABASE_COPY -> restore(advice, QuorumRestorerBuilder::fromDatabaseCopy);
-      case RESTORE_SNAPSHOT ->
-          restore(
-              advice,
-              restorer ->
-                  restorer
-                      .fromSnapshot(snapshot.orElseThrow().file())
-                      .acceptMemberListOfSnapshot());
+      case ADD, REPLACE, REMOVE -> {
+        if (advice.needs() == Need.HOST) {
+          joinNewHosts(advice, named);
+        } else {
+          carryOut(() -> found.remedy(advice).orElseThrow());
+        }
+      }
+      case RESTORE_OWN_DATA, RESTORE_DATABASE_COPY, RESTORE_SNAPSHOT -> {
+        requireReasonToRestore();
+        carryOut(() -> found.remedy(advice).orElseThrow());
+      }
       case DISCARD, RENEW -> world.violated("unexpected advice: " + advice);
     }
     return true;
@@ -220,84 +177,54 @@ final class OutageHistory {
   }
 
   /** A new host has the name of the one that is gone. */
-  private void change(Advice advice, List<Machine> named) {
-    if (advice.needs() == Need.HOST) {
-      for (Machine machine : named) {
-        machine.replace(null);
-        machine.enabled = false;
-        machine.gone = false;
-        machine.on = true;
+  private void joinNewHosts(Advice advice, List<Machine> named) {
+    MasterChange change = MasterChange.of(cluster);
+    for (Machine machine : named) {
+      machine.replace(null);
+      machine.enabled = false;
+      machine.gone = false;
+      machine.on = true;
+      Master master = cluster.host(machine.name()).master();
+      if (advice.action() == Action.ADD) {
+        change.add(master);
+      } else {
+        change.replace(machine.name(), master);
       }
     }
-    String at =
-        names(
-                machine ->
-                    machine.serves
-                        && !named.contains(machine)
-                        && machine
-                            .data
-                            .agreed()
-                            .member(machine.data.member())
-                            .filter(EtcdMember::votes)
-                            .isPresent())
-            .get(0);
-    List<String> joining = advice.action() == Action.REMOVE ? List.of() : advice.hosts();
-    carryOut(
-        book -> {
-          MemberRetirer.Builder retirer = MemberRetirer.on(Operator.etcd(world, at), platform);
-          for (Machine machine : advice.action() == Action.ADD ? List.<Machine>of() : named) {
-            if (machine.on) {
-              retirer.remove(machine.name(), machine.peerUrl(), world.host(machine.name()));
-            } else {
-              retirer.remove(machine.name(), machine.peerUrl());
-            }
-          }
-          book.step("remove", retirer.build());
-          rejoin(book, at, joining);
-        });
+    carryOut(change::build);
   }
 
-  private void restore(Advice advice, Consumer<QuorumRestorerBuilder> source) {
+  private void requireReasonToRestore() {
     long able = states.stream().filter(MemberState::canVote).count();
     if (able >= new Quorum((int) states.stream().filter(MemberState::isVoter).count()).needed()) {
       world.violated("a restore is advised where a start would do");
     }
-    String on = advice.hosts().get(0);
-    carryOut(book -> restore(book, on, advice.lost(), source));
-  }
-
-  private void restore(
-      Runbook.Builder book, String on, List<String> lost, Consumer<QuorumRestorerBuilder> source) {
-    QuorumRestorerBuilder restorer = Operator.restorer(world, platform, on);
-    List<String> remaining =
-        names(machine -> !machine.name().equals(on) && !lost.contains(machine.name()));
-    remaining.forEach(name -> restorer.memberHost(name, world.host(name)));
-    lost.forEach(restorer::lost);
-    Stream.concat(remaining.stream(), lost.stream())
-        .forEach(name -> restorer.memberAt(name, new Master(name, world.machine(name).address())));
-    if (lost.isEmpty()) {
-      restorer.requireDamage();
-    }
-    source.accept(restorer);
-    book.step("restore quorum", restorer.build());
-    rejoin(book, on, remaining);
-  }
-
-  private void rejoin(Runbook.Builder book, String at, List<String> names) {
-    if (!names.isEmpty()) {
-      MemberRetirer.Builder fencing = MemberRetirer.on(Operator.etcd(world, at), platform);
-      names.forEach(
-          name -> fencing.fenceIfUnlisted(name, world.machine(name).peerUrl(), world.host(name)));
-      book.step("fence", results -> fencing.build());
-      book.step("grow etcd", results -> Operator.expander(world, platform, at, names));
-    }
   }
 
   /** A run that was killed, or has failed for a lost call, is resumed once. */
-  private void carryOut(Consumer<Runbook.Builder> steps) {
+  private void carryOut(Supplier<Remedy> remedy) {
+    if (chance.isEmpty()) {
+      try {
+        world
+            .scheduler()
+            .runAtOnce(
+                () ->
+                    remedy
+                        .get()
+                        .runbook()
+                        .clock(world.scheduler())
+                        .listener(EventListener.NONE)
+                        .build()
+                        .run())
+            .orThrow();
+      } catch (RecoveryException e) {
+        world.violated("the remedy fails: " + e.getMessage());
+      }
+      return;
+    }
     Path journals = folder.resolve("run-" + taken.size());
     journals.toFile().mkdir();
-    Operator operator = new Operator(world, steps, () -> {}, journals);
+    Operator operator = new Operator(world, () -> remedy.get().runbook(), () -> {}, journals);
     Operator.Ended ended =
         operator.run(
             chance
@@ -305,7 +232,7 @@ final class OutageHistory {
                 .map(random -> new Program("first", 1 + random.nextInt(MOST_CALLS)))
                 .orElseGet(() -> new Program("first")));
     world.faults().calm();
-    if (!ended.isDone() && chance.isPresent()) {
+    if (!ended.isDone()) {
       world.scheduler().pass(SETTLING);
       ended = operator.resume(new Program("again"));
     }
@@ -314,7 +241,7 @@ final class OutageHistory {
     }
   }
 
-  private void requireWhole(EtcdDiagnosis found) {
+  private void requireWhole(Diagnosis found) {
     Agreed now = machines.get(0).data.agreed();
     if (found.situation() != Situation.HEALTHY || now.voters().size() != states.size()) {
       world.violated("the cluster is not whole: " + found);
@@ -328,9 +255,5 @@ final class OutageHistory {
       world.violated("the last write is " + (kept ? "still there" : "lost") + " after " + taken);
     }
     world.afterAll();
-  }
-
-  private List<String> names(Predicate<Machine> which) {
-    return machines.stream().filter(which).map(Machine::name).toList();
   }
 }

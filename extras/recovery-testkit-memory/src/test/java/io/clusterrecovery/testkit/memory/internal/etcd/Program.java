@@ -92,6 +92,10 @@ final class Program {
     return name;
   }
 
+  static boolean isHere() {
+    return PLACE.get() != null;
+  }
+
   static Place here() {
     Place place = PLACE.get();
     if (place == null) {

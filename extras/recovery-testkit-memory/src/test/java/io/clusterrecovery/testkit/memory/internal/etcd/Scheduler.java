@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.internal.shared.Concurrently;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The one scheduler and the one clock of a history.
@@ -40,6 +42,7 @@ final class Scheduler implements Clock {
   private final ConcurrentLinkedQueue<Line<?>> arrived = new ConcurrentLinkedQueue<>();
   private final Map<Thread, Line<?>> standing = new ConcurrentHashMap<>();
   private final PriorityQueue<Event> events = new PriorityQueue<>();
+  private final Object lock;
   private final Runnable afterEach;
   private long scheduled;
   private volatile long nanos;
@@ -57,9 +60,11 @@ final class Scheduler implements Clock {
   /**
    * A clock that shows its beginning.
    *
+   * @param lock guards the world against threads that no program has started
    * @param afterEach called after each event
    */
-  Scheduler(Runnable afterEach) {
+  Scheduler(Object lock, Runnable afterEach) {
+    this.lock = lock;
     this.afterEach = afterEach;
   }
 
@@ -75,7 +80,13 @@ final class Scheduler implements Clock {
 
   @Override
   public void pause(Duration time) {
-    call(line -> line.answer(time, true));
+    if (Program.isHere()) {
+      call(line -> line.answer(time, true));
+    } else {
+      synchronized (lock) {
+        pass(time);
+      }
+    }
   }
 
   /** Has something happen later; only called while all threads stand still. */
@@ -113,6 +124,26 @@ final class Scheduler implements Clock {
     while (!standing.isEmpty()) {
       hangUp();
       awaitStillness();
+    }
+  }
+
+  /** Runs work outside of any program, and then waits for the looks that it has left running. */
+  <T> T runAtOnce(Supplier<T> work) {
+    try {
+      return Concurrently.join(
+          CompletableFuture.supplyAsync(work, task -> new Thread(threads, task).start()));
+    } finally {
+      awaitEnd();
+    }
+  }
+
+  private void awaitEnd() {
+    long end = System.nanoTime() + STUCK;
+    while (!living().isEmpty()) {
+      if (System.nanoTime() > end) {
+        throw new IllegalStateException("a thread does not end: " + seen());
+      }
+      LockSupport.parkNanos(PAUSE);
     }
   }
 

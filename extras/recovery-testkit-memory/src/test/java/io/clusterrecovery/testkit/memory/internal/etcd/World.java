@@ -39,10 +39,13 @@ final class World extends ModelWorld {
   private int written;
   private final List<String> told = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
-  private final Scheduler scheduler = new Scheduler(this::check);
+  private final Scheduler scheduler = new Scheduler(this, this::check);
 
   /** Whether the operator has asked for a rewind, which takes quorum away. */
   boolean rewinding;
+
+  /** The lives of the clusters that the outage itself has founded beside the real one. */
+  final Set<Integer> rivals = new HashSet<>();
 
   private final Faults faults;
   private final Set<Rule> without;
@@ -103,7 +106,8 @@ final class World extends ModelWorld {
 
   @Override
   Optional<Machine> at(String address) {
-    return Optional.ofNullable(machines.get(address.replace(".test", "")));
+    return Optional.ofNullable(machines.get(address.replace(".test", "")))
+        .or(() -> machines().stream().filter(m -> m.address().equals(address)).findFirst());
   }
 
   void cut(String one, String other) {
@@ -201,7 +205,12 @@ final class World extends ModelWorld {
     acted = false;
     checked = scheduler.elapsed();
     etcd().settle();
+    requireOneCluster();
+  }
+
+  private void requireOneCluster() {
     Set<Integer> taking = etcd().taking();
+    taking.removeAll(rivals);
     if (taking.size() > 1) {
       violated("two clusters take writes");
     }
@@ -209,6 +218,9 @@ final class World extends ModelWorld {
 
   @Override
   <T> T call(Machine machine, String what, Ends ends, Function<Machine, Optional<T>> act) {
+    if (!Program.isHere()) {
+      return callAtOnce(machine, what, ends, act);
+    }
     return scheduler.call(
         line -> {
           String who = line.place() + " " + what + " on " + machine.name();
@@ -228,6 +240,26 @@ final class World extends ModelWorld {
               };
           scheduler.in(faults.way(), arrived);
         });
+  }
+
+  /** Outside of a {@link Program}, a call has no faults and takes no time. That is much quicker. */
+  private synchronized <T> T callAtOnce(
+      Machine machine, String what, Ends ends, Function<Machine, Optional<T>> act) {
+    if (!isReached(machine)) {
+      throw ends.unreached();
+    }
+    Set<Integer> before = etcd().taking();
+    try {
+      return act.apply(machine).orElseThrow(ends::lost);
+    } catch (RecoveryException | EtcdCallException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      violated("the model failed: " + e);
+      throw e;
+    } finally {
+      requireQuorumKept(before, what + " on " + machine.name());
+      requireOneCluster();
+    }
   }
 
   private record Call<T>(
@@ -269,7 +301,7 @@ final class World extends ModelWorld {
   }
 
   private void requireQuorumKept(Set<Integer> before, String who) {
-    if (!before.isEmpty() && etcd().taking().isEmpty() && !rewinding) {
+    if (!rivals.containsAll(before) && etcd().taking().isEmpty() && !rewinding) {
       violated("quorum was lost by " + who);
     }
   }

@@ -1,0 +1,93 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.PlatformType;
+import io.clusterrecovery.site.SitePlatform;
+import io.clusterrecovery.site.SiteSection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The model as a platform of site files. Its masters run etcd alone. */
+final class ModelSite implements PlatformType {
+  /** A master that the model does not have must not be looked for in the real network. */
+  private static final String NO_NETWORK = "ProxyCommand false\n";
+
+  private final ModelWorld world;
+  private final ModelPlatform platform;
+
+  ModelSite(ModelWorld world) {
+    this.world = world;
+    this.platform = new ModelPlatform(world, Optional.empty());
+  }
+
+  /**
+   * {@return the description of these masters, in this order} It reaches each machine that exists
+   * now.
+   *
+   * @param folder gets a new folder with the site file and the snapshots of remedies
+   */
+  ClusterDescription describe(List<Machine> masters, Path folder) {
+    try {
+      Path site = Files.createTempDirectory(folder, "site-");
+      Files.writeString(site.resolve("ssh_config"), NO_NETWORK);
+      return ClusterDescription.reader()
+          .platform(this)
+          .hosts(
+              world.machines().stream()
+                  .collect(
+                      Collectors.toMap(Machine::address, machine -> new ModelHost(world, machine))))
+          .read(Files.writeString(site.resolve("site.yaml"), text(masters)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String text(List<Machine> masters) {
+    return """
+    platform: memory
+    ssh: {config: ssh_config}
+    etcd: {tls: false}
+    backups: .
+    masters:
+    """
+        + masters.stream().map(ModelSite::entry).collect(Collectors.joining());
+  }
+
+  private static String entry(Machine master) {
+    return "  '%s': {address: %s, peerUrl: '%s', roles: [etcd]}\n"
+        .formatted(master.name().replace("'", "''"), master.address(), master.peerUrl());
+  }
+
+  @Override
+  public String name() {
+    return "memory";
+  }
+
+  @Override
+  public List<String> settings() {
+    return List.of();
+  }
+
+  @Override
+  public SitePlatform onSite(SiteSection settings, Master survivor) {
+    return SitePlatform.of(platform);
+  }
+
+  @Override
+  public RestoreMethod method() {
+    return platform;
+  }
+
+  @Override
+  public boolean runsOn(RemoteHost host) {
+    return host instanceof ModelHost;
+  }
+}
