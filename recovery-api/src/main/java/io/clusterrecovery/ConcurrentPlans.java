@@ -1,6 +1,5 @@
 package io.clusterrecovery;
 
-import java.util.concurrent.CompletableFuture;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.internal.shared.DaemonThreads;
@@ -8,6 +7,7 @@ import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,7 +27,8 @@ final class ConcurrentPlans implements AutoCloseable {
   private ConcurrentPlans(List<RecoveryStep<?>> steps, RunContext run) {
     this.steps = steps;
     this.run = run;
-    this.threads = Executors.newFixedThreadPool(Math.max(1, steps.size()), DaemonThreads.named("look"));
+    this.threads =
+        Executors.newFixedThreadPool(Math.max(1, steps.size()), DaemonThreads.named("look"));
   }
 
   /** Begins to look at these. */
@@ -35,8 +36,9 @@ final class ConcurrentPlans implements AutoCloseable {
     ConcurrentPlans looks = new ConcurrentPlans(steps, run);
     for (RecoveryStep<?> step : steps) {
       RunContext own = run.forStep("look: " + step.operation());
-      looks.plans.add(CompletableFuture.supplyAsync(() -> own.plan(step), looks.threads)); }
-looks.threads.shutdown();
+      looks.plans.add(CompletableFuture.supplyAsync(() -> own.plan(step), looks.threads));
+    }
+    looks.threads.shutdown();
     return looks;
   }
 

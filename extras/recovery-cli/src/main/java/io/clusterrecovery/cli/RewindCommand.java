@@ -1,7 +1,5 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
@@ -37,43 +35,22 @@ final class RewindCommand extends RemedyCommand {
 
   @Override
   Remedy remedy(ClusterDescription cluster) {
+    ClusterRestore restore = options.keep.applyTo(ClusterRestore.of(cluster));
     String survivor = options.survivor;
     if (survivor == null) {
-      List<ClusterHost> members =
-          cluster.hosts().stream().filter(host -> host.runs(ClusterHost.Role.ETCD)).toList();
+      ClusterHost first =
+          cluster.hosts().stream().filter(host -> host.runs(ClusterHost.Role.ETCD)).toList().get(0);
       // A stored run without a survivor is one of cc16eef2, which took the first member.
-      survivor =
-          (resumed ? members.get(0) : serving(cluster, members).orElse(members.get(0))).name();
+      survivor = (resumed ? first : restore.findRewindSurvivor().orElse(first)).name();
       chosen = List.of("--survivor=" + survivor);
     }
     return options
         .backup
-        .from(snapshot(), options.keep.applyTo(ClusterRestore.of(cluster)), cluster)
+        .from(snapshot(), restore, cluster)
         .survivor(survivor)
         .restoring(options::apply)
         .restoring(QuorumRestorerBuilder::rewind)
         .build();
-  }
-
-  /** Prefers a member with quorum: its etcd can start, and its peers reach it. */
-  private Optional<ClusterHost> serving(ClusterDescription cluster, List<ClusterHost> members) {
-    HistoryCheck.Builder check =
-        HistoryCheck.by(
-            cluster.platform().method(cluster.settings().section(cluster.platform().name())));
-    try {
-      for (ClusterHost host : members) {
-        check.staying(host.member(), cluster.connect(host.name()), () -> cluster.etcd(host.name()));
-        if (host.name().equals(options.keep.master) || host.member().equals(options.keep.master)) {
-          check.keepClusterOf(host.member());
-        }
-      }
-      return check.build().check().stream()
-          .flatMap(name -> members.stream().filter(host -> host.member().equals(name)))
-          .findFirst();
-    } catch (RefusedException e) {
-      // The rewind's plan looks at the same hosts, and gives its own reasons.
-      return Optional.empty();
-    }
   }
 
   @Override

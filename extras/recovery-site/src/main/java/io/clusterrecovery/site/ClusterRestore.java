@@ -3,6 +3,8 @@ package io.clusterrecovery.site;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.nio.file.Path;
@@ -127,6 +129,21 @@ public final class ClusterRestore {
   public ClusterRestore withoutRejoin() {
     rejoining = false;
     return this;
+  }
+
+  /**
+   * {@return the best {@link #survivor} for a rewind} That is a master of the cluster that is kept,
+   * with quorum if one has it: its etcd can start, and its peers reach it. Empty if the hosts show
+   * no such master; the rewind's plan then gives the reasons. Connects to all masters.
+   */
+  public Optional<ClusterHost> findRewindSurvivor() {
+    try {
+      HistoryCheck.Builder check = ClusterOperations.of(cluster).historyCheck();
+      Optional.ofNullable(kept).map(ClusterHost::member).ifPresent(check::keepClusterOf);
+      return check.build().check().stream().map(cluster::hostOrMember).findFirst();
+    } catch (RefusedException e) {
+      return Optional.empty();
+    }
   }
 
   /**

@@ -13,26 +13,28 @@ import java.util.stream.Stream;
 /**
  * The growth that follows the removal in a {@link MasterChange}. It is planned only then, so the
  * removal refuses for it.
+ *
+ * @param removal all removals and fences that come before the growth
  */
 record LaterGrowth(
-    RecoverySite site, SitePlatform platform, List<Master> rejoining, List<Master> fresh) {
+    RecoverySite site,
+    SitePlatform platform,
+    MemberRetirer removal,
+    List<Master> rejoining,
+    List<Master> fresh) {
 
-  /** Steps in between fence the hosts that join again, and correct the names of new masters. */
-  List<Refusal> refusalsAfter(MemberRetirer removal, RunContext run) {
+  /** A step in between corrects the names of new masters. */
+  List<Refusal> refusals(RunContext run) {
     return Stream.concat(
-            refusals(rejoining, platform.rejoining(), removal, run)
-                .filter(refusal -> refusal.code() != Code.MEMBER_ALREADY_THERE),
-            refusals(fresh, site.parts().newStarter(), removal, run)
+            refusals(rejoining, platform.rejoining(), run),
+            refusals(fresh, site.parts().newStarter(), run)
                 .filter(refusal -> refusal.code() != Code.NAME_RESOLUTION))
         .distinct()
         .toList();
   }
 
   private Stream<Refusal> refusals(
-      List<Master> masters,
-      Optional<MemberStarter> starter,
-      MemberRetirer removal,
-      RunContext run) {
+      List<Master> masters, Optional<MemberStarter> starter, RunContext run) {
     return starter.filter(any -> !masters.isEmpty()).stream()
         .flatMap(
             how ->

@@ -50,6 +50,9 @@ public final class MasterChange {
   private final List<String> words = new ArrayList<>();
   private @Nullable ClusterHost kept;
 
+  /** The master through which the change works, and the members that its etcd lists. */
+  private record Working(ClusterHost host, List<EtcdMember> members) {}
+
   private MasterChange(ClusterDescription cluster) {
     this.cluster = cluster;
   }
@@ -179,15 +182,15 @@ public final class MasterChange {
     List<ClusterHost> answering = answering(fresh);
     List<ClusterHost> staying = others.stream().filter(answering::contains).toList();
     HistoryCheck histories = histories(answering, fresh);
-    ClusterHost working = working(staying, histories);
+    Working working = working(staying, histories);
     requireAnswering(answering);
     List<ClusterHost> gone = leaving.stream().filter(host -> !rejoining.contains(host)).toList();
     RecoverySiteBuilder site =
         new SiteAssembly(
                 cluster,
-                working,
+                working.host(),
                 gone.stream().filter(host -> !answering.contains(host)).toList(),
-                staying.stream().filter(host -> !host.equals(working)).toList(),
+                staying.stream().filter(host -> !host.equals(working.host())).toList(),
                 List.copyOf(rejoining),
                 gone.stream().filter(answering::contains).toList(),
                 fresh,
@@ -197,16 +200,21 @@ public final class MasterChange {
     RecoverySite built =
         (fresh.isEmpty() ? site.withoutNewMasters() : site.masters(fresh.toArray(Master[]::new)))
             .build();
-    MemberRetirer retirer = retirer(built, answering);
+
     RecoveryStep<RestoreResult> first =
         new MasterRemoval(
-            retirer,
-            warnings(EtcdMember.listedBy(built.etcd())),
-            new LaterGrowth(built, platform, SiteAssembly.masters(rejoining), fresh));
+            retirer(built, answering).build(),
+            warnings(working.members()),
+            new LaterGrowth(
+                built,
+                platform,
+                built.parts().fenceRejoining(retirer(built, answering)),
+                SiteAssembly.masters(rejoining),
+                fresh));
     return new Remedy(
         String.join(", ", words),
         name -> built.parts().startingWith(first).check(histories).build().runbook(name),
-        cluster.connect(working.name()),
+        cluster.connect(working.host().name()),
         Optional.empty());
   }
 
@@ -241,17 +249,17 @@ public final class MasterChange {
     List<ClusterHost> answering = answering(fresh);
     // The operator sets a new host up, and the SDK may have no login there.
     HistoryCheck histories = histories(answering, List.of());
-    ClusterHost working = working(others.stream().filter(answering::contains).toList(), histories);
+    Working working = working(others.stream().filter(answering::contains).toList(), histories);
     requireAnswering(answering);
-    List<EtcdMember> members = EtcdMember.listedBy(cluster.etcd(working.name()));
+
     List<ClusterHost> staying =
         Stream.concat(
-                Stream.of(working),
+                Stream.of(working.host()),
                 others.stream()
                     .filter(
                         host ->
-                            !host.equals(working)
-                                && members.stream()
+                            !host.equals(working.host())
+                                && working.members().stream()
                                     .anyMatch(member -> member.name().equals(host.member()))))
             .toList();
     return new Remedy(
@@ -260,7 +268,7 @@ public final class MasterChange {
             cluster,
             new OperatedPlatform.Request(
                 staying, gone, List.copyOf(rejoining), fresh, !byMachines.isEmpty(), histories)),
-        cluster.connect(working.name()),
+        cluster.connect(working.host().name()),
         Optional.empty());
   }
 
@@ -312,13 +320,12 @@ public final class MasterChange {
   }
 
   /** {@return a master of the cluster that is kept, whose etcd answers} */
-  private ClusterHost working(List<ClusterHost> staying, HistoryCheck histories) {
+  private Working working(List<ClusterHost> staying, HistoryCheck histories) {
     List<ClusterHost> usable = histories.check().stream().map(cluster::hostOrMember).toList();
     List<String> failures = new ArrayList<>();
     for (ClusterHost host : usable.isEmpty() ? staying : usable) {
       try {
-        EtcdMember.listedBy(cluster.etcd(host.name()));
-        return host;
+        return new Working(host, EtcdMember.listedBy(cluster.etcd(host.name())));
       } catch (RefusedException e) {
         failures.add(" " + e.found());
       }
@@ -329,7 +336,7 @@ public final class MasterChange {
         "A change of masters needs quorum. 'recover diagnose' shows how to get it back.");
   }
 
-  private MemberRetirer retirer(RecoverySite site, List<ClusterHost> answering) {
+  private MemberRetirer.Builder retirer(RecoverySite site, List<ClusterHost> answering) {
     MemberRetirer.Builder retirer = site.parts().retirer();
     for (ClusterHost host : leaving) {
       URI peerUrl = cluster.connections().peerUrl(host, host.master());
@@ -339,7 +346,7 @@ public final class MasterChange {
         retirer.remove(host.member(), peerUrl);
       }
     }
-    return retirer.build();
+    return retirer;
   }
 
   @Override

@@ -41,7 +41,7 @@ record MasterRemoval(MemberRetirer retirer, List<String> warnings, LaterGrowth g
     Plan.Builder plan =
         Plan.of(removal.plan().operation(), removal.plan().target()).addAll(removal.plan());
     if (run.remembered(REMOVED_AT).isEmpty() && removal.plan().refusals().isEmpty()) {
-      growth.refusalsAfter(retirer, run).forEach(plan::refuse);
+      growth.refusals(run).forEach(plan::refuse);
     }
     warnings.forEach(plan::warn);
     return new Prepared<>(

@@ -283,16 +283,20 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     return check.build();
   }
 
-  private Rejoin rejoin() {
-    MemberRetirer.Builder fencing = retirer();
+  /** {@return that removal, which also fences the hosts that join again} */
+  MemberRetirer fenceRejoining(MemberRetirer.Builder fencing) {
     layout()
         .rejoining()
         .forEach(
             master ->
                 fencing.fenceIfUnlisted(
                     settings.memberName(master), settings.peerUrl(master), site.host(master)));
+    return fencing.build();
+  }
+
+  private Rejoin rejoin() {
     return new Rejoin(
-        fencing.build(),
+        fenceRejoining(retirer()),
         site.expander(layout().rejoining())
             .starter(settings.platform().rejoining().orElseThrow())
             .build());
