@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
 import io.clusterrecovery.internal.shared.Concurrently;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,6 +88,14 @@ public record EtcdSetup(
                 new EtcdMember(
                     "", entry.getKey(), entry.getValue(), List.of(), EtcdMember.Role.VOTER))
         .toList();
+  }
+
+  /**
+   * {@return the way to its etcd through its host; empty without a URL, or without the files for
+   * TLS}
+   */
+  public Optional<EtcdCluster> etcdThrough(RemoteHost host, Duration callLimit) {
+    return LocalClient.through(host, clientUrl, tls, callLimit);
   }
 
   /** {@return the URLs at which its API server reaches etcd} */

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.Supervised;
 import io.clusterrecovery.etcd.internal.history.HistoryObserver;
+import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import java.util.Optional;
 
 /** A platform on which the SDK knows what starts etcd: the base of its diagnosis and remedies. */
@@ -10,7 +11,11 @@ abstract class SupervisedEtcd {
   abstract EtcdService service();
 
   static HistoryObserver historiesOf(RestoreMethod method) {
-    return new HistoryObserver(method, serviceOf(method));
+    return new HistoryObserver(statusOf(method));
+  }
+
+  static StatusObserver statusOf(RestoreMethod method) {
+    return new StatusObserver(method, serviceOf(method));
   }
 
   /** {@return how etcd is supervised on the hosts of a method, if the SDK knows that} */

@@ -64,8 +64,7 @@ public final class SurvivorChoice {
     // The comparison needs only the figures.
     inspected.ifPresent(Snapshot::release);
     List<Candidate> states =
-        Concurrently.map(
-            candidates, each -> each.observe(method, SupervisedEtcd.serviceOf(method)));
+        Concurrently.map(candidates, each -> each.observe(SupervisedEtcd.statusOf(method)));
     return SurvivorRules.advice(states, inspected);
   }
 

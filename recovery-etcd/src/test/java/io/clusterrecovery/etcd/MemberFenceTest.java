@@ -11,7 +11,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
+import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;

@@ -11,7 +11,6 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.Snapshot;
@@ -163,13 +162,9 @@ final class ClusterDiscovery {
 
   /** The database of an etcd that writes all the time can rarely be read. */
   private static List<EtcdMember> asked(RemoteHost host, EtcdSetup setup) {
-    List<String> tls = setup.tls();
     return setup
-        .clientUrl()
-        .filter(url -> "http".equals(url.getScheme()) || !tls.isEmpty())
-        .map(url -> EtcdCluster.at(url).through(host).callLimit(Duration.ofSeconds(2)))
-        .map(etcd -> tls.isEmpty() ? etcd : etcd.tlsFrom(host, tls.get(0), tls.get(1), tls.get(2)))
-        .map(etcd -> EtcdMember.listedBy(etcd.build()))
+        .etcdThrough(host, Duration.ofSeconds(2))
+        .map(EtcdMember::listedBy)
         .orElse(List.of());
   }
 

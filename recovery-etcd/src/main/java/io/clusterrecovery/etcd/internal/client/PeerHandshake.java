@@ -1,24 +1,15 @@
 package io.clusterrecovery.etcd.internal.client;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.Concurrently;
-import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +17,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
 
 /**
  * Connects from a host to the peer ports of members, with the certificate and the authorities of
@@ -38,10 +25,6 @@ import javax.net.ssl.X509TrustManager;
  * stays in memory.
  */
 public final class PeerHandshake {
-  private static final int LIMIT_MILLIS = 3000;
-
-  /** Each peer port serves this path (etcd's server/etcdserver/api/etcdhttp/peer.go). */
-  private static final byte[] REQUEST = "GET /version HTTP/1.0\r\n\r\n".getBytes(US_ASCII);
 
   /** The alerts by which Go's TLS rejects a client (crypto/tls/handshake_server.go). */
   private static final Pattern ALERT =
@@ -130,42 +113,18 @@ public final class PeerHandshake {
   }
 
   private Result connect(URI url) {
-    ShownChain shown = new ShownChain();
-    Optional<IOException> failure;
-    try (Tunnel tunnel = host.tunnel(Urls.host(url), Urls.port(url))) {
-      failure = request(tunnel, shown);
-    } catch (RecoveryException | GeneralSecurityException e) {
-      return new Result(Verdict.UNKNOWN, "", "");
-    }
-    if (shown.chain.isEmpty()
+    PeerConnection shown = PeerConnection.open(host, url, this::isTrusted, key);
+    Optional<IOException> failure = shown.failure();
+    if (shown.chain().isEmpty()
         || failure.filter(SocketTimeoutException.class::isInstance).isPresent()) {
       return new Result(Verdict.UNKNOWN, "", "");
     }
-    if (!isTrusted(shown.chain)) {
+    if (!isTrusted(shown.chain())) {
       return rejected(
           "The certificate at %s is from the authority %s, which is not in %s."
-              .formatted(url, issuer(shown.chain), authorityFile));
+              .formatted(url, issuer(shown.chain()), authorityFile));
     }
     return failure.map(e -> failed(url, e)).orElse(new Result(Verdict.ACCEPTED, "", ""));
-  }
-
-  /** With TLS 1.3, a client learns of its rejection only when it reads (RFC 8446, 4.4.2.4). */
-  private Optional<IOException> request(Tunnel tunnel, ShownChain shown)
-      throws GeneralSecurityException {
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(new KeyManager[] {key}, new TrustManager[] {shown}, null);
-    try (Socket socket = context.getSocketFactory().createSocket()) {
-      socket.connect(
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), tunnel.localPort()),
-          LIMIT_MILLIS);
-      socket.setSoTimeout(LIMIT_MILLIS);
-      socket.getOutputStream().write(REQUEST);
-      return socket.getInputStream().read() < 0
-          ? Optional.of(new EOFException())
-          : Optional.empty();
-    } catch (IOException e) {
-      return Optional.of(e);
-    }
   }
 
   private Result failed(URI url, IOException failure) {
@@ -211,31 +170,6 @@ public final class PeerHandshake {
       return true;
     } catch (GeneralSecurityException e) {
       return false;
-    }
-  }
-
-  /** Keeps the member's certificates, and ends the handshake if the host does not trust them. */
-  private final class ShownChain implements X509TrustManager {
-    private List<X509Certificate> chain = List.of();
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] shown, String type)
-        throws CertificateException {
-      chain = List.of(shown);
-      if (!isTrusted(chain)) {
-        throw new CertificateException("unknown authority");
-      }
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] shown, String type)
-        throws CertificateException {
-      throw new CertificateException("no client is served");
-    }
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-      return new X509Certificate[0];
     }
   }
 }

@@ -6,7 +6,7 @@ import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
 import io.clusterrecovery.etcd.HostCommand;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.List;
 import java.util.Set;
 
@@ -36,7 +36,8 @@ final class Advices {
   }
 
   static List<String> reinstalled(List<MemberLook> hosts) {
-    return Roster.names(hosts.stream().filter(look -> look.run() == Run.NOT_INSTALLED).toList());
+    return Roster.names(
+        hosts.stream().filter(look -> look.process() == ProcessState.NOT_INSTALLED).toList());
   }
 
   /** {@return the advice to switch silent hosts on, unless the caller has called them all lost} */

@@ -7,7 +7,6 @@ import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.Side;
 import java.util.ArrayList;
@@ -59,14 +58,14 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
   /** Without the installer's objects, or in the place of the snapshot's cluster. */
   private boolean isFoundedAnew(Side cluster) {
     List<MemberLook> side = hosts(cluster);
-    View view = side.get(0).view().orElseThrow();
+    Optional<String> identity = side.get(0).identity();
     boolean displaces =
         seen.snapshot()
             .filter(
                 file ->
-                    view.identity().isPresent()
+                    identity.isPresent()
                         ? ClusterLook.identity(file).isPresent()
-                            && !ClusterLook.identity(file).equals(view.identity())
+                            && !ClusterLook.identity(file).equals(identity)
                         : cluster.seemsFoundedAlone()
                             && file.contents().revision() > cluster.revision())
             .filter(
@@ -231,8 +230,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
   private static String describe(List<MemberLook> side) {
     return new Side(side.stream().flatMap(look -> look.history().stream()).toList()).describe()
         + side.get(0)
-            .view()
-            .flatMap(View::hash)
+            .hash()
             .map(hash -> ", hash " + Integer.toUnsignedString(hash.hash()))
             .orElse("");
   }

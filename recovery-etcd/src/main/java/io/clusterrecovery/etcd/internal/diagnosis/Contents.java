@@ -1,7 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
@@ -18,12 +17,12 @@ final class Contents {
   static List<List<MemberLook>> sides(List<MemberLook> looks) {
     List<MemberLook> serving = looks.stream().filter(MemberLook::quorum).toList();
     List<EtcdClient.KeyHash> hashes =
-        serving.stream().flatMap(look -> look.view().flatMap(View::hash).stream()).toList();
+        serving.stream().flatMap(look -> look.hash().stream()).toList();
     boolean comparable =
         hashes.size() == serving.size()
             && hashes.stream().map(EtcdClient.KeyHash::compacted).distinct().count() == 1;
     if (comparable && hashes.stream().distinct().count() > 1) {
-      return grouped(serving, look -> look.view().flatMap(View::hash));
+      return grouped(serving, MemberLook::hash);
     }
     List<String> corrupt = corrupt(looks);
     return grouped(
@@ -35,8 +34,7 @@ final class Contents {
   static List<String> corrupt(List<MemberLook> looks) {
     return looks.stream()
         .filter(MemberLook::quorum)
-        .flatMap(look -> look.view().stream())
-        .flatMap(view -> view.alarms().stream())
+        .flatMap(look -> look.progress().alarms().stream())
         .filter(alarm -> alarm.startsWith("CORRUPT"))
         .distinct()
         .toList();

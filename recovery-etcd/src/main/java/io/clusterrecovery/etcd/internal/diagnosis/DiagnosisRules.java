@@ -15,8 +15,8 @@ import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Etcd;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Situation;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
 import io.clusterrecovery.etcd.internal.history.Histories;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -150,7 +150,7 @@ public final class DiagnosisRules {
 
   /** An etcd that has started without quorum does not answer, and neither does a very busy one. */
   private boolean isOnlySlow() {
-    return roster.those(look -> look.run() == Run.ANSWERS).isEmpty()
+    return roster.those(look -> look.process().answers()).isEmpty()
         && soundVoters().stream().filter(MemberLook::runs).count() >= roster.needed();
   }
 
@@ -235,7 +235,7 @@ public final class DiagnosisRules {
           cause -> cause.kind() == Kind.PEER_PORT_BLOCKED || cause.kind() == Kind.SLOW_DISK);
       return causes;
     }
-    if (look.run() == Run.FENCED) {
+    if (look.process() == ProcessState.FENCED) {
       causes.add(
           new Cause(
               Kind.UNFINISHED_RUN,
@@ -264,8 +264,8 @@ public final class DiagnosisRules {
     if (!KEEPING_ETCD_DOWN.contains(cause.kind())
         || roster.isSound(look)
         || look.runs()
-        || look.run() == Run.FENCED
-        || look.run() == Run.NOT_INSTALLED
+        || look.process() == ProcessState.FENCED
+        || look.process() == ProcessState.NOT_INSTALLED
         || seen.operator().isPresent()) {
       return cause;
     }
@@ -334,7 +334,7 @@ public final class DiagnosisRules {
     if (down.isEmpty() || !(roster.hasQuorum() || soundVoters().size() >= roster.needed())) {
       return List.of();
     }
-    if (down.stream().allMatch(look -> look.run() == Run.STARTING)) {
+    if (down.stream().allMatch(look -> look.process() == ProcessState.STARTING)) {
       return List.of(
           Advices.of(
               Action.WAIT,
@@ -347,7 +347,8 @@ public final class DiagnosisRules {
               down,
               Need.REPAIR));
     }
-    List<MemberLook> crashing = down.stream().filter(look -> look.run() == Run.CRASHES).toList();
+    List<MemberLook> crashing =
+        down.stream().filter(look -> look.process() == ProcessState.CRASHES).toList();
     String text =
         crashing.isEmpty()
             ? "Start etcd on %s. This loses nothing.".formatted(words(down))
@@ -452,7 +453,7 @@ public final class DiagnosisRules {
             .filter(
                 look ->
                     !roster.isListed(look)
-                        && look.run() != Run.FENCED
+                        && look.process() != ProcessState.FENCED
                         && look.revision() > 1
                         && !look.hasRemoved(look))
             .toList();
@@ -482,7 +483,7 @@ public final class DiagnosisRules {
             && roster.votes(unstarted.get(0))
             && !soundVoters().isEmpty()
             && roster
-                .those(look -> roster.isListed(look) && look.run() != Run.ANSWERS)
+                .those(look -> roster.isListed(look) && !look.process().answers())
                 .equals(unstarted);
     if (onlyLack) {
       return List.of(

@@ -1,17 +1,22 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import io.clusterrecovery.HostState;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.Cause.Kind;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.client.PeerHandshake;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
+import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.status.LiveAnswer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The causes that any platform can have on one host: pure functions of what was seen there.
@@ -119,6 +124,49 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
                         result.found(),
                         result.cure() + " etcd reads a changed authority only when it starts.",
                         List.of()));
+  }
+
+  /** The steps are those of etcd's guide, "Maintenance: Space quota". */
+  Optional<Cause> noSpace(LiveAnswer live, LocalClient client) {
+    String etcdctl = service.controls().etcdctl();
+    return live.alarms().stream().noneMatch(alarm -> alarm.startsWith("NOSPACE"))
+        ? Optional.empty()
+        : Optional.of(
+            cause(
+                Kind.NOSPACE,
+                "etcd's alarm NOSPACE is active, so it takes no writes.",
+                "Compact, defragment and disarm. If the alarm comes back, delete objects or raise --quota-backend-bytes.",
+                Stream.of(
+                        client.etcdctl(
+                            etcdctl, "compact", "--physical", "" + live.status().revision()),
+                        client.etcdctl(etcdctl, "defrag", "--cluster", "--command-timeout=5m"),
+                        client.etcdctl(etcdctl, "alarm", "disarm"))
+                    .map(words -> new HostCommand(host, words))
+                    .toList()));
+  }
+
+  Cause denied(String why) {
+    return cause(
+        Kind.NO_ACCESS,
+        "etcd runs, and the SDK cannot ask it: %s.".formatted(why.replaceFirst("\\.$", "")),
+        "Name the files of a client certificate under 'etcd' in a site file, and allow TCP forwarding in sshd.",
+        List.of());
+  }
+
+  Cause held() {
+    return cause(
+        Kind.UNFINISHED_RUN,
+        "The controllers wait since a restore.",
+        DiagnosisRules.FINISH,
+        List.of());
+  }
+
+  static Cause noAccess(String host, Refusal why) {
+    return new Cause(Kind.NO_ACCESS, host, why.found(), why.next(), List.of());
+  }
+
+  static Cause noAccess(String host, RecoveryException why) {
+    return new Cause(Kind.NO_ACCESS, host, why.found(), why.next(), List.of());
   }
 
   private Cause cause(Kind kind, String evidence, String cure, List<HostCommand> commands) {

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A host to look at.
@@ -16,7 +17,18 @@ import java.util.function.Supplier;
  */
 public record HostToObserve(
     String name, Optional<Member> member, RemoteHost host, Supplier<List<Cause>> more) {
+  private static final int SSH_PORT = 22;
 
   /** The member that a host should run. */
   public record Member(String name, URI peerUrl, Supplier<EtcdCluster> etcd) {}
+
+  /** {@return its peer URL, and the same with the port of SSH} */
+  List<URI> ports() {
+    return member.stream()
+        .map(Member::peerUrl)
+        .flatMap(
+            url ->
+                Stream.of(url, URI.create(url.toString().replaceFirst(":\\d+$", ":" + SSH_PORT))))
+        .toList();
+  }
 }

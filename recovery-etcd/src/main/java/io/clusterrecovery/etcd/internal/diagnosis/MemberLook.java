@@ -9,20 +9,23 @@ import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
-import io.clusterrecovery.etcd.internal.history.PastRestore;
+import io.clusterrecovery.etcd.internal.status.LiveAnswer;
+import io.clusterrecovery.etcd.internal.status.MemberStatus;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
+import io.clusterrecovery.etcd.internal.status.StatusObservation;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
+import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * What was seen of one host and its member.
  *
  * @param member the name that its member should have
- * @param quorum whether a linearizable read has succeeded there
- * @param view what its etcd or its data says of the cluster
+ * @param history its place in a history, by the name of its host; empty without data
+ * @param hash the hash of its keys at a revision that all hashes of one look share
  * @param discard the commands that stop its etcd and move its data aside
  * @param causes what is wrong on the host, as far as no other host is needed to see that
  */
@@ -30,94 +33,48 @@ public record MemberLook(
     String name,
     String member,
     URI peerUrl,
-    Host host,
-    Run run,
-    boolean quorum,
-    Data data,
-    Optional<View> view,
+    MemberStatus status,
+    Optional<MemberHistory> history,
+    Progress progress,
+    Optional<EtcdClient.KeyHash> hash,
     ServiceState service,
     List<HostCommand> discard,
     List<Cause> causes,
     List<String> evidence) {
 
-  /** Whether etcd runs. */
-  public enum Run {
-    /** It answers clients. */
-    ANSWERS,
-    /** It runs, and answers no client, as after a start without quorum. */
-    RUNS,
-    /** Its supervisor is about to start it, and no crash is known. */
-    STARTING,
-    CRASHES,
-    STOPPED,
-    FENCED,
-    NOT_INSTALLED,
-    UNKNOWN
-  }
-
   /**
-   * What a member knows.
+   * The facts that compare members of one history.
    *
-   * @param owner its member's and cluster's ids; empty if the log does not tell them
-   * @param members the members; empty if the database cannot be read
-   * @param removed the ids of removed members, if the database was read
-   * @param identity the UID of {@code kube-system}
-   * @param bare whether it has Kubernetes' first objects, and none of the platform's installer
-   * @param hash the hash of its keys at a revision that all hashes of one look share
    * @param applied the raft index of the database alone; {@code index} includes the log
-   * @param restores the restores that are recorded on its host
    * @param complete whether each call to its etcd got an answer
-   * @param stored whether the database was read
    */
-  public record View(
-      Optional<WalHead> owner,
-      List<EtcdMember> members,
-      Set<String> removed,
-      long index,
-      long revision,
-      Optional<String> identity,
-      boolean bare,
-      List<String> alarms,
-      Optional<EtcdClient.KeyHash> hash,
-      long applied,
-      List<PastRestore> restores,
-      boolean complete,
-      boolean stored) {
+  public record Progress(long index, long applied, List<String> alarms, boolean complete) {
+    static final Progress NONE = new Progress(0, 0, List.of(), true);
 
-    /** A complete view of a database that has caught up with its log, and was never restored. */
-    public View(
-        Optional<WalHead> owner,
-        List<EtcdMember> members,
-        Set<String> removed,
-        long index,
-        long revision,
-        Optional<String> identity,
-        boolean bare,
-        List<String> alarms,
-        Optional<EtcdClient.KeyHash> hash) {
-      this(
-          owner, members, removed, index, revision, identity, bare, alarms, hash, index, List.of(),
-          true, false);
-    }
-
-    View with(Optional<EtcdClient.KeyHash> now) {
-      return new View(
-          owner, members, removed, index, revision, identity, bare, alarms, now, applied, restores,
-          complete, stored);
+    static Progress of(StatusObservation seen) {
+      Optional<HostDatabase> database = seen.files().database();
+      Optional<LiveAnswer> live = seen.reply().answer();
+      return new Progress(
+          seen.index(),
+          database.map(HostDatabase::consistentIndex).orElse(seen.index()),
+          database
+              .map(read -> read.serving().alarms())
+              .or(() -> live.map(LiveAnswer::alarms))
+              .orElse(List.of()),
+          live.map(LiveAnswer::complete).orElse(true));
     }
   }
 
   /** {@return the look at a host on which the SDK could not run commands} */
-  public static MemberLook unseen(
-      String name, String member, URI peerUrl, Host host, List<Cause> causes, String why) {
+  static MemberLook unseen(HostToObserve described, Host host, List<Cause> causes, String why) {
+    HostToObserve.Member member = described.member().orElseThrow();
     return new MemberLook(
-        name,
-        member,
-        peerUrl,
-        host,
-        Run.UNKNOWN,
-        false,
-        Data.UNKNOWN,
+        described.name(),
+        member.name(),
+        member.peerUrl(),
+        MemberStatus.unseen(host),
+        Optional.empty(),
+        Progress.NONE,
         Optional.empty(),
         ServiceState.UNKNOWN,
         List.of(),
@@ -125,15 +82,14 @@ public record MemberLook(
         List.of(why));
   }
 
-  MemberLook with(Optional<View> now, List<Cause> more) {
+  MemberLook with(Optional<EtcdClient.KeyHash> now, List<Cause> more) {
     return new MemberLook(
         name,
         member,
         peerUrl,
-        host,
-        run,
-        quorum,
-        data,
+        status,
+        history,
+        progress,
         now,
         service,
         discard,
@@ -141,24 +97,45 @@ public record MemberLook(
         evidence);
   }
 
+  Host host() {
+    return status.host();
+  }
+
+  ProcessState process() {
+    return status.process();
+  }
+
+  Data data() {
+    return status.data();
+  }
+
+  boolean quorum() {
+    return process() == ProcessState.SERVES;
+  }
+
   boolean runs() {
-    return run == Run.ANSWERS || run == Run.RUNS;
+    return process().runs();
+  }
+
+  /** {@return the UID of {@code kube-system}} */
+  Optional<String> identity() {
+    return history.flatMap(MemberHistory::identity).map(ClusterIdentity::uid);
   }
 
   List<EtcdMember> members() {
-    return view.map(View::members).orElse(List.of());
+    return history.map(MemberHistory::members).orElse(List.of());
   }
 
   Optional<String> id() {
-    return view.flatMap(View::owner).map(WalHead::memberId);
+    return history.flatMap(MemberHistory::owner).map(WalHead::memberId);
   }
 
   long index() {
-    return view.map(View::index).orElse(0L);
+    return progress.index();
   }
 
   long revision() {
-    return view.map(View::revision).orElse(0L);
+    return history.map(MemberHistory::revision).orElse(0L);
   }
 
   /** {@return whether a list's entry is meant for this host, whatever data the host has} */
@@ -168,37 +145,11 @@ public record MemberLook(
 
   /** {@return whether this host's database records the removal of the other host's member} */
   boolean hasRemoved(MemberLook other) {
-    return view.flatMap(own -> other.id().filter(own.removed()::contains)).isPresent();
+    return history.flatMap(own -> other.id().filter(own::hasRemoved)).isPresent();
   }
 
   /** {@return whether a call to its etcd has stayed without an answer} */
   boolean isIncomplete() {
-    return view.filter(seen -> !seen.complete()).isPresent();
-  }
-
-  /** {@return its place in a history, by the name of its host; empty without data} */
-  Optional<MemberHistory> history() {
-    return view.map(
-        seen ->
-            new MemberHistory(
-                name,
-                state(),
-                seen.owner(),
-                seen.members(),
-                Optional.of(seen.removed()).filter(ids -> seen.stored() || !ids.isEmpty()),
-                seen.revision(),
-                seen.identity().map(uid -> new ClusterIdentity("", uid)),
-                seen.bare(),
-                seen.restores()));
-  }
-
-  private MemberHistory.State state() {
-    return switch (run) {
-      case ANSWERS -> quorum ? MemberHistory.State.SERVES : MemberHistory.State.ANSWERS;
-      case FENCED -> MemberHistory.State.FENCED;
-      case STOPPED, NOT_INSTALLED -> MemberHistory.State.STOPPED;
-      case RUNS, STARTING, CRASHES, UNKNOWN ->
-          data.isBroken() ? MemberHistory.State.STOPPED : MemberHistory.State.RUNS;
-    };
+    return !progress.complete();
   }
 }

@@ -2,32 +2,27 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.HostState;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth;
-import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.etcd.internal.client.EtcdCallException;
-import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
-import io.clusterrecovery.etcd.internal.history.LiveAnswer;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.status.LiveAnswer;
+import io.clusterrecovery.etcd.internal.status.StatusObservation;
+import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
-import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
@@ -36,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -63,20 +57,13 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
       Map<String, String> settings,
       List<String> names) {}
 
-  /** What etcd has answered, or why it cannot be asked. */
-  private record Asked(
-      Optional<LiveAnswer> answer, Optional<EtcdEndpoints> etcd, Optional<String> denied) {}
-
   Seen observe(String name, HostToObserve.Member member, RemoteHost host) {
-    CompletableFuture<Asked> asking = Concurrently.start(() -> ask(member));
-    CompletableFuture<ServiceState> supervised = Concurrently.start(() -> service.state(host));
+    StatusObserver observer = new StatusObserver(method, Optional.of(service));
+    CompletableFuture<StatusObservation> examined =
+        Concurrently.start(() -> observer.examine(host, Optional.of(member.etcd()), expected));
     CompletableFuture<List<PastRestore>> restores =
         Concurrently.start(() -> PastRestore.readAll(host));
-    Optional<String> directory =
-        method.dataDirectory(host).or(() -> service.formerDataDirectory(host));
-    CompletableFuture<DataCheck> checked =
-        Concurrently.start(
-            () -> DataCheck.of(host, () -> directory, () -> Concurrently.join(supervised).log()));
+    Optional<String> directory = observer.directory(host);
     CompletableFuture<List<String>> kubernetes =
         Concurrently.start(() -> service.kubernetesCertificates(host));
     LocalClient client = new LocalClient(service.settings(host));
@@ -89,41 +76,43 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
     Optional<Cause> expired =
         HostCauses.certificates(name, CertificateDates.of(host, files), service.certificateCure());
 
-    Asked asked = Concurrently.join(asking);
-    ServiceState state = renamed(Concurrently.join(supervised), name);
+    StatusObservation seen = Concurrently.join(examined);
+    ServiceState state = renamed(seen.service().get(), name);
     HostCauses rules = new HostCauses(name, printed, state);
-    Optional<LiveAnswer> answer = asked.answer();
-    // A member that answers needs no proof from its files, which take longer to read.
-    DataCheck data =
-        answer.filter(live -> !live.members().isEmpty()).isPresent()
-            ? DataCheck.RUNNING
-            : Concurrently.join(checked);
-    Run run = answer.isPresent() ? Run.ANSWERS : run(state, data);
-    Optional<View> view =
-        answer
-            .filter(live -> !live.members().isEmpty())
-            .map(
-                live ->
-                    view(
-                        live,
-                        live.removed(() -> Concurrently.join(checked).database()),
-                        Concurrently.join(restores)))
-            .or(
-                () ->
-                    view(
-                        data,
-                        Concurrently.join(restores),
-                        answer.map(LiveAnswer::complete).orElse(true)));
+    Optional<LiveAnswer> answer = seen.reply().answer();
+    boolean open = seen.files().open();
 
     List<Cause> causes = new ArrayList<>(state.causes());
     Stream.of(
-            expired.or(
-                () -> asked.denied().filter(why -> data.open()).map(why -> denied(name, why))),
+            expired.or(() -> seen.reply().denied().filter(why -> open).map(rules::denied)),
             rules.disk(),
-            data.open() ? rules.slowDisk() : rules.takenPort(),
-            answer.filter(LiveAnswer::quorum).flatMap(live -> noSpace(name, live, client, state)),
-            ControllerHold.isThere(host) ? Optional.of(held(name)) : Optional.<Cause>empty())
+            open ? rules.slowDisk() : rules.takenPort(),
+            answer.filter(LiveAnswer::quorum).flatMap(live -> rules.noSpace(live, client)),
+            ControllerHold.isThere(host) ? Optional.of(rules.held()) : Optional.<Cause>empty())
         .forEach(cause -> cause.ifPresent(causes::add));
+
+    return new Seen(
+        new MemberLook(
+            name,
+            member.name(),
+            member.peerUrl(),
+            seen.status(),
+            MemberHistory.of(name, seen, () -> Concurrently.join(restores)),
+            MemberLook.Progress.of(seen),
+            Optional.empty(),
+            state,
+            discard(name, state, directory),
+            causes,
+            evidence(seen, printed)),
+        seen.reply().etcd(),
+        new HostState.ClockReading(
+            Duration.between(sent.plus(half), rules.now()), half.plusSeconds(1)),
+        client.settings(),
+        LiveAnswer.names(client.settings(), answer));
+  }
+
+  private static List<String> evidence(StatusObservation seen, HostAnswers printed) {
+    DataCheck data = seen.files();
     List<String> evidence = new ArrayList<>();
     Optional.of(data.evidence()).filter(text -> !text.isEmpty()).ifPresent(evidence::add);
     if (data.data() == MemberHealth.Data.NONE) {
@@ -133,37 +122,20 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
               path ->
                   path
                       + " has data of etcd. If etcd last ran with that data, move it back to "
-                      + directory.orElseThrow()
+                      + seen.directory().get().orElseThrow()
                       + "/member, and diagnose again.")
           .forEach(evidence::add);
     }
-    answer
+    seen.reply()
+        .answer()
         .filter(live -> !live.bare() && !live.missing().isEmpty())
         .ifPresent(
             live ->
                 evidence.add(
                     "the cluster lacks objects of its installer: "
                         + String.join(", ", live.missing())));
-    state.crash().filter(crash -> !data.open()).ifPresent(evidence::add);
-    return new Seen(
-        new MemberLook(
-            name,
-            member.name(),
-            member.peerUrl(),
-            Host.ANSWERS,
-            run,
-            answer.filter(LiveAnswer::quorum).isPresent(),
-            data.data(),
-            view,
-            state,
-            discard(name, state, directory),
-            causes,
-            evidence),
-        asked.etcd(),
-        new HostState.ClockReading(
-            Duration.between(sent.plus(half), rules.now()), half.plusSeconds(1)),
-        client.settings(),
-        LiveAnswer.names(client.settings(), answer));
+    seen.service().get().crash().filter(crash -> !data.open()).ifPresent(evidence::add);
+    return evidence;
   }
 
   private static HostAnswers state(
@@ -176,83 +148,6 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
         .forEach(url -> arguments.add("" + Urls.port(url)));
     return new HostAnswers(
         runScript(host, "reading the host's state", STATE, arguments.toArray(String[]::new)).out());
-  }
-
-  private Asked ask(HostToObserve.Member member) {
-    try {
-      EtcdEndpoints etcd = EtcdEndpoints.of(member.etcd().get());
-      try (EtcdClient client = etcd.connect(etcd.first())) {
-        return new Asked(
-            Optional.of(LiveAnswer.of(client, expected, service.landmarks())),
-            Optional.of(etcd),
-            Optional.empty());
-      }
-    } catch (EtcdCallException e) {
-      return new Asked(
-          Optional.empty(),
-          Optional.empty(),
-          Optional.of(FailureText.of(e))
-              .filter(why -> e.kind() == EtcdCallException.Kind.ACCESS_DENIED));
-    } catch (RecoveryException | IllegalArgumentException | IllegalStateException e) {
-      return new Asked(Optional.empty(), Optional.empty(), Optional.of(FailureText.of(e)));
-    }
-  }
-
-  /** An etcd that is just starting has not crashed yet, and has no log open either. */
-  private static Run run(ServiceState state, DataCheck data) {
-    if (data.open()) {
-      return Run.RUNS;
-    }
-    return switch (state.supervision()) {
-      case NOT_INSTALLED -> Run.NOT_INSTALLED;
-      case STOPPED -> Run.STOPPED;
-      case FENCED -> Run.FENCED;
-      case STARTED ->
-          state.log().fatal().isPresent() || data.data().isBroken() ? Run.CRASHES : Run.STARTING;
-      case STARTING ->
-          state.log().fatal().isPresent() && data.data().isBroken() ? Run.CRASHES : Run.STARTING;
-      case UNKNOWN -> Run.UNKNOWN;
-    };
-  }
-
-  private static View view(
-      LiveAnswer live, Optional<Set<String>> removed, List<PastRestore> restores) {
-    long index = live.status().raftIndex();
-    return new View(
-        Optional.of(live.owner()),
-        live.members(),
-        removed.orElse(Set.of()),
-        index,
-        live.status().revision(),
-        live.identity().map(ClusterIdentity::uid),
-        live.bare(),
-        live.alarms(),
-        Optional.empty(),
-        index,
-        restores,
-        live.complete(),
-        removed.isPresent());
-  }
-
-  private static Optional<View> view(DataCheck data, List<PastRestore> restores, boolean complete) {
-    Optional<HostDatabase> database = data.database();
-    return data.owner().isEmpty() && database.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new View(
-                data.owner(),
-                database.map(HostDatabase::current).orElse(List.of()),
-                database.map(read -> read.stored().removed()).orElse(Set.of()),
-                data.index(),
-                data.revision(),
-                database.flatMap(HostDatabase::identity).map(ClusterIdentity::uid),
-                false,
-                database.map(read -> read.serving().alarms()).orElse(List.of()),
-                Optional.empty(),
-                database.map(HostDatabase::consistentIndex).orElse(0L),
-                restores,
-                complete,
-                database.isPresent()));
   }
 
   /** The platform calls a host as its connection does. */
@@ -299,44 +194,5 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
                             data + "/member",
                             data + "/recovery-discarded")));
     return Stream.concat(state.controls().stop().stream(), aside).toList();
-  }
-
-  /** The steps are those of etcd's guide, "Maintenance: Space quota". */
-  private static Optional<Cause> noSpace(
-      String name, LiveAnswer live, LocalClient client, ServiceState state) {
-    String etcdctl = state.controls().etcdctl();
-    return live.alarms().stream().noneMatch(alarm -> alarm.startsWith("NOSPACE"))
-        ? Optional.empty()
-        : Optional.of(
-            new Cause(
-                Cause.Kind.NOSPACE,
-                name,
-                "etcd's alarm NOSPACE is active, so it takes no writes.",
-                "Compact, defragment and disarm. If the alarm comes back, delete objects or raise --quota-backend-bytes.",
-                Stream.of(
-                        client.etcdctl(
-                            etcdctl, "compact", "--physical", "" + live.status().revision()),
-                        client.etcdctl(etcdctl, "defrag", "--cluster", "--command-timeout=5m"),
-                        client.etcdctl(etcdctl, "alarm", "disarm"))
-                    .map(words -> new HostCommand(name, words))
-                    .toList()));
-  }
-
-  private static Cause denied(String name, String why) {
-    return new Cause(
-        Cause.Kind.NO_ACCESS,
-        name,
-        "etcd runs, and the SDK cannot ask it: %s.".formatted(why.replaceFirst("\\.$", "")),
-        "Name the files of a client certificate under 'etcd' in a site file, and allow TCP forwarding in sshd.",
-        List.of());
-  }
-
-  private static Cause held(String name) {
-    return new Cause(
-        Cause.Kind.UNFINISHED_RUN,
-        name,
-        "The controllers wait since a restore.",
-        DiagnosisRules.FINISH,
-        List.of());
   }
 }

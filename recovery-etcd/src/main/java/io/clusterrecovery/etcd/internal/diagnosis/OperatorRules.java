@@ -6,8 +6,8 @@ import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
 import io.clusterrecovery.etcd.MemberHealth.Host;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
 import io.clusterrecovery.etcd.internal.health.EtcdOperator;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -77,8 +77,11 @@ record OperatorRules(ClusterLook seen, Roster roster, EtcdOperator operator) {
             .allMatch(
                 look ->
                     !roster.votes(look)
-                        && !Set.of(Run.STOPPED, Run.FENCED, Run.NOT_INSTALLED)
-                            .contains(look.run()));
+                        && !Set.of(
+                                ProcessState.STOPPED,
+                                ProcessState.FENCED,
+                                ProcessState.NOT_INSTALLED)
+                            .contains(look.process()));
     return !underWay
         ? List.of(usual)
         : List.of(

@@ -9,12 +9,11 @@ import io.clusterrecovery.etcd.Advice.Need;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
 import io.clusterrecovery.etcd.internal.health.EtcdOperator;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
 import io.clusterrecovery.etcd.internal.sources.DataSource;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +37,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
         roster.those(
             look ->
                 look.host() == Host.ANSWERS
-                    && look.run() != Run.NOT_INSTALLED
+                    && look.process() != ProcessState.NOT_INSTALLED
                     && roster.votes(look));
 
     if (usable.isEmpty()) {
@@ -105,15 +104,13 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
     return roster.isSound(look)
         ? Optional.of(
             new DataSource(DataSource.Kind.OWN_DATA, look.name(), look.index(), look.revision()))
-        : look.view()
-            .filter(view -> !view.members().isEmpty() && roster.hasOwnData(look))
-            .map(
-                view ->
-                    new DataSource(
-                        DataSource.Kind.DATABASE_COPY,
-                        look.name(),
-                        view.applied(),
-                        view.revision()));
+        : Optional.of(
+                new DataSource(
+                    DataSource.Kind.DATABASE_COPY,
+                    look.name(),
+                    look.progress().applied(),
+                    look.revision()))
+            .filter(any -> !look.members().isEmpty() && roster.hasOwnData(look));
   }
 
   /** {@return the restore of a host's data, if the platform has one} */
@@ -148,7 +145,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
 
   private Optional<String> whyNotOwnData(MemberLook look) {
     return seen.operator()
-        .flatMap(operator -> operator.whyNotOwnData(look.service(), look.run() == Run.ANSWERS));
+        .flatMap(operator -> operator.whyNotOwnData(look.service(), look.process().answers()));
   }
 
   /** {@return what a platform with an operator adds to the advice to restore a snapshot} */
@@ -165,8 +162,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
   private boolean isOfThisCluster(Snapshot snapshot) {
     return roster
         .reference()
-        .flatMap(MemberLook::view)
-        .flatMap(View::identity)
+        .flatMap(MemberLook::identity)
         .map(uid -> ClusterLook.identity(snapshot).equals(Optional.of(uid)))
         .orElse(true);
   }

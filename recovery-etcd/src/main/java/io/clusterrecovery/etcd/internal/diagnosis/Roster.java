@@ -6,18 +6,16 @@ import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Etcd;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.Side;
 import io.clusterrecovery.etcd.internal.members.Quorum;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The hosts against the member list of the cluster: pure functions of what was seen.
@@ -29,18 +27,15 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
 
   /** A list with quorum counts most, then that of a member that no other has removed. */
   static Roster of(List<MemberLook> looks) {
-    Set<String> removed =
-        looks.stream()
-            .flatMap(look -> look.view().stream())
-            .flatMap(view -> view.removed().stream())
-            .collect(Collectors.toSet());
+
     Optional<MemberLook> reference =
         looks.stream()
             .filter(look -> !look.members().isEmpty())
             .max(
                 Comparator.comparing(MemberLook::quorum)
-                    .thenComparing(look -> look.id().filter(removed::contains).isEmpty())
-                    .thenComparing(look -> look.run() != Run.FENCED)
+                    .thenComparing(
+                        look -> looks.stream().noneMatch(other -> other.hasRemoved(look)))
+                    .thenComparing(look -> look.process() != ProcessState.FENCED)
                     .thenComparingLong(MemberLook::index));
     return new Roster(
         looks,
@@ -112,7 +107,9 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
   /** {@return whether a host that answers can only come back by joining with empty data} */
   boolean mustJoin(MemberLook look) {
     return look.host() == Host.ANSWERS
-        && (look.run() == Run.NOT_INSTALLED || look.data().isBroken() || !hasOwnData(look));
+        && (look.process() == ProcessState.NOT_INSTALLED
+            || look.data().isBroken()
+            || !hasOwnData(look));
   }
 
   List<EtcdMember> undescribed() {
@@ -139,19 +136,21 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
 
   private Etcd state(MemberLook look) {
     Optional<EtcdMember> entry = entry(look);
-    if (look.quorum() || look.run() == Run.NOT_INSTALLED) {
+    if (look.quorum() || look.process() == ProcessState.NOT_INSTALLED) {
       return look.quorum() ? Etcd.SERVING : Etcd.NOT_INSTALLED;
     }
     if (entry.isEmpty()
         && !(look.host() == Host.SILENT && new Side(histories()).seemsFoundedAlone())
-        && reference.filter(other -> areApart(look, other) && look.run() != Run.FENCED).isEmpty()) {
+        && reference
+            .filter(other -> areApart(look, other) && look.process() != ProcessState.FENCED)
+            .isEmpty()) {
       return Etcd.REMOVED;
     }
     if (entry.filter(member -> !member.started()).isPresent() && !isSound(look)) {
       return Etcd.NEVER_STARTED;
     }
-    return switch (look.run()) {
-      case ANSWERS, RUNS ->
+    return switch (look.process()) {
+      case SERVES, ANSWERS, RUNS ->
           entry.filter(member -> !member.votes()).isPresent() ? Etcd.LEARNER : Etcd.RUNNING;
       case STARTING -> Etcd.STARTING;
       case CRASHES -> Etcd.CRASHING;

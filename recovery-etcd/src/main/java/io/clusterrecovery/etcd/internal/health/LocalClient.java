@@ -59,8 +59,13 @@ public record LocalClient(Map<String, String> settings) {
 
   /** {@return the way to that etcd from this machine; empty if the settings do not give one} */
   public Optional<EtcdCluster> through(RemoteHost host, Duration callLimit) {
-    List<String> tls = tls();
-    return url()
+    return through(host, url(), tls(), callLimit);
+  }
+
+  /** Likewise, with these files of authority, certificate and key. */
+  public static Optional<EtcdCluster> through(
+      RemoteHost host, Optional<URI> clientUrl, List<String> tls, Duration callLimit) {
+    return clientUrl
         .filter(url -> !Urls.isHttps(url) || !tls.isEmpty())
         .map(
             url -> {

@@ -59,14 +59,11 @@ public final class Histories {
     boolean written = all.stream().anyMatch(one -> one.revision() > 1);
     List<MemberHistory> counted =
         all.stream().filter(one -> !written || !one.isBlank() || one.serves()).toList();
-    List<Side> free =
-        grouped(
-            counted.stream().filter(one -> one.state() != MemberHistory.State.FENCED).toList(),
-            all);
+    List<Side> free = grouped(counted.stream().filter(one -> !one.isFenced()).toList(), all);
     return counted.stream()
         .filter(
             one ->
-                one.state() != MemberHistory.State.FENCED
+                !one.isFenced()
                     || (!free.isEmpty()
                         && free.stream()
                             .allMatch(side -> side.isFoundedEmptyBeside(new Side(List.of(one))))))
@@ -152,11 +149,7 @@ public final class Histories {
       MemberHistory cluster, MemberHistory other, List<MemberHistory> all) {
     long with =
         all.stream()
-            .filter(
-                one ->
-                    one.state() != MemberHistory.State.FENCED
-                        && !cluster.lists(one)
-                        && one.lists(other))
+            .filter(one -> !one.isFenced() && !cluster.lists(one) && one.lists(other))
             .flatMap(one -> one.id().stream())
             .filter(other.voters()::contains)
             .distinct()

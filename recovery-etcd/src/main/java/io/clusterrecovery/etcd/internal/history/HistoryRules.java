@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * @param keep a member of the side that a person wants to keep
  */
 public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
+  private static final String AGAIN_OR_KEEP =
+      "Plan again. If you are sure that you do not need that data, name a member of your cluster with keepClusterOf(…).";
 
   /** {@return the refusals and warnings of a change that keeps this member's history} */
   public Plan decide(MemberHistory through) {
@@ -97,7 +99,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
     return histories().stream().filter(kept::contains).allMatch(MemberHistory::isBlank)
         ? List.of()
         : histories().stream()
-            .filter(one -> !kept.contains(one) && one.state() != MemberHistory.State.FENCED)
+            .filter(one -> !kept.contains(one) && !one.isFenced())
             .map(MemberHistory::name)
             .toList();
   }
@@ -124,13 +126,23 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
       HostHistory host, MemberHistory through, boolean named, Plan.Builder plan) {
     if (host.part() == KnownHost.Part.STAYS) {
       host.failure()
+          .map(Refusal::found)
+          .or(() -> host.unread().map("Its database was not read: %s."::formatted))
           .ifPresent(
-              why ->
-                  plan.note(
-                      "The data on %s was not compared. %s".formatted(host.name(), why.found())));
+              why -> plan.note("The data on %s was not compared. %s".formatted(host.name(), why)));
       return;
     }
     host.failure().ifPresent(plan::refuse);
+    if (host.unread().isPresent() && host.history().filter(MemberHistory::isFenced).isEmpty()) {
+      String found =
+          "The SDK could not read the database on %s, which may be of another cluster: %s."
+              .formatted(host.name(), host.unread().get());
+      if (named) {
+        plan.warn(found);
+      } else {
+        plan.refuse(Code.FILE_UNREADABLE, found, AGAIN_OR_KEEP);
+      }
+    }
     host.history()
         .filter(
             one ->
@@ -145,7 +157,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                     Code.TWO_CLUSTERS,
                     "etcd runs on %s as a member that %s does not list, and the SDK can neither ask it nor read its data."
                         .formatted(host.name(), through.name()),
-                    "Plan again. If you are sure that you do not need that data, name a member of your cluster with keepClusterOf(…)."));
+                    AGAIN_OR_KEEP));
   }
 
   private Optional<String> whyGivenUp(Side other, Side kept) {

@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param history empty if the host has no data, or could not be asked
  * @param found the names that its settings and its running etcd give its member
+ * @param unread why its database was not read, unless that is absent, damaged or in use
  * @param failure why the host could not be asked
  */
 public record HostHistory(
@@ -16,4 +17,5 @@ public record HostHistory(
     KnownHost.Part part,
     Optional<MemberHistory> history,
     List<String> found,
+    Optional<String> unread,
     Optional<Refusal> failure) {}

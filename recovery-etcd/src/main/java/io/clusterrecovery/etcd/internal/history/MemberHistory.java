@@ -2,11 +2,17 @@ package io.clusterrecovery.etcd.internal.history;
 
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.internal.status.LiveAnswer;
+import io.clusterrecovery.etcd.internal.status.MemberStatus;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
+import io.clusterrecovery.etcd.internal.status.StatusObservation;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The facts that place one member's data in a history.
@@ -19,7 +25,7 @@ import java.util.Set;
  */
 public record MemberHistory(
     String name,
-    State state,
+    ProcessState state,
     Optional<WalHead> owner,
     List<EtcdMember> members,
     Optional<Set<String>> removed,
@@ -28,24 +34,11 @@ public record MemberHistory(
     boolean bare,
     List<PastRestore> restores) {
 
-  /** Where the facts come from, and whether they can still change. */
-  public enum State {
-    /** etcd has passed a linearizable read. */
-    SERVES,
-    /** etcd answers, and has not passed such a read. */
-    ANSWERS,
-    /** The files were read, and etcd may be writing to them. */
-    RUNS,
-    STOPPED,
-    /** A run of this SDK keeps etcd from starting. */
-    FENCED
-  }
-
   static MemberHistory of(
       String name, LiveAnswer live, Optional<Set<String>> removed, List<PastRestore> restores) {
     return new MemberHistory(
         name,
-        live.quorum() ? State.SERVES : State.ANSWERS,
+        MemberStatus.of(live, MemberHealth.Data.SOUND).process(),
         Optional.of(live.owner()),
         live.members(),
         removed,
@@ -55,23 +48,48 @@ public record MemberHistory(
         restores);
   }
 
-  /** {@return the facts in a host's files} */
-  public static MemberHistory of(
-      String name,
-      State state,
-      Optional<WalHead> owner,
-      Optional<HostDatabase> database,
-      List<PastRestore> restores) {
+  /** {@return the facts in etcd's answer, or else in the files; empty if neither has any} */
+  public static Optional<MemberHistory> of(
+      String name, StatusObservation seen, Supplier<List<PastRestore>> restores) {
+    Optional<HostDatabase> database = seen.files().database();
+    if (seen.files().owner().isEmpty() && database.isEmpty()) {
+      return seen.reply()
+          .listing()
+          .map(live -> of(name, live, live.removed(seen.database()), restores.get()));
+    }
+    return Optional.of(
+        new MemberHistory(
+            name,
+            seen.status().process(),
+            seen.files().owner(),
+            database.map(HostDatabase::current).orElse(List.of()),
+            database.map(read -> read.stored().removed()),
+            seen.files().revision(),
+            database.flatMap(HostDatabase::identity),
+            false,
+            restores.get()));
+  }
+
+  /** {@return these facts, with the votes and the Kubernetes cluster that the database shows} */
+  public MemberHistory correctedBy(HostDatabase database) {
     return new MemberHistory(
         name,
         state,
         owner,
-        database.map(HostDatabase::current).orElse(List.of()),
-        database.map(read -> read.stored().removed()),
-        database.map(HostDatabase::revision).orElse(0L),
-        database.flatMap(HostDatabase::identity),
-        false,
+        database.stored().corrected(members),
+        removed,
+        revision,
+        database.identity().or(() -> identity),
+        bare,
         restores);
+  }
+
+  /**
+   * {@return whether this member has to be asked again} One whose files were read later can seem to
+   * be ahead of its own cluster.
+   */
+  public boolean seemsBehind(List<MemberHistory> all) {
+    return serves() && all.stream().anyMatch(one -> one.isStopped() && one.revision > revision);
   }
 
   Optional<String> id() {
@@ -95,11 +113,15 @@ public record MemberHistory(
   }
 
   boolean serves() {
-    return state == State.SERVES;
+    return state == ProcessState.SERVES;
   }
 
   boolean isStopped() {
-    return state == State.STOPPED || state == State.FENCED;
+    return !state.runs();
+  }
+
+  public boolean isFenced() {
+    return state == ProcessState.FENCED;
   }
 
   /** {@return whether the data can be read, and has never had a write} */
@@ -133,7 +155,7 @@ public record MemberHistory(
     return other.id().filter(this::hasRemoved).isPresent();
   }
 
-  boolean hasRemoved(String id) {
+  public boolean hasRemoved(String id) {
     return removed.filter(ids -> ids.contains(id)).isPresent();
   }
 }

@@ -29,7 +29,7 @@ public final class StartRules {
                             other ->
                                 !other.equals(side) && other.whyObsoleteBeside(side).isEmpty()))
             .flatMap(side -> side.members().stream())
-            .filter(one -> !one.serves() && one.state() != MemberHistory.State.FENCED)
+            .filter(one -> !one.serves() && !one.isFenced())
             .map(MemberHistory::name)
             .filter(restarted::contains)
             .toList();

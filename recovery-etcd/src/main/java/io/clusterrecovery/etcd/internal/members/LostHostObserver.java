@@ -7,7 +7,6 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;

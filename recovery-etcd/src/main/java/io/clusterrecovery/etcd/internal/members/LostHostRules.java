@@ -3,8 +3,10 @@ package io.clusterrecovery.etcd.internal.members;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdPresence;
-import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
-import io.clusterrecovery.etcd.internal.host.EtcdOnHost.Etcd;
+import io.clusterrecovery.etcd.MemberHealth.Data;
+import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
+import io.clusterrecovery.etcd.internal.members.EtcdOnHost.Etcd;
+import io.clusterrecovery.etcd.internal.status.MemberStatus;
 import java.util.function.BooleanSupplier;
 
 /** What the host of a member that is called lost shows of it: pure functions of what was seen. */
@@ -36,13 +38,20 @@ final class LostHostRules {
   record Seen(Owner owner, EtcdPresence processes, EtcdPresence supervised) {}
 
   static EtcdOnHost decide(Seen seen) {
-    if (seen.processes().state() != EtcdPresence.State.STOPPED) {
-      boolean runs = seen.processes().state() == EtcdPresence.State.RUNS;
-      return new EtcdOnHost(runs ? Etcd.RUNS : Etcd.MAY_RUN, seen.processes().seen());
-    }
     boolean stopped = seen.supervised().state() == EtcdPresence.State.STOPPED;
+    // A lost member that is started and has no process counts as crashed, so a restore fences it.
+    MemberStatus status =
+        MemberStatus.of(
+            seen.processes().state(),
+            stopped ? Supervision.STOPPED : Supervision.STARTED,
+            !stopped,
+            Data.UNKNOWN);
+    EtcdOnHost shown = EtcdOnHost.of(status, seen.processes().seen());
+    if (shown.mayRun()) {
+      return shown;
+    }
     return switch (seen.owner()) {
-      case MEMBER -> new EtcdOnHost(stopped ? Etcd.DOES_NOT_RUN : Etcd.CRASHES, "");
+      case MEMBER -> shown;
       case OTHER_MEMBER -> new EtcdOnHost(Etcd.MAY_RUN, "the host has another member's data");
       case UNREADABLE -> new EtcdOnHost(Etcd.MAY_RUN, "the host has data of an unknown member");
       case OTHER_CLUSTER -> new EtcdOnHost(Etcd.NOT_THERE, "the host has another cluster's data");

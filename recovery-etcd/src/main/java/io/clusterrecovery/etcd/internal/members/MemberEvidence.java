@@ -3,7 +3,6 @@ package io.clusterrecovery.etcd.internal.members;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -13,7 +13,6 @@ import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
-import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;

@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.internal.history.HostHistory;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.internal.shared.Concurrently;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,7 +136,7 @@ final class RestoreHistories {
   private MemberHistory restored(Snapshot snapshot) {
     return new MemberHistory(
         settings.memberName(),
-        MemberHistory.State.STOPPED,
+        ProcessState.STOPPED,
         Optional.empty(),
         List.of(),
         Optional.empty(),

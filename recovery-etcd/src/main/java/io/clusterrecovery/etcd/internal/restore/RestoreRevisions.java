@@ -6,7 +6,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
-import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
+import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;

@@ -173,7 +173,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
           Optional.ofNullable(old.get(member.name()))
               .or(() -> restored ? fencedBefore(undone, host, member) : Optional.empty())
               .filter(past -> !past.record().run().equals(undone.value()));
-      if (by.isPresent() && member.state() == MemberHistory.State.FENCED) {
+      if (by.isPresent() && member.isFenced()) {
         staying.add(host);
         leaveStopped(
             member.name(),

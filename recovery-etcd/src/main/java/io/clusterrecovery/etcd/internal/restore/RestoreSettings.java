@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.history.HistoryObserver;
 import io.clusterrecovery.etcd.internal.members.LostHost;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
+import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,7 +105,7 @@ public record RestoreSettings(
   }
 
   HistoryObserver histories() {
-    return new HistoryObserver(method, service);
+    return new HistoryObserver(new StatusObserver(method, service));
   }
 
   /** {@return the hosts of all other members, lost or not, by the members' names} */

@@ -8,7 +8,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
-import io.clusterrecovery.etcd.internal.host.EtcdOnHost;
+import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;

@@ -1,27 +1,19 @@
 package io.clusterrecovery.etcd.internal.sources;
 
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth;
-import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.SurvivorState.Known;
 import io.clusterrecovery.etcd.SurvivorState.Source;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.client.EtcdCallException;
-import io.clusterrecovery.etcd.internal.client.EtcdClient;
-import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
-import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
-import io.clusterrecovery.etcd.internal.health.EtcdLog;
-import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.status.StatusObservation;
+import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
-import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,67 +27,39 @@ import java.util.Optional;
 public record SurvivorObserver(
     String name, boolean named, RemoteHost host, Optional<EtcdCluster> etcd) {
   /** Never throws for what is wrong with the host. */
-  public Candidate observe(RestoreMethod method, Optional<EtcdService> service) {
+  public Candidate observe(StatusObserver observer) {
     try {
-      return etcd.isPresent() ? told(etcd.get(), method) : read(method, service);
-    } catch (EtcdCallException silent) {
-      return silent.kind() == EtcdCallException.Kind.ACCESS_DENIED
-          ? Candidate.unknown(name, "etcd does not accept this client: " + FailureText.of(silent))
-          : read(method, service);
-    } catch (RecoveryException noWay) {
-      return read(method, service);
+      return candidate(observer.examine(host, etcd.map(cluster -> () -> cluster), List.of()));
+    } catch (RecoveryException e) {
+      return Candidate.unknown(name, "its data could not be read: " + e.found());
     }
   }
 
-  private Candidate told(EtcdCluster cluster, RestoreMethod method) {
-    EtcdEndpoints endpoints = EtcdEndpoints.of(cluster);
-    try (EtcdClient client = endpoints.connect(endpoints.first())) {
-      EndpointStatus status = client.status();
-      SurvivorData own = SurvivorData.of(host, method);
-      MemberHistory history =
-          new MemberHistory(
-              name,
-              MemberHistory.State.ANSWERS,
-              Optional.of(new WalHead(status.memberId(), status.clusterId())),
-              own.corrected(client.members()),
-              Optional.empty(),
-              status.revision(),
-              own.identity(),
-              false,
-              List.of());
-      return known(history, status.raftIndex(), own.newest(), Optional.empty());
-    }
-  }
-
-  private Candidate read(RestoreMethod method, Optional<EtcdService> service) {
-    DataCheck check =
-        DataCheck.of(
-            host,
-            method,
-            () -> service.map(known -> known.state(host).log()).orElse(EtcdLog.EMPTY));
-    Optional<DataSource> source = DataSource.of(name, check);
-    if (source.isEmpty() || check.data() == MemberHealth.Data.UNKNOWN) {
+  private Candidate candidate(StatusObservation seen) {
+    DataCheck files = seen.files();
+    Optional<HostDatabase> database = seen.database().get();
+    boolean live = seen.reply().listing().isPresent();
+    if (!live && (database.isEmpty() || files.data() == MemberHealth.Data.UNKNOWN)) {
       return Candidate.unknown(
           name,
           "its data could not be read: "
-              + (check.open() ? "etcd keeps writing to it" : check.evidence()));
+              + (files.open() ? "etcd keeps writing to it" : files.evidence())
+              + seen.reply()
+                  .denied()
+                  .filter(any -> files.open())
+                  .map(why -> ", and the SDK cannot ask it: " + why)
+                  .orElse(""));
     }
-    return known(
-        MemberHistory.of(
-            name,
-            check.open() ? MemberHistory.State.RUNS : MemberHistory.State.STOPPED,
-            check.owner(),
-            check.database(),
-            List.of()),
-        source.get().index(),
-        check.database().flatMap(HostDatabase::newest),
-        Optional.of(check.data().phrase() + "; " + check.evidence())
-            .filter(any -> check.data().isBroken()));
+    MemberHistory history = MemberHistory.of(name, seen, List::of).orElseThrow();
+    return known(database.filter(any -> live).map(history::correctedBy).orElse(history), seen);
   }
 
   /** A host that was given as one member and is another is not compared. */
-  private Candidate known(
-      MemberHistory history, long index, Optional<Instant> newest, Optional<String> damage) {
+  private Candidate known(MemberHistory history, StatusObservation seen) {
+    DataCheck files = seen.files();
+    Optional<String> damage =
+        Optional.of(files.data().phrase() + "; " + files.evidence())
+            .filter(any -> files.data().isBroken());
     Optional<EtcdMember> member = history.entry();
     if (member.isEmpty()) {
       return Candidate.unknown(name, damage.orElse("its own member list does not contain it"));
@@ -110,10 +74,10 @@ public record SurvivorObserver(
             history.owner().map(WalHead::clusterId).orElse(""),
             history.identity(),
             member.get().role(),
-            index,
+            DataSource.of(name, files).map(DataSource::index).orElse(seen.index()),
             history.revision(),
-            newest,
-            history.state() == MemberHistory.State.ANSWERS ? Source.ETCD : Source.OWN_DATA),
+            seen.database().get().flatMap(HostDatabase::newest),
+            seen.reply().listing().isPresent() ? Source.ETCD : Source.OWN_DATA),
         Optional.of(history),
         damage);
   }

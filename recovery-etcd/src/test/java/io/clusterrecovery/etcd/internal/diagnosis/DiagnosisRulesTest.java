@@ -1,10 +1,13 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 import io.clusterrecovery.HostState;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.HostCommand;
@@ -14,11 +17,12 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.Run;
-import io.clusterrecovery.etcd.internal.diagnosis.MemberLook.View;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Operator;
+import io.clusterrecovery.etcd.internal.status.MemberStatus;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.net.URI;
 import java.time.Duration;
@@ -166,13 +170,13 @@ class DiagnosisRulesTest {
       String name, String state, String release, List<EtcdMember> members) {
     MemberLook like =
         switch (state) {
-          case "unlisted" -> answering(name, Run.CRASHES, Data.NONE, Optional.empty(), false);
+          case "unlisted" -> answering(name, ProcessState.CRASHES, Data.NONE, Optional.empty());
           case "left" -> look(name, "silent");
-          case "alone" -> answering(name, Run.ANSWERS, Data.SOUND, view(name, "c1", 9, 1), false);
+          case "alone" -> answering(name, ProcessState.ANSWERS, Data.SOUND, view(name, "c1", 9, 1));
           case "kubelet" ->
               look(name, "stopped")
                   .with(
-                      view(name, "c1", 9, 1),
+                      Optional.empty(),
                       List.of(
                           new Cause(
                               Cause.Kind.CERTIFICATE_EXPIRED,
@@ -182,20 +186,20 @@ class DiagnosisRulesTest {
                               List.of())));
           default -> look(name, state);
         };
-    Optional<View> view =
-        like.view()
+    Optional<MemberHistory> history =
+        like.history()
             .map(
                 seen ->
-                    new View(
+                    new MemberHistory(
+                        name,
+                        seen.state(),
                         seen.owner(),
                         members,
-                        Set.of(),
-                        seen.index(),
+                        seen.removed(),
                         seen.revision(),
-                        Optional.empty(),
+                        seen.identity(),
                         false,
-                        List.of(),
-                        seen.hash()));
+                        List.of()));
     ServiceState service =
         new ServiceState(
             ServiceState.Supervision.STARTED,
@@ -208,11 +212,10 @@ class DiagnosisRulesTest {
         name,
         name,
         peerUrl(name),
-        like.host(),
-        like.run(),
-        like.quorum(),
-        like.data(),
-        view,
+        like.status(),
+        history,
+        like.progress(),
+        like.hash(),
         service,
         List.of(),
         like.causes(),
@@ -223,16 +226,8 @@ class DiagnosisRulesTest {
   void decide_forcedMemberHasOvertakenTheMajorityThatItDropped_isAChoice() {
     View forced =
         new View(
-            Optional.of(new WalHead("b", "c1")),
-            List.of(MEMBERS.get(1)),
-            Set.of(),
-            20,
-            20,
-            Optional.empty(),
-            false,
-            List.of(),
-            Optional.empty());
-    MemberLook alone = answering("b", Run.ANSWERS, Data.SOUND, Optional.of(forced), true);
+            new WalHead("b", "c1"), List.of(MEMBERS.get(1)), Optional.empty(), 20, false, true, 1);
+    MemberLook alone = answering("b", ProcessState.SERVES, Data.SOUND, Optional.of(forced));
 
     assertThat(decide(look("a", "stopped"), alone, look("c", "stopped")).situation())
         .isEqualTo(Situation.TWO_CLUSTERS);
@@ -245,8 +240,8 @@ class DiagnosisRulesTest {
   void skew_beyondTheLimitAndTheUncertainty_isACauseOnTheHostThatIsOff() {
     HostState.ClockReading right = new HostState.ClockReading(Duration.ZERO, Duration.ofSeconds(1));
 
-    assertThat(ClusterObserver.skew("a", right, "b", behindBy(7))).isEmpty();
-    assertThat(ClusterObserver.skew("a", right, "b", behindBy(8)).map(Cause::host)).hasValue("b");
+    assertThat(HostReports.skew("a", right, "b", behindBy(7))).isEmpty();
+    assertThat(HostReports.skew("a", right, "b", behindBy(8)).map(Cause::host)).hasValue("b");
   }
 
   private static HostState.ClockReading behindBy(int seconds) {
@@ -304,7 +299,7 @@ class DiagnosisRulesTest {
             .map(
                 name ->
                     answering(
-                        name, Run.ANSWERS, Data.SOUND, live(name, revision, true, true), true))
+                        name, ProcessState.SERVES, Data.SOUND, live(name, revision, true, true)))
             .toArray(MemberLook[]::new);
 
     assertThat(decide(looks).situation()).isEqualTo(situation);
@@ -333,16 +328,21 @@ class DiagnosisRulesTest {
     Cause cause =
         new Cause(
             kind, "a", "It is so.", "Mend it.", List.of(new HostCommand("a", List.of("cure"))));
+    MemberLook like =
+        answering(
+            "a",
+            ProcessState.STOPPED,
+            data,
+            view("a", "c1", 9, 1).filter(any -> data == Data.SOUND));
     MemberLook down =
         new MemberLook(
             "a",
             "a",
             peerUrl("a"),
-            Host.ANSWERS,
-            Run.STOPPED,
-            false,
-            data,
-            view("a", "c1", 9, 1).filter(any -> data == Data.SOUND),
+            like.status(),
+            like.history(),
+            like.progress(),
+            like.hash(),
             service,
             List.of(),
             List.of(cause),
@@ -360,20 +360,14 @@ class DiagnosisRulesTest {
   void decide_memberWasAlwaysAlone_isDoubtedBesideSilentHostsOrANewerSnapshot() {
     View alone =
         new View(
-            Optional.of(new WalHead("a", "c2")),
+            new WalHead("a", "c2"),
             MEMBERS.subList(0, 1),
-            Set.of(),
+            Optional.of(Set.of()),
             2,
-            2,
-            Optional.empty(),
             false,
-            List.of(),
-            Optional.empty(),
-            2,
-            List.of(),
             true,
-            true);
-    MemberLook a = answering("a", Run.ANSWERS, Data.SOUND, Optional.of(alone), true);
+            1);
+    MemberLook a = answering("a", ProcessState.SERVES, Data.SOUND, Optional.of(alone));
     Optional<Snapshot> newer =
         Optional.of(SnapshotFixture.whole("00", MEMBERS.toArray(EtcdMember[]::new)));
 
@@ -392,47 +386,29 @@ class DiagnosisRulesTest {
   private static Optional<View> live(String member, long revision, boolean bare, boolean complete) {
     return Optional.of(
         new View(
-            Optional.of(new WalHead(member, "c1")),
-            MEMBERS,
-            Set.of(),
-            revision,
-            revision,
-            Optional.empty(),
-            bare,
-            List.of(),
-            Optional.empty(),
-            revision,
-            List.of(),
-            complete,
-            false));
+            new WalHead(member, "c1"), MEMBERS, Optional.empty(), revision, bare, complete, 1));
   }
 
   private static MemberLook look(String name, String state) {
     return switch (state) {
-      case "serves" -> answering(name, Run.ANSWERS, Data.SOUND, view(name, "c1", 9, 1), true);
-      case "differs" -> answering(name, Run.ANSWERS, Data.SOUND, view(name, "c1", 9, 2), true);
-      case "foreign" -> answering(name, Run.STOPPED, Data.SOUND, view(name, "c2", 5, 3), false);
-      case "blank" -> answering(name, Run.RUNS, Data.SOUND, view(name, "c2", 0, 3), false);
-      case "stale" -> answering(name, Run.STOPPED, Data.SOUND, view(name, "c1", 3, 1), false);
-      case "slow" -> answering(name, Run.ANSWERS, Data.SOUND, live(name, 9, false, false), false);
-      case "mute" -> answering(name, Run.RUNS, Data.SOUND, view(name, "c1", 9, 1), false);
-      case "stopped" -> answering(name, Run.STOPPED, Data.SOUND, view(name, "c1", 9, 1), false);
+      case "serves" -> answering(name, ProcessState.SERVES, Data.SOUND, view(name, "c1", 9, 1));
+      case "differs" -> answering(name, ProcessState.SERVES, Data.SOUND, view(name, "c1", 9, 2));
+      case "foreign" -> answering(name, ProcessState.STOPPED, Data.SOUND, view(name, "c2", 5, 3));
+      case "blank" -> answering(name, ProcessState.RUNS, Data.SOUND, view(name, "c2", 0, 3));
+      case "stale" -> answering(name, ProcessState.STOPPED, Data.SOUND, view(name, "c1", 3, 1));
+      case "slow" -> answering(name, ProcessState.ANSWERS, Data.SOUND, live(name, 9, false, false));
+      case "mute" -> answering(name, ProcessState.RUNS, Data.SOUND, view(name, "c1", 9, 1));
+      case "stopped" -> answering(name, ProcessState.STOPPED, Data.SOUND, view(name, "c1", 9, 1));
       case "badlog" ->
-          answering(name, Run.CRASHES, Data.LOG_DAMAGED, view(name, "c1", 9, 1), false);
+          answering(name, ProcessState.CRASHES, Data.LOG_DAMAGED, view(name, "c1", 9, 1));
       case "damaged" ->
-          answering(name, Run.CRASHES, Data.DATABASE_DAMAGED, Optional.empty(), false);
+          answering(name, ProcessState.CRASHES, Data.DATABASE_DAMAGED, Optional.empty());
       case "full" ->
-          look(name, "stopped").with(view(name, "c1", 9, 1), cause(Cause.Kind.DISK_FULL, name));
+          look(name, "stopped").with(Optional.empty(), cause(Cause.Kind.DISK_FULL, name));
       case "nologin" ->
           MemberLook.unseen(
-              name,
-              name,
-              peerUrl(name),
-              Host.NO_LOGIN,
-              cause(Cause.Kind.NO_ACCESS, name),
-              "no key");
-      case "silent" ->
-          MemberLook.unseen(name, name, peerUrl(name), Host.SILENT, List.of(), "no answer");
+              described(name), Host.NO_LOGIN, cause(Cause.Kind.NO_ACCESS, name), "no key");
+      case "silent" -> MemberLook.unseen(described(name), Host.SILENT, List.of(), "no answer");
       default -> throw new IllegalArgumentException(state);
     };
   }
@@ -442,7 +418,7 @@ class DiagnosisRulesTest {
   }
 
   private static MemberLook answering(
-      String name, Run run, Data data, Optional<View> view, boolean quorum) {
+      String name, ProcessState process, Data data, Optional<View> view) {
     ServiceState service =
         new ServiceState(
             ServiceState.Supervision.STARTED,
@@ -455,11 +431,25 @@ class DiagnosisRulesTest {
         name,
         name,
         peerUrl(name),
-        Host.ANSWERS,
-        run,
-        quorum,
-        data,
-        view,
+        new MemberStatus(Host.ANSWERS, process, data),
+        view.map(
+            seen ->
+                new MemberHistory(
+                    name,
+                    process,
+                    Optional.of(seen.owner()),
+                    seen.members(),
+                    seen.removed(),
+                    seen.revision(),
+                    Optional.empty(),
+                    seen.bare(),
+                    List.of())),
+        view.map(
+                seen ->
+                    new MemberLook.Progress(
+                        seen.revision(), seen.revision(), List.of(), seen.complete()))
+            .orElse(MemberLook.Progress.NONE),
+        view.map(seen -> new EtcdClient.KeyHash(0, seen.hash())),
         service,
         List.of(),
         List.of(),
@@ -469,18 +459,28 @@ class DiagnosisRulesTest {
   private static Optional<View> view(String member, String cluster, long revision, int hash) {
     return Optional.of(
         new View(
-            Optional.of(new WalHead(member, cluster)),
-            MEMBERS,
-            Set.of(),
-            revision,
-            revision,
-            Optional.empty(),
-            false,
-            List.of(),
-            Optional.of(new EtcdClient.KeyHash(0, hash))));
+            new WalHead(member, cluster), MEMBERS, Optional.empty(), revision, false, true, hash));
   }
 
   private static URI peerUrl(String name) {
     return URI.create("https://" + name + ".test:2380");
   }
+
+  private static HostToObserve described(String name) {
+    return new HostToObserve(
+        name,
+        Optional.of(new HostToObserve.Member(name, peerUrl(name), () -> mock(EtcdCluster.class))),
+        mock(RemoteHost.class),
+        List::of);
+  }
+
+  /** The data of a member. */
+  private record View(
+      WalHead owner,
+      List<EtcdMember> members,
+      Optional<Set<String>> removed,
+      long revision,
+      boolean bare,
+      boolean complete,
+      int hash) {}
 }

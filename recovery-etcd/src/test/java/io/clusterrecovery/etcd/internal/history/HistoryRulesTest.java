@@ -8,8 +8,8 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.history.KnownHost.Part;
-import io.clusterrecovery.etcd.internal.history.MemberHistory.State;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.net.URI;
 import java.util.List;
@@ -113,7 +113,8 @@ class HistoryRulesTest {
   void decide_hostCannotBeAsked_refusesOnlyIfItIsToChange(Part part) {
     Refusal broken = new Refusal(Code.CONNECTION_LOST, "The connection broke.", "Plan again.");
     HostHistory unseen =
-        new HostHistory("b", part, Optional.empty(), List.of(), Optional.of(broken));
+        new HostHistory(
+            "b", part, Optional.empty(), List.of(), Optional.empty(), Optional.of(broken));
 
     Plan plan =
         new HistoryRules(List.of(unseen), Optional.empty())
@@ -195,7 +196,7 @@ class HistoryRulesTest {
     MemberHistory history =
         new MemberHistory(
             name,
-            State.valueOf(words.get(1).toUpperCase(Locale.ROOT)),
+            ProcessState.valueOf(words.get(1).toUpperCase(Locale.ROOT)),
             Optional.of(new WalHead(name, cluster)),
             members(words.get(2)),
             fact.apply("removed").map(ids -> Set.copyOf(letters(ids))),
@@ -216,6 +217,7 @@ class HistoryRulesTest {
         words.contains("leaves") ? Part.LEAVES : Part.STAYS,
         Optional.of(history),
         List.of(fact.apply("is").orElse(name)),
+        Optional.empty(),
         Optional.empty());
   }
 

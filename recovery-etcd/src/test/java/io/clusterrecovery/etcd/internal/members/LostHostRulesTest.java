@@ -6,7 +6,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.EtcdPresence.State;
-import io.clusterrecovery.etcd.internal.host.EtcdOnHost.Etcd;
+import io.clusterrecovery.etcd.internal.members.EtcdOnHost.Etcd;
 import io.clusterrecovery.etcd.internal.members.LostHostRules.Owner;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

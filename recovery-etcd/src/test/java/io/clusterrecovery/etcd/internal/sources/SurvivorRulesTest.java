@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.SurvivorState.Known;
 import io.clusterrecovery.etcd.SurvivorState.Source;
 import io.clusterrecovery.etcd.SurvivorState.Unknown;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,11 +158,7 @@ class SurvivorRulesTest {
     "FENCED, FENCED, d, 70, ''"
   })
   void advice_blankOrFencedData_countsOnlyWithinOneHistory(
-      MemberHistory.State first,
-      MemberHistory.State second,
-      String cluster,
-      long revision,
-      String best) {
+      ProcessState first, ProcessState second, String cluster, long revision, String best) {
     SurvivorAdvice advice =
         SurvivorRules.advice(
             List.of(stored("m0", first, "c", 5, 40), stored("m1", second, cluster, 90, revision)),
@@ -172,7 +169,7 @@ class SurvivorRulesTest {
   }
 
   private static Candidate stored(
-      String name, MemberHistory.State state, String cluster, long index, long revision) {
+      String name, ProcessState state, String cluster, long index, long revision) {
     List<EtcdMember> members =
         Stream.of("m0", "m1")
             .map(id -> new EtcdMember(id, id, List.of(), List.of(), Role.VOTER))
@@ -224,7 +221,7 @@ class SurvivorRulesTest {
   private static MemberHistory history(Known known) {
     return new MemberHistory(
         known.name(),
-        MemberHistory.State.ANSWERS,
+        ProcessState.ANSWERS,
         Optional.of(new WalHead(known.name(), known.clusterId())),
         List.of(),
         Optional.empty(),

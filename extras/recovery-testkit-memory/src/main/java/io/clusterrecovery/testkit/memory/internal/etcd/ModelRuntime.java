@@ -95,7 +95,7 @@ record ModelRuntime(ModelHost host, String runFolder, URI peerUrl) implements Et
             data.change("start", "start etcd", "stopped", "as it was before the restore"),
             at -> {
               at.blocked = false;
-              if (ranBefore) {
+              if (ranBefore || data.isRestored()) {
                 etcd().start(at);
               }
             });

@@ -1,5 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
+import io.clusterrecovery.CommandResult;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +13,7 @@ final class SystemAnswers {
 
   static void addTo(ModelShell shell) {
     shell.print("true", call -> "");
+    shell.answer("test", SystemAnswers::testPath);
     shell.print("missing-programs.sh", call -> "");
     shell.print("api-servers.sh", call -> "");
     shell.print("quota.sh", call -> "");
@@ -25,6 +28,16 @@ final class SystemAnswers {
   private static String processes(Machine machine) {
     return (machine.runs ? "log data host etcd " + DataAnswers.logHead(machine) + "\n" : "")
         + "looked\n";
+  }
+
+  /** A fence leaves its record in the folder of its run. */
+  private static CommandResult testPath(ModelShell.Call call) {
+    String path = call.argument(2);
+    boolean there =
+        path.equals(call.machine().fencedBy)
+            || call.machine().files.keySet().stream()
+                .anyMatch(file -> (file + "/").startsWith(path + "/"));
+    return new CommandResult(there ? 0 : 1, "", "", Duration.ZERO);
   }
 
   /** Host and port in turn. */

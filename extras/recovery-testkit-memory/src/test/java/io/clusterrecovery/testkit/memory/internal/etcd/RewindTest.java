@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Event;
+import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Report;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.StepRef;
 import io.clusterrecovery.etcd.QuorumRestorer;
@@ -39,6 +41,7 @@ class RewindTest {
   private QuorumRestorerBuilder rewind;
   private StepRef<RestoreResult> step;
   private long acknowledged;
+  private String journal = "first";
 
   @BeforeEach
   void found() throws IOException {
@@ -184,6 +187,48 @@ class RewindTest {
         .noneMatch(task -> task.contains("rewind"));
   }
 
+  @Test
+  void rollback_ofTheOnlyRewind_startsAllMembers() {
+    assertThat(rollBack(attempt(host -> true).orThrow()).remaining())
+        .noneMatch(task -> task.contains("join again"));
+    assertThat(List.of(a, b, c)).allMatch(each -> each.runs);
+  }
+
+  @Test
+  void rollback_aLaterRunHasRestored_leavesTheOldMajorityFenced() {
+    Report failed = attempt(host -> false);
+    journal = "second";
+    // The first run could not remove its lock from the host that had dropped off.
+    List.of(a, b, c).forEach(each -> each.files.keySet().removeIf(path -> path.contains("lock")));
+    attempt(host -> true).orThrow();
+
+    assertOldMajorityStaysFenced(rollBack(failed));
+  }
+
+  @Test
+  void rollback_anEarlierRunHasRestored_leavesTheOldMajorityFenced() {
+    attempt(host -> true).orThrow();
+    journal = "second";
+
+    assertOldMajorityStaysFenced(rollBack(attempt(host -> true).orThrow()));
+  }
+
+  private void assertOldMajorityStaysFenced(Report rollback) {
+    assertThat(List.of(b, c)).allMatch(each -> each.fenced && !each.runs);
+    assertThat(a.runs).isTrue();
+    assertThat(rollback.remaining()).anyMatch(task -> task.contains("Let b join again"));
+  }
+
+  private Report rollBack(Report restore) {
+    Runbook.Builder book =
+        Runbook.named("rollback").clock(world.scheduler()).listener(EventListener.NONE);
+    book.step("roll back", rewind.build().undoingRun(new RunId(restore.run())));
+    AtomicReference<Report> report = new AtomicReference<>();
+    world.scheduler().run(new Program("rollback"), () -> report.set(book.build().run()));
+    world.scheduler().pass(SETTLING);
+    return report.get().orThrow();
+  }
+
   private Path assertSaved(Report report) {
     Path file = report.orThrow().result(step).orElseThrow().before().file().orElseThrow();
     assertThat(Snapshot.inspect(file).contents().revision()).isEqualTo(acknowledged);
@@ -225,7 +270,7 @@ class RewindTest {
   private Report attempt(Predicate<String> mayFence) {
     Runbook.Builder builder =
         Runbook.named("rewind")
-            .journal(folder.resolve("journal"))
+            .journal(folder.resolve(journal))
             .clock(world.scheduler())
             .listener(
                 event -> {

@@ -1,11 +1,15 @@
-package io.clusterrecovery.etcd.internal.host;
+package io.clusterrecovery.etcd.internal.members;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdPresence;
+import io.clusterrecovery.etcd.MemberHealth.Data;
+import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
+import io.clusterrecovery.etcd.internal.status.MemberStatus;
 import java.util.Locale;
 import java.util.Set;
 
@@ -51,17 +55,35 @@ public record EtcdOnHost(Etcd etcd, String why) {
     NOT_ASKED
   }
 
+  /** Looks afresh. A method calls a member stopped only if nothing is about to start it. */
   public static EtcdOnHost of(RestoreMethod method, RemoteHost host, EtcdMember member) {
     try {
       EtcdPresence presence = method.presence(host, member);
-      return switch (presence.state()) {
-        case RUNS -> new EtcdOnHost(Etcd.RUNS, presence.seen());
-        case MAY_RUN -> new EtcdOnHost(Etcd.MAY_RUN, presence.seen());
-        case STOPPED -> new EtcdOnHost(Etcd.DOES_NOT_RUN, "");
-      };
+      return of(
+          MemberStatus.of(presence.state(), Supervision.STOPPED, false, Data.UNKNOWN),
+          presence.seen());
     } catch (RecoveryException e) {
-      return new EtcdOnHost(UNREACHED.contains(e.code()) ? Etcd.UNKNOWN : Etcd.MAY_RUN, e.found());
+      return of(
+          MemberStatus.unseen(UNREACHED.contains(e.code()) ? Host.SILENT : Host.ANSWERS),
+          e.found());
     }
+  }
+
+  /**
+   * {@return the gate's view of a status} A member that is starting, or of which nothing is known,
+   * may run.
+   */
+  public static EtcdOnHost of(MemberStatus status, String why) {
+    if (status.host() != Host.ANSWERS) {
+      return new EtcdOnHost(status.host() == Host.SILENT ? Etcd.UNKNOWN : Etcd.NO_LOGIN, why);
+    }
+    return switch (status.process()) {
+      case SERVES, ANSWERS, RUNS -> new EtcdOnHost(Etcd.RUNS, why);
+      case STARTING, UNKNOWN -> new EtcdOnHost(Etcd.MAY_RUN, why);
+      case CRASHES -> new EtcdOnHost(Etcd.CRASHES, "");
+      case STOPPED, FENCED -> new EtcdOnHost(Etcd.DOES_NOT_RUN, "");
+      case NOT_INSTALLED -> new EtcdOnHost(Etcd.NOT_THERE, why);
+    };
   }
 
   /** Whether the host was reached, and does not prove that the member is stopped. */

@@ -1,4 +1,4 @@
-package io.clusterrecovery.etcd.internal.history;
+package io.clusterrecovery.etcd.internal.status;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package io.clusterrecovery.etcd.internal.history;
+package io.clusterrecovery.etcd.internal.status;
 
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -92,7 +92,7 @@ public record LiveAnswer(
   }
 
   /** {@return the name of the member that has answered} */
-  Optional<String> name() {
+  public Optional<String> name() {
     return members.stream()
         .filter(entry -> entry.started() && entry.id().equals(status.memberId()))
         .map(EtcdMember::name)

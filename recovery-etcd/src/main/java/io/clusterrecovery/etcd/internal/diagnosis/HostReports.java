@@ -1,0 +1,215 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.HostState;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberHealth.Host;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.history.DescriptionRules;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The reports of the hosts that have answered, and pure functions that compare them. */
+record HostReports(List<Report> all) {
+  /** As the preflight of a recovery allows. */
+  private static final Duration MOST_SKEW = Duration.ofSeconds(5);
+
+  /** One host's member, and the ports of the other hosts as it sees them. */
+  record Report(
+      HostToObserve host,
+      Optional<MemberObserver.Seen> seen,
+      Map<URI, PeerPort> ports,
+      List<Cause> causes) {}
+
+  List<MemberObserver.Seen> seen() {
+    return all.stream().flatMap(report -> report.seen().stream()).toList();
+  }
+
+  List<MemberLook> looks() {
+    return seen().stream().map(MemberObserver.Seen::look).toList();
+  }
+
+  Optional<Report> of(HostToObserve host) {
+    return all.stream().filter(report -> report.host().equals(host)).findFirst();
+  }
+
+  HostReports without(Set<String> names) {
+    return new HostReports(
+        all.stream().filter(report -> !names.contains(report.host().name())).toList());
+  }
+
+  boolean isOn(HostToObserve host) {
+    return host.ports().stream().anyMatch(this::isOpen);
+  }
+
+  private boolean isOpen(URI url) {
+    return all.stream().anyMatch(report -> report.ports().get(url) == PeerPort.OPEN);
+  }
+
+  /** {@return the causes that belong to no member} */
+  List<Cause> causes() {
+    return Stream.concat(skew().stream(), all.stream().flatMap(report -> report.causes().stream()))
+        .toList();
+  }
+
+  /** {@return why a host is not the described member, by the names of such hosts} */
+  Map<String, Refusal> mistaken(List<HostToObserve> hosts) {
+    List<MemberObserver.Seen> seen = seen();
+    List<String> described =
+        hosts.stream()
+            .flatMap(host -> host.member().stream())
+            .map(HostToObserve.Member::name)
+            .toList();
+    List<EtcdMember> listed = seen.stream().flatMap(one -> one.look().members().stream()).toList();
+    Map<String, Refusal> mistaken = new HashMap<>();
+    seen.forEach(
+        one ->
+            DescriptionRules.otherMember(one.look().member(), one.names(), described, listed)
+                .ifPresent(why -> mistaken.put(one.look().name(), why)));
+    return mistaken;
+  }
+
+  /** A login can fail before it begins, for lack of a key; that shows nothing of the host. */
+  MemberLook unseen(HostToObserve each, Optional<Refusal> failure) {
+    URI peerUrl = each.member().orElseThrow().peerUrl();
+    boolean loggedIn = of(each).isPresent();
+    Set<Code> silent =
+        Set.of(Code.HOST_UNREACHABLE, Code.JUMP_HOST_UNREACHABLE, Code.HOST_ACCESS_DENIED);
+    boolean on =
+        loggedIn
+            || isOn(each)
+            || failure
+                .filter(
+                    why ->
+                        all.isEmpty()
+                            ? why.code() != Code.HOST_UNREACHABLE
+                            : !silent.contains(why.code()))
+                .isPresent();
+    if (!on) {
+      String ports =
+          all.isEmpty()
+              ? "no answer by SSH"
+              : "no answer by SSH, nor on port %s from %s"
+                  .formatted(Urls.port(peerUrl), all.get(0).host().name());
+      return MemberLook.unseen(each, Host.SILENT, List.of(), ports);
+    }
+    Refusal why =
+        failure.orElse(
+            new Refusal(
+                Code.HOST_UNREACHABLE,
+                "The login takes too long.",
+                "Find out why the host is so slow."));
+
+    return MemberLook.unseen(
+        each,
+        Host.NO_LOGIN,
+        loggedIn ? List.of() : List.of(HostCauses.noAccess(each.name(), why)),
+        withoutLogin(isOpen(peerUrl), all.isEmpty()));
+  }
+
+  private static String withoutLogin(boolean runs, boolean noWitness) {
+    if (noWitness) {
+      return "the SDK cannot log in to any host, and cannot tell whether this one is on";
+    }
+    return runs ? "its peer port answers" : "the host is on, and its peer port does not answer";
+  }
+
+  /** {@return the causes, if a member runs and other members do not reach its peer port} */
+  List<Cause> blocked(MemberLook look) {
+    List<Cause> causes = new ArrayList<>();
+    String silent =
+        peersThatFind(look, port -> port != PeerPort.OPEN && port != PeerPort.UNRESOLVED);
+    if (look.runs() && !silent.isEmpty()) {
+      causes.add(
+          new Cause(
+              Cause.Kind.PEER_PORT_BLOCKED,
+              look.name(),
+              "etcd runs, and %s does not answer from %s.".formatted(look.peerUrl(), silent),
+              "If etcd was not just restarting, open port %s between the members, in the hosts' firewalls and in the network."
+                  .formatted(Urls.port(look.peerUrl())),
+              List.of()));
+    }
+    String unresolved = peersThatFind(look, port -> port == PeerPort.UNRESOLVED);
+    if (look.runs() && !unresolved.isEmpty()) {
+      causes.add(
+          new Cause(
+              Cause.Kind.PEER_PORT_BLOCKED,
+              look.name(),
+              "The name in %s does not resolve on %s.".formatted(look.peerUrl(), unresolved),
+              "Correct the DNS record or the resolver.",
+              List.of()));
+    }
+    return causes;
+  }
+
+  private String peersThatFind(MemberLook look, Predicate<PeerPort> port) {
+    return all.stream()
+        .filter(report -> report.seen().isPresent() && !report.host().name().equals(look.name()))
+        .filter(report -> port.test(report.ports().getOrDefault(look.peerUrl(), PeerPort.SILENT)))
+        .map(report -> report.host().name())
+        .collect(Collectors.joining(", "));
+  }
+
+  /**
+   * {@return the running peers with which to try the certificates of a member that does not serve}
+   */
+  List<URI> peersToTry(Report report, MemberLook own) {
+    boolean quorum = looks().stream().anyMatch(MemberLook::quorum);
+    boolean expired =
+        looks().stream()
+            .flatMap(look -> look.causes().stream())
+            .anyMatch(cause -> cause.kind() == Cause.Kind.CERTIFICATE_EXPIRED);
+    if (own.quorum() || expired) {
+      return List.of();
+    }
+    return looks().stream()
+        .filter(look -> !look.equals(own) && (quorum ? look.quorum() : look.runs()))
+        .map(MemberLook::peerUrl)
+        .filter(url -> report.ports().get(url) == PeerPort.OPEN)
+        .toList();
+  }
+
+  private Optional<Cause> skew() {
+    List<MemberObserver.Seen> seen = seen();
+    Optional<MemberObserver.Seen> ahead =
+        seen.stream()
+            .max(Comparator.comparing(one -> one.clock().ahead().minus(one.clock().uncertainty())));
+    Optional<MemberObserver.Seen> behind =
+        seen.stream()
+            .min(Comparator.comparing(one -> one.clock().ahead().plus(one.clock().uncertainty())));
+    return ahead.flatMap(
+        first ->
+            behind.flatMap(
+                last ->
+                    skew(first.look().name(), first.clock(), last.look().name(), last.clock())));
+  }
+
+  /** {@return the cause, on the host whose clock is further from this machine's} */
+  static Optional<Cause> skew(
+      String first, HostState.ClockReading ahead, String last, HostState.ClockReading behind) {
+    Duration apart = ahead.ahead().minus(behind.ahead());
+    return apart.minus(ahead.uncertainty()).minus(behind.uncertainty()).compareTo(MOST_SKEW) <= 0
+        ? Optional.empty()
+        : Optional.of(
+            new Cause(
+                Cause.Kind.CLOCK_SKEW,
+                ahead.ahead().abs().compareTo(behind.ahead().abs()) > 0 ? first : last,
+                "The clock of %s is %s s ahead of that of %s."
+                    .formatted(first, apart.toSeconds(), last),
+                "Correct the clock, such as with 'chronyc makestep', and find out why it was wrong.",
+                List.of()));
+  }
+}

@@ -1,0 +1,74 @@
+package io.clusterrecovery.etcd.internal.status;
+
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.etcd.EtcdPresence;
+import io.clusterrecovery.etcd.MemberHealth.Data;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.survivor.DataCheck;
+import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * One look at a member. A supplier may have to wait for the host.
+ *
+ * @param files the state of its files; their content is left out if etcd has listed its members
+ * @param database its database, also if etcd has answered
+ */
+public record StatusObservation(
+    Reply reply,
+    DataCheck files,
+    Supplier<Optional<String>> directory,
+    Supplier<ServiceState> service,
+    Supplier<Optional<HostDatabase>> database) {
+
+  /**
+   * The result of asking an etcd.
+   *
+   * @param etcd the way to it, if it has answered
+   * @param denied why it cannot be asked; empty if it has answered or is silent
+   */
+  public record Reply(
+      Optional<LiveAnswer> answer, Optional<EtcdEndpoints> etcd, Optional<String> denied) {
+    static final Reply NONE = new Reply(Optional.empty(), Optional.empty(), Optional.empty());
+
+    static Reply deniedBy(Exception failure) {
+      return new Reply(Optional.empty(), Optional.empty(), Optional.of(FailureText.of(failure)));
+    }
+
+    /** {@return the answer, if it lists the members} Otherwise the files have to tell. */
+    public Optional<LiveAnswer> listing() {
+      return answer.filter(live -> !live.members().isEmpty());
+    }
+  }
+
+  public MemberStatus status() {
+    if (reply.answer().isPresent()) {
+      return MemberStatus.of(reply.answer().get(), files.data());
+    }
+    ServiceState state = files.open() ? ServiceState.UNKNOWN : service.get();
+    return MemberStatus.of(
+        files.open() ? EtcdPresence.State.RUNS : EtcdPresence.State.STOPPED,
+        state.supervision(),
+        state.log().fatal().isPresent(),
+        files.data());
+  }
+
+  /** {@return the highest raft index that the member knows to be committed} */
+  public long index() {
+    return reply.listing().map(live -> live.status().raftIndex()).orElse(files.index());
+  }
+
+  /**
+   * {@return why the database was not read, although nothing shows that it is absent or damaged}
+   */
+  public Optional<String> unread() {
+    return Optional.of(files.evidence())
+        .filter(
+            any ->
+                files.data() == Data.UNKNOWN
+                    && files.database().isEmpty()
+                    && directory.get().isPresent());
+  }
+}

@@ -1,0 +1,153 @@
+package io.clusterrecovery.etcd.internal.status;
+
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.ClusterIdentity;
+import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.MemberHealth.Data;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.LocalClient;
+import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.status.StatusObservation.Reply;
+import io.clusterrecovery.etcd.internal.storage.WalHead;
+import io.clusterrecovery.etcd.internal.survivor.DataCheck;
+import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
+import io.clusterrecovery.internal.shared.Concurrently;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Looks at one member: asks its etcd, and reads its files if that does not answer. Changes nothing,
+ * and keeps nothing.
+ *
+ * @param service what starts etcd, if the SDK knows that of the method
+ */
+public record StatusObserver(RestoreMethod method, Optional<EtcdService> service) {
+  /** An etcd that has started without quorum accepts connections, and never answers. */
+  private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
+
+  private static final DataCheck NO_DATA =
+      new DataCheck(Data.NONE, "", false, Optional.empty(), Optional.empty(), 0);
+
+  /**
+   * Looks, and checks the files for damage.
+   *
+   * @param etcd the way to the member's etcd; without one, etcd is not asked
+   * @param expected Kubernetes clusters whose prefixes are tried first
+   */
+  public StatusObservation examine(
+      RemoteHost host, Optional<Supplier<EtcdCluster>> etcd, List<ClusterIdentity> expected) {
+    Supplier<ServiceState> state = started(() -> state(host));
+    Supplier<Optional<String>> directory = started(() -> directory(host));
+    Supplier<DataCheck> files =
+        started(() -> DataCheck.of(host, directory, () -> state.get().log()));
+    Reply reply = etcd.map(way -> ask(way, expected)).orElse(Reply.NONE);
+    // A member that answers needs no proof from its files, which take longer to read.
+    return new StatusObservation(
+        reply,
+        reply.listing().isPresent() ? DataCheck.RUNNING : files.get(),
+        directory,
+        state,
+        () -> files.get().database());
+  }
+
+  /**
+   * Looks only whose data the host has, which spares the copy of its log.
+   *
+   * @param etcd the way to the member's etcd; without one, the local client gives it
+   */
+  public StatusObservation identify(
+      RemoteHost host, Optional<Supplier<EtcdCluster>> etcd, LocalClient local) {
+    Optional<String> directory = directory(host);
+    HostData data = directory.map(path -> HostData.on(host, path)).orElseGet(HostData.None::new);
+    Optional<WalHead> owner =
+        data instanceof HostData.Of of ? Optional.of(of.owner()) : Optional.empty();
+    Optional<Reply> reply =
+        etcd.map(way -> ask(way, List.of()))
+            .or(() -> owner.flatMap(own -> askLocally(host, local, own)))
+            .filter(asked -> asked.listing().isPresent());
+    DataCheck files =
+        reply.isPresent()
+            ? DataCheck.RUNNING
+            : directory
+                .map(path -> data instanceof HostData.None ? NO_DATA : stored(host, path, owner))
+                .orElse(DataCheck.unknown("the data directory is unknown"));
+    return new StatusObservation(
+        reply.orElse(Reply.NONE),
+        files,
+        () -> directory,
+        () -> state(host),
+        () -> directory.flatMap(path -> stored(host, path, owner).database()));
+  }
+
+  public Optional<String> directory(RemoteHost host) {
+    return method
+        .dataDirectory(host)
+        .or(() -> service.flatMap(known -> known.formerDataDirectory(host)));
+  }
+
+  /** Asks the first endpoint. */
+  public Reply ask(Supplier<EtcdCluster> way, List<ClusterIdentity> expected) {
+    try {
+      EtcdEndpoints etcd = EtcdEndpoints.of(way.get());
+      try (EtcdClient client = etcd.connect(etcd.first())) {
+        LiveAnswer answer =
+            LiveAnswer.of(client, expected, service.map(EtcdService::landmarks).orElse(List.of()));
+        return new Reply(Optional.of(answer), Optional.of(etcd), Optional.empty());
+      }
+    } catch (EtcdCallException e) {
+      return e.kind() == EtcdCallException.Kind.ACCESS_DENIED ? Reply.deniedBy(e) : Reply.NONE;
+    } catch (RecoveryException | IllegalArgumentException | IllegalStateException e) {
+      return Reply.deniedBy(e);
+    }
+  }
+
+  /** The URL in copied settings can lead to another host. */
+  private Optional<Reply> askLocally(RemoteHost host, LocalClient local, WalHead owner) {
+    Reply reply =
+        ask(
+            () ->
+                local
+                    .through(host, CALL_LIMIT)
+                    .orElseThrow(
+                        () -> new IllegalStateException("the settings give no way to etcd")),
+            List.of());
+    return reply.answer().filter(live -> live.owner().equals(owner)).map(any -> reply);
+  }
+
+  private ServiceState state(RemoteHost host) {
+    return service.map(known -> known.state(host)).orElse(ServiceState.UNKNOWN);
+  }
+
+  /** Only the whole check tells a damaged or busy database from a read that has failed. */
+  private DataCheck stored(RemoteHost host, String directory, Optional<WalHead> owner) {
+    try {
+      HostDatabase database = HostDatabase.read(host, directory);
+      return new DataCheck(
+          Data.UNKNOWN,
+          "it was not checked for damage",
+          DataCheck.isOpen(host, directory),
+          owner,
+          Optional.of(database),
+          database.consistentIndex());
+    } catch (IOException e) {
+      DataCheck check = DataCheck.of(host, () -> Optional.of(directory), () -> state(host).log());
+      return new DataCheck(
+          check.data(), check.evidence(), check.open(), owner, check.database(), check.index());
+    }
+  }
+
+  private static <T> Supplier<T> started(Supplier<T> look) {
+    CompletableFuture<T> started = Concurrently.start(look);
+    return () -> Concurrently.join(started);
+  }
+}
