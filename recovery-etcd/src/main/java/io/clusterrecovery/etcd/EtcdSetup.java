@@ -4,7 +4,8 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
-import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
+import io.clusterrecovery.etcd.internal.setup.ApiServers;
+import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.internal.shared.Concurrently;
 import java.net.URI;
 import java.time.Duration;
@@ -44,11 +45,12 @@ public record EtcdSetup(
 
   /** {@return the set-up of a host} Changes nothing. Of other methods' etcd, nothing is known. */
   public static EtcdSetup on(RemoteHost host, RestoreMethod method) {
-    CompletableFuture<ApiServerFlags> api = Concurrently.start(() -> ApiServerFlags.on(host));
+    CompletableFuture<ApiServers> api = Concurrently.start(() -> ApiServers.on(host));
     Map<String, String> settings =
         SupervisedEtcd.serviceOf(method).map(service -> service.settings(host)).orElse(Map.of());
     LocalClient client = new LocalClient(settings);
-    Optional<Map<String, String>> flags = Concurrently.join(api).servers().stream().findFirst();
+    Optional<Map<String, String>> flags =
+        Concurrently.join(api).effective().stream().findFirst().map(Invocation::flags);
     // A pod can have paths that its host does not have.
     List<String> ofApi =
         flags.stream()

@@ -41,7 +41,6 @@ class MountedDataTest {
           .prints(
               "s/^/mount /", "mount 36 35 8:17 / /var/lib/etcd/member/wal rw - ext4 /dev/sdb1 rw\n")
           .prints("links=$((", "end 0 /var/lib/etcd\n")
-          .prints("/proc/[0-9]*/cmdline", "now 100\n")
           .prints("openshift-recovery-tools", OpenShift41Seen.good().text())
           .prints("--initial-cluster-token", "data=yes\nmember=yes\nmoved=yes\nlooked=yes\n")
           .prints(

@@ -63,7 +63,7 @@ class OpenShift41MemberRecoverTest {
     master.on("sh -c");
     master.on("rm -f --");
     master.on("/dev/tcp/");
-    master.on("echo nolog").prints("none\n");
+    master.on("log=/var/lib/etcd").prints(PrintedInventory.of("", "data=", "log="));
     master
         .on("--initial-cluster-token")
         .prints("resolved=10.0.0.4\naddresses=10.0.0.4\ndevice=1\nrun_device=1\nlooked=yes\n");
@@ -76,7 +76,7 @@ class OpenShift41MemberRecoverTest {
             there manifest of etcd
             release v3.3.10
             """);
-    master.on("systemctl show kubelet").prints("Environment=\n");
+    master.on("unit=kubelet").prints(PrintedInventory.of("Environment=\n", "unit=kubelet"));
     master
         .on("exec /usr/local/bin/etcd-member-recover.sh")
         .prints("Member 249a4b9a790b3719 added to cluster 807ae3bffc8d69ca\nStarting etcd..\n");
@@ -113,8 +113,10 @@ class OpenShift41MemberRecoverTest {
   @Test
   void add_clusterThatCannotBeAsked_goesByTheKubeletOfTheNewMaster() {
     master
-        .on("systemctl show kubelet")
-        .prints("Environment=HTTPS_PROXY=http://me:pass@proxy:1 NO_PROXY=.svc\n");
+        .on("unit=kubelet")
+        .prints(
+            PrintedInventory.of(
+                "Environment=HTTPS_PROXY=http://me:pass@proxy:1 NO_PROXY=.svc\n", "unit=kubelet"));
 
     start(
             starter.proxyFrom(

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.survivor.OpenShift4Survivor;
 import io.clusterrecovery.testkit.OpenShift4Layout;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -91,6 +94,11 @@ class OpenShift4ScriptsIT {
   private static void assertWhole(OpenShift4Survivor survivor) throws Exception {
     assertThat(survivor.etcdctl("member", "list").lines()).hasSize(1);
     assertThat(survivor.usualPods()).isEqualTo(1);
+    assertThat(EtcdInstance.on(survivor.ssh(), Optional.of("/var/lib/etcd")))
+        .map(
+            etcd ->
+                etcd.invocation() + " " + etcd.settings().value(DatabaseQuota.SETTING).orElse(""))
+        .containsExactly("PROCESS etcd 8589934592", "POD etcd 8589934592");
     assertThat(survivor.host().script(LEFT).orThrow()).isEmpty();
   }
 

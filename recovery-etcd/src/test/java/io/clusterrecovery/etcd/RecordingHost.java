@@ -8,6 +8,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.Upload;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,6 +93,18 @@ public final class RecordingHost implements RemoteHost {
     if (command.arguments().stream().anyMatch(real::containsKey)) {
       return RunHere.run(onRealFiles(command));
     }
+    CommandResult answer = answer(text);
+    if (answer.succeeded()
+        && !text.contains(" sh open-logs=")
+        && HostScripts.nameOf(command).equals("inventory.sh")) {
+      List<String> parts = command.arguments().stream().skip(4).toList();
+      String printed = new PrintedInventory(words -> answer(words).out(), files).print(parts);
+      return new CommandResult(0, printed, "", Duration.ZERO);
+    }
+    return answer;
+  }
+
+  private CommandResult answer(String text) {
     return answers.entrySet().stream()
         .filter(answer -> text.contains(answer.getKey()))
         .map(Map.Entry::getValue)

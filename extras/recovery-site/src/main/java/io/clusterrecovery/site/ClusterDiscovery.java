@@ -88,7 +88,7 @@ final class ClusterDiscovery {
     if (platform.isEmpty()) {
       return fromApiHost();
     }
-    CompletableFuture<MasterLook> look = start(() -> MasterLook.at(seed, platform.get()));
+
     Told own = told(seed, platform.get());
     boolean stacked =
         own.setup().apiServer().isPresent()
@@ -96,7 +96,13 @@ final class ClusterDiscovery {
             || HostTest.holds(seed, "[ -e /etc/kubernetes/admin.conf ]");
     List<Found> hosts =
         hosts(own, members(own), stacked ? EnumSet.allOf(Role.class) : EnumSet.of(Role.ETCD), true);
-    return new NewSiteFile(user, own.platform(), own.unitLines(), hosts, own.setup(), join(look))
+    return new NewSiteFile(
+            user,
+            own.platform(),
+            own.unitLines(),
+            hosts,
+            own.setup(),
+            MasterLook.at(seed, platform.get(), own.setup()))
         .text();
   }
 
@@ -143,7 +149,7 @@ final class ClusterDiscovery {
             etcd.unitLines(),
             hosts,
             etcd.setup(),
-            MasterLook.at(seed, etcd.platform()))
+            MasterLook.at(seed, etcd.platform(), api))
         .text();
   }
 

@@ -1,5 +1,7 @@
 package io.clusterrecovery.internal.shared;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -80,9 +82,10 @@ public final class HostCommands {
   }
 
   /**
-   * A host knows only the command. Where its failure quotes the command, the action replaces it.
+   * Runs a command whose result the caller checks. A host knows only the command. Where its failure
+   * quotes the command, the action replaces it.
    */
-  private static CommandResult run(RemoteHost host, String action, Command command) {
+  public static CommandResult run(RemoteHost host, String action, Command command) {
     try {
       return host.run(command);
     } catch (StepFailedException e) {

@@ -5,12 +5,13 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses.CachingProcess;
 import io.clusterrecovery.etcd.internal.caches.Supervisor.Kind;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
-import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -23,12 +24,27 @@ import java.util.stream.Stream;
 public record HostCaches(List<CacheHolder> holders, List<CachingProcess> unkept, boolean kubelet) {
 
   public static HostCaches on(RemoteHost host) {
-    CompletableFuture<List<CacheHolder>> units = Concurrently.start(() -> CachingUnits.on(host));
-    CompletableFuture<List<CacheHolder>> pods = Concurrently.start(() -> staticPods(host));
-    List<CachingProcess> processes = CachingProcesses.on(host).all();
-    HostCaches running = of(processes, Concurrently.join(units), List.of());
-    List<CacheHolder> staticPods = Concurrently.join(pods);
-    return running.kubelet() ? of(processes, Concurrently.join(units), staticPods) : running;
+    return in(HostInventory.readPrograms(host));
+  }
+
+  public static HostCaches in(HostInventory inventory) {
+    List<CachingProcess> processes = CachingProcesses.in(inventory).all();
+    List<CacheHolder> units =
+        inventory.services().stream()
+            .filter(SystemdUnit::running)
+            .flatMap(HostCaches::holder)
+            .toList();
+    HostCaches running = of(processes, units, List.of());
+    return running.kubelet() ? of(processes, units, staticPods(inventory)) : running;
+  }
+
+  /** An API server without etcd ends again and again, so that only its unit may show it. */
+  private static Stream<CacheHolder> holder(SystemdUnit unit) {
+    Supervisor keeper = Supervisor.unit(unit.name());
+    return CachingProgram.named(keeper.name())
+        .or(() -> CachingProgram.of(unit.shownCommand()))
+        .map(program -> new CacheHolder(Optional.of(program), keeper))
+        .stream();
   }
 
   /**
@@ -36,7 +52,7 @@ public record HostCaches(List<CacheHolder> holders, List<CachingProcess> unkept,
    *
    * @param staticPods by the manifests that the kubelet has
    */
-  static HostCaches of(
+  private static HostCaches of(
       List<CachingProcess> processes, List<CacheHolder> units, List<CacheHolder> staticPods) {
     Stream<CacheHolder> running =
         processes.stream()
@@ -81,8 +97,8 @@ public record HostCaches(List<CacheHolder> holders, List<CachingProcess> unkept,
     return refusals;
   }
 
-  private static List<CacheHolder> staticPods(RemoteHost host) {
-    return StaticPodFiles.of(host, "/nonexistent").manifests().values().stream()
+  private static List<CacheHolder> staticPods(HostInventory inventory) {
+    return StaticPodFiles.in(inventory, "/nonexistent").manifests().values().stream()
         .flatMap(manifest -> CachingProgram.of(manifest.command()).stream())
         .map(CacheHolder::pod)
         .toList();

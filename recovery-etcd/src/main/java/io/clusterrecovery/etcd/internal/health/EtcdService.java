@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.health;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,11 @@ public interface EtcdService {
 
   /** {@return what the supervisor and etcd's log say} */
   ServiceState state(RemoteHost host);
+
+  /** {@return the quota that a restored etcd will start with; empty if it is unknown} */
+  default Optional<DatabaseQuota> quota(RemoteHost host, Optional<String> dataDirectory) {
+    return DatabaseQuota.of(host, dataDirectory);
+  }
 
   /** {@return keys of different kinds that the platform's installer writes into each cluster} */
   default List<String> landmarks() {

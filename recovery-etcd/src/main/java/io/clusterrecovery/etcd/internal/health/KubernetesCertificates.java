@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.health;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
+import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,7 +20,7 @@ public final class KubernetesCertificates {
 
   /** {@return their files; some may not exist} */
   public static List<String> on(RemoteHost host) {
-    ApiServerFlags flags = ApiServerFlags.on(host);
+    ApiServers flags = ApiServers.on(host);
     Stream<String> named =
         Stream.of(
                 "tls-cert-file",

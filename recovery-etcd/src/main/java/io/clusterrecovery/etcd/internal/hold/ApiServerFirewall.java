@@ -6,7 +6,7 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
-import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
+import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.InetAddress;
@@ -76,7 +76,7 @@ record ApiServerFirewall(RemoteHost host, String port, Optional<InetAddress> cli
    */
   record Trial(Optional<String> failure, boolean closesIpv6) {}
 
-  static ApiServerFirewall of(RemoteHost host, ApiServerFlags server) {
+  static ApiServerFirewall of(RemoteHost host, ApiServers server) {
     String port =
         server.values("secure-port").stream()
             .filter(value -> value.matches("[1-9][0-9]*"))

@@ -15,9 +15,10 @@ import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses.CachingProcess;
 import io.clusterrecovery.etcd.internal.caches.HostCaches;
-import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
+import io.clusterrecovery.etcd.internal.host.FileContent;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
-import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
+import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +34,11 @@ import java.util.stream.Stream;
  * the scheduler, as units or as static pods. Other hosts are kept from its API server meanwhile.
  */
 public final class ControllerHold {
+  /** A line of a manifest that names a controller's container or program. */
+  private static final Pattern CONTROLLER =
+      Pattern.compile(
+          "(?m)(?<![a-z-])(kube-controller-manager|cloud-controller-manager|kube-scheduler)\\h*$");
+
   private static final Duration STOP_LIMIT = Duration.ofMinutes(2);
   private static final Duration PACE = Duration.ofMillis(300);
 
@@ -78,15 +85,16 @@ public final class ControllerHold {
   public static ControllerHold of(
       RemoteHost host, RunContext run, boolean wanted, Supplier<List<String>> lost) {
     Optional<HeldControllers> before = HeldControllers.on(host);
-    String folder = StaticPodFiles.folder(host);
+    HostInventory inventory = HostInventory.readPrograms(host);
+    String folder = inventory.manifestFolder();
     List<String> units = new ArrayList<>(before.map(HeldControllers::units).orElse(List.of()));
     List<String> pods = new ArrayList<>(before.map(HeldControllers::manifests).orElse(List.of()));
-    HostCaches.on(host).holders().stream()
+    HostCaches.in(inventory).holders().stream()
         .filter(holder -> holder.isController() && !holder.isPod())
         .map(CacheHolder::unitName)
         .filter(unit -> !units.contains(unit))
         .forEach(units::add);
-    manifests(host, folder).filter(name -> !pods.contains(name)).forEach(pods::add);
+    manifests(inventory).filter(name -> !pods.contains(name)).forEach(pods::add);
     String since = before.map(HeldControllers::since).orElseGet(() -> run.clock().now().toString());
     return new ControllerHold(
         host,
@@ -97,8 +105,8 @@ public final class ControllerHold {
   }
 
   private static Door door(RemoteHost host) {
-    ApiServerFlags server = ApiServerFlags.on(host);
-    if (server.servers().isEmpty()) {
+    ApiServers server = ApiServers.on(host);
+    if (server.all().isEmpty()) {
       return new Door(
           Optional.empty(),
           List.of(
@@ -117,10 +125,10 @@ public final class ControllerHold {
     return new Door(Optional.of(firewall), HoldGaps.of(firewall, trial).warnings(host.name()));
   }
 
-  private static Stream<String> manifests(RemoteHost host, String folder) {
-    return runScript(host, "listing the manifests of static pods", HoldScripts.MANIFESTS, folder)
-        .out()
-        .lines();
+  private static Stream<String> manifests(HostInventory inventory) {
+    return inventory.manifests().stream()
+        .filter(file -> CONTROLLER.matcher(file.text()).find())
+        .map(FileContent::name);
   }
 
   /** Adds to a plan what waits, and warns of what the SDK cannot hold. */

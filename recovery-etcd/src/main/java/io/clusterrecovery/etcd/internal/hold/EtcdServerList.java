@@ -6,7 +6,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.etcd.internal.setup.ApiServerFlags;
+import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Task;
@@ -38,7 +38,7 @@ public final class EtcdServerList {
    * @param lost the members that the restore removes, with their URLs
    */
   public static void judge(RemoteHost survivor, List<EtcdMember> lost, Plan.Builder plan) {
-    ApiServerFlags flags = ApiServerFlags.on(survivor);
+    ApiServers flags = ApiServers.on(survivor);
     List<URI> servers =
         Stream.of("etcd-servers", "etcd-servers-overrides")
             .flatMap(flag -> flags.values(flag).stream())

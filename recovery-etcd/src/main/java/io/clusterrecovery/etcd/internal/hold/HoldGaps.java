@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.hold;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -10,6 +11,7 @@ import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The ways to the API server that its closed firewall leaves open.
@@ -22,6 +24,7 @@ import java.util.Optional;
 record HoldGaps(
     List<String> pods, List<String> proxies, Optional<InetAddress> gateway, boolean ipv6) {
   private static final String SCRIPT = HostScripts.load(HoldGaps.class, "ways-in.sh");
+  private static final Set<String> PROXIES = Set.of("haproxy", "nginx", "envoy", "traefik");
 
   /** Looks at the host, without changing anything. kube-proxy changes nothing in the cluster. */
   static HoldGaps of(ApiServerFirewall firewall, ApiServerFirewall.Trial trial) {
@@ -34,7 +37,13 @@ record HoldGaps(
             .sorted()
             .distinct()
             .toList(),
-        seen.all("proxy").stream().sorted().distinct().toList(),
+        HostProcess.on(firewall.host()).stream()
+            .filter(HostProcess::inHostNetwork)
+            .map(HostProcess::name)
+            .filter(PROXIES::contains)
+            .sorted()
+            .distinct()
+            .toList(),
         firewall.client().filter(address -> !isOfThisMachine(address)),
         seen.is("ipv6") && !trial.closesIpv6());
   }

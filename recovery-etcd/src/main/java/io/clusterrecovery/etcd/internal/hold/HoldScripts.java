@@ -2,19 +2,6 @@ package io.clusterrecovery.etcd.internal.hold;
 
 /** What is done on a host so that controllers wait, and then start; each is safe to repeat. */
 final class HoldScripts {
-  /**
-   * Prints the file of each static pod that runs a controller manager or the scheduler, by the name
-   * of its container or program. Argument: the folder of the manifests.
-   */
-  static final String MANIFESTS =
-      """
-      cd "$1" 2>/dev/null || exit 0
-      for file in *; do
-        grep -lE '(^|[^a-z-])(kube-controller-manager|cloud-controller-manager|kube-scheduler)$' \
-          "$file" 2>/dev/null
-      done
-      true
-      """;
 
   /**
    * Keeps a unit from starting while the record is there, and ends it: it has no state that could

@@ -47,10 +47,14 @@ public final class EnvironmentText {
           word.startsWith("\"") && word.length() > 1
               ? word.substring(1, word.length() - 1).replaceAll("\\\\(.)", "$1")
               : word;
-      int equals = assignment.indexOf('=');
-      if (equals > 0) {
-        to.put(assignment.substring(0, equals), assignment.substring(equals + 1));
-      }
+      add(assignment, to);
+    }
+  }
+
+  static void add(String assignment, Map<String, String> to) {
+    int equals = assignment.indexOf('=');
+    if (equals > 0) {
+      to.put(assignment.substring(0, equals), assignment.substring(equals + 1));
     }
   }
 

@@ -9,7 +9,6 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
-import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Base64;
@@ -35,14 +34,6 @@ public record EtcdProcesses(
     List<OpenLog> logs,
     ListeningPorts ports,
     List<String> starting) {
-
-  /**
-   * Argument: the data directory, or nothing. Prints "log PLACE NETWORK PROGRAM HEAD" for each
-   * process that has a log open. Only links are read until a log is found, so that a file system
-   * that hangs does not hang this. A one-shot service in the middle of its work is not started
-   * again.
-   */
-  private static final String SCRIPT = HostScripts.load(EtcdProcesses.class, "etcd-processes.sh");
 
   /**
    * A log that a process holds open.
@@ -75,7 +66,8 @@ public record EtcdProcesses(
    * @param data etcd's data directory there, if it is known
    */
   public static EtcdProcesses at(RemoteHost host, Optional<String> data) {
-    return parse(host.run(HostScripts.sh(SCRIPT, data.orElse("")).asRoot()));
+    return parse(
+        host.run(HostInventory.command(new HostInventory.Part("open-logs", data.orElse("")))));
   }
 
   static EtcdProcesses parse(CommandResult looked) {

@@ -11,28 +11,57 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The manifest of a static pod, as kubeadm writes them. Containers that somebody has put beside the
  * control plane's are left alone.
  *
  * @param pod the whole of it
+ * @param index the container that the methods describe
  */
-public record PodManifest(JsonNode pod) {
+public record PodManifest(JsonNode pod, int index) {
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
-  private static final Set<String> PROGRAMS =
+  public static final Set<String> PROGRAMS =
       Set.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
-  /** {@return the manifest, or nothing if the text is none} */
+  /**
+   * {@return the manifest, or nothing if the text is none} Its container is the one that runs the
+   * control plane's program, or the only one.
+   */
   public static Optional<PodManifest> parse(String text) {
+    List<PodManifest> all = ofEachContainer(text);
+    return all.stream()
+        .filter(one -> !one.command().isEmpty())
+        .filter(
+            one ->
+                all.size() == 1
+                    || PROGRAMS.contains(
+                        one.container().at("/command/0").asText().replaceFirst("^.*/", "")))
+        .findFirst();
+  }
+
+  /** {@return the manifest once for each container; nothing if the text is no pod} */
+  public static List<PodManifest> ofEachContainer(String text) {
     try {
       JsonNode pod = YAML.readTree(text);
-      return Optional.of(new PodManifest(pod))
-          .filter(m -> pod.path("kind").asText().equals("Pod"))
-          .filter(m -> !m.command().isEmpty());
+      int containers =
+          pod.path("kind").asText().equals("Pod") ? pod.at("/spec/containers").size() : 0;
+      return IntStream.range(0, containers).mapToObj(index -> new PodManifest(pod, index)).toList();
     } catch (JsonProcessingException e) {
-      return Optional.empty();
+      return List.of();
     }
+  }
+
+  /** {@return why a file is unreadable or invalid} A parser's message could quote a secret. */
+  public static Optional<String> failureOf(FileContent file) {
+    return ofEachContainer(file.text()).isEmpty()
+        ? Optional.of(file.failure().orElse(file.path() + " is not a valid manifest of a pod"))
+        : Optional.empty();
+  }
+
+  public String containerName() {
+    return container().path("name").asText();
   }
 
   /** The command line of its container. */
@@ -49,10 +78,16 @@ public record PodManifest(JsonNode pod) {
    * @param name with its dashes, such as {@code --data-dir}
    */
   public Optional<String> flag(String name) {
-    return command().stream()
-        .filter(word -> word.startsWith(name + "="))
-        .map(word -> word.substring(name.length() + 1))
-        .reduce((earlier, later) -> later);
+    List<String> words = command();
+    for (int i = words.size() - 1; i > 0; i--) {
+      if (words.get(i).startsWith(name + "=")) {
+        return Optional.of(words.get(i).substring(name.length() + 1));
+      }
+      if (words.get(i - 1).equals(name) && !words.get(i).startsWith("-")) {
+        return Optional.of(words.get(i));
+      }
+    }
+    return Optional.empty();
   }
 
   /** The variables of its container; one whose value is elsewhere has none here. */
@@ -71,7 +106,7 @@ public record PodManifest(JsonNode pod) {
   /** Where on the host a folder of the container is, if it is the host's. */
   public Optional<String> onHost(String inContainer) {
     for (JsonNode mount : container().path("volumeMounts")) {
-      if (mount.path("mountPath").asText().equals(inContainer)) {
+      if (HostPath.isSame(mount.path("mountPath").asText(), inContainer)) {
         return hostPath(mount.path("name").asText());
       }
     }
@@ -84,7 +119,7 @@ public record PodManifest(JsonNode pod) {
     while (end > 0) {
       Optional<String> folder = onHost(inContainer.substring(0, end));
       if (folder.isPresent()) {
-        return Optional.of(folder.get() + inContainer.substring(end));
+        return Optional.of(folder.get().replaceFirst("/+$", "") + inContainer.substring(end));
       }
       end = inContainer.lastIndexOf('/', end - 1);
     }
@@ -122,21 +157,12 @@ public record PodManifest(JsonNode pod) {
   }
 
   private JsonNode container() {
-    return containers().path(index());
+    return pod.at("/spec/containers").path(index);
   }
 
-  /** Which container runs the control plane's program; if there is but one, that one. */
-  private int index() {
-    for (int i = 0; i < containers().size(); i++) {
-      String program = containers().path(i).path("command").path(0).asText();
-      if (PROGRAMS.contains(program.substring(program.lastIndexOf('/') + 1))) {
-        return i;
-      }
-    }
-    return containers().size() == 1 ? 0 : -1;
-  }
-
-  private JsonNode containers() {
-    return pod.path("spec").path("containers");
+  /** Leaves out flags and variables, which may hold secrets. */
+  @Override
+  public String toString() {
+    return "pod of " + containerName();
   }
 }

@@ -1,17 +1,13 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.clusterrecovery.RemoteHost;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The manifests of a control plane on a host: where the kubelet watches for them, or where a run
@@ -20,25 +16,58 @@ import java.util.Set;
  * @param folder where the kubelet looks for manifests
  * @param aside where this run keeps those that it moved
  * @param manifests those that were found, by file name
+ * @param invalid says so if etcd's manifest exists and is invalid
+ * @param copies the further files in the kubelet's folder that define etcd or the API server
  */
-public record StaticPodFiles(String folder, String aside, Map<String, PodManifest> manifests) {
+public record StaticPodFiles(
+    String folder,
+    String aside,
+    Map<String, PodManifest> manifests,
+    Optional<String> invalid,
+    List<String> copies) {
   public static final String ETCD = "etcd.yaml";
 
   /** What holds a cache of etcd's content, in the order it is started again. */
   public static final List<String> USERS =
       List.of("kube-apiserver.yaml", "kube-controller-manager.yaml", "kube-scheduler.yaml");
 
-  private static final String KUBELET_CONFIG = "/var/lib/kubelet/config.yaml";
-  private static final String DEFAULT_FOLDER = "/etc/kubernetes/manifests";
-  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
-
   public static StaticPodFiles of(RemoteHost host, String runFolder) {
-    String folder = folder(host);
+    return in(HostInventory.read(host, HostInventory.Part.PODS), runFolder);
+  }
+
+  /** A manifest that was moved aside is the original; in its place may be one of this run's own. */
+  public static StaticPodFiles in(HostInventory inventory, String runFolder) {
     String aside = runFolder + "/manifests";
+    Map<String, FileContent> files = new HashMap<>();
+    inventory.manifests().forEach(file -> files.put(file.name(), file));
+    inventory.manifestsAside().stream()
+        .filter(file -> HostPath.isIn(aside, file.path()))
+        .forEach(file -> files.put(file.name(), file));
     Map<String, PodManifest> manifests = new LinkedHashMap<>();
-    read(host, aside, folder, ETCD).ifPresent(m -> manifests.put(ETCD, m));
-    USERS.forEach(name -> read(host, aside, folder, name).ifPresent(m -> manifests.put(name, m)));
-    return new StaticPodFiles(folder, aside, manifests);
+    for (String name : Stream.concat(Stream.of(ETCD), USERS.stream()).toList()) {
+      Optional.ofNullable(files.get(name))
+          .flatMap(file -> PodManifest.parse(file.requireReadable(inventory.host()).text()))
+          .ifPresent(manifest -> manifests.put(name, manifest));
+    }
+    return new StaticPodFiles(
+        inventory.manifestFolder(),
+        aside,
+        manifests,
+        Optional.ofNullable(files.get(ETCD)).flatMap(PodManifest::failureOf),
+        inventory.manifests().stream()
+            .filter(StaticPodFiles::isCopy)
+            .map(FileContent::name)
+            .toList());
+  }
+
+  private static boolean isCopy(FileContent file) {
+    return !file.name().equals(ETCD)
+        && !USERS.contains(file.name())
+        && PodManifest.parse(file.text())
+            .filter(
+                manifest ->
+                    manifest.pod().at("/metadata/name").asText().matches("etcd|kube-apiserver"))
+            .isPresent();
   }
 
   public Optional<PodManifest> etcd() {
@@ -54,7 +83,7 @@ public record StaticPodFiles(String folder, String aside, Map<String, PodManifes
   public StaticPodFiles withoutControllers() {
     Map<String, PodManifest> kept = new LinkedHashMap<>(manifests);
     kept.keySet().retainAll(Set.of(ETCD, USERS.get(0)));
-    return new StaticPodFiles(folder, aside, kept);
+    return new StaticPodFiles(folder, aside, kept, invalid, copies);
   }
 
   /** File names of what uses etcd. */
@@ -62,28 +91,8 @@ public record StaticPodFiles(String folder, String aside, Map<String, PodManifes
     return USERS.stream().filter(manifests::containsKey).toList();
   }
 
-  /** What was moved aside is the original; in its place may be one of this run's own. */
-  private static Optional<PodManifest> read(
-      RemoteHost host, String aside, String folder, String name) {
-    return host.read(aside + "/" + name)
-        .or(() -> host.read(folder + "/" + name))
-        .flatMap(bytes -> PodManifest.parse(new String(bytes, UTF_8)));
-  }
-
   /** {@return the folder in which the kubelet of a host looks for manifests} */
   public static String folder(RemoteHost host) {
-    return host.read(KUBELET_CONFIG)
-        .map(bytes -> staticPodPath(new String(bytes, UTF_8)))
-        .filter(path -> path.startsWith("/"))
-        .orElse(DEFAULT_FOLDER);
-  }
-
-  private static String staticPodPath(String kubeletConfig) {
-    try {
-      JsonNode path = YAML.readTree(kubeletConfig).path("staticPodPath");
-      return path.asText();
-    } catch (JsonProcessingException e) {
-      return "";
-    }
+    return HostInventory.read(host, HostInventory.Part.PODS).manifestFolder();
   }
 }

@@ -1,8 +1,5 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.HostScripts;
@@ -31,34 +28,27 @@ public record SystemdUnit(
     String workingDirectory) {
 
   public static SystemdUnit of(RemoteHost host, String name) {
-    String shown =
-        runChecked(
-                host,
-                "reading the unit " + name,
-                Command.of(
-                    "systemctl",
-                    "show",
-                    name,
-                    "--property=LoadState,ActiveState,ExecStart,Environment,EnvironmentFiles"
-                        + ",BindPaths,BindReadOnlyPaths,WorkingDirectory"))
-            .out();
+    return HostInventory.read(host, HostInventory.Part.unit(name)).unit(name);
+  }
+
+  /** Reads the output of {@code systemctl show}. */
+  static SystemdUnit parse(String name, String printed, List<FileContent> environmentFiles) {
+    HostAnswers shown = new HostAnswers(printed);
     Map<String, String> environment = new LinkedHashMap<>();
-    values(shown, "Environment").forEach(v -> EnvironmentText.addWords(v, environment));
-    for (String file : values(shown, "EnvironmentFiles")) {
-      host.read(file.replaceFirst(" \\(ignore_errors=.*", ""))
-          .ifPresent(text -> EnvironmentText.addLines(new String(text, UTF_8), environment));
-    }
+    shown.all("Environment").forEach(words -> EnvironmentText.addWords(words, environment));
+    environmentFiles.forEach(file -> EnvironmentText.addLines(file.text(), environment));
     return new SystemdUnit(
         name,
-        value(shown, "LoadState"),
-        value(shown, "ActiveState"),
-        value(shown, "ExecStart"),
+        shown.text("LoadState"),
+        shown.text("ActiveState"),
+        shown.text("ExecStart"),
         environment,
         Stream.of("BindPaths", "BindReadOnlyPaths")
-            .flatMap(property -> values(shown, property).stream())
+            .flatMap(property -> shown.all(property).stream())
             .flatMap(paths -> Stream.of(paths.split(" ", -1)))
+            .filter(bind -> !bind.isEmpty())
             .toList(),
-        value(shown, "WorkingDirectory"));
+        shown.text("WorkingDirectory"));
   }
 
   /** The command that starts a unit, also one that has failed too often to be started. */
@@ -77,17 +67,26 @@ public record SystemdUnit(
     return !activeState.equals("inactive") && !activeState.equals("failed");
   }
 
-  private static String value(String shown, String property) {
-    return values(shown, property).stream().findFirst().orElse("");
+  /** {@return the words in {@code { path=… ; argv[]=WORDS ; ignore_errors=no ; … }}} */
+  public List<String> shownCommand() {
+    String text = execStart.replaceFirst("^.*?argv\\[\\]=", "").replaceFirst(" ; .*$", "");
+    return Stream.of(text.split(" ", text.contains(" -c ") ? 3 : -1))
+        .filter(word -> !word.isEmpty())
+        .toList();
   }
 
-  private static List<String> values(String shown, String property) {
-    String start = property + "=";
-    return shown
-        .lines()
-        .filter(l -> l.startsWith(start))
-        .map(l -> l.substring(start.length()))
-        .filter(l -> !l.isEmpty())
-        .toList();
+  /**
+   * {@return a path as seen from its working directory} systemd shows {@code ~} for the home of the
+   * unit's user, which is not known here.
+   */
+  public String resolve(String path) {
+    String folder = workingDirectory.replaceFirst("^!", "");
+    return path.startsWith("/") ? path : (folder + "/" + path).replaceAll("/+", "/");
+  }
+
+  /** Leaves out flags and variables, which may hold secrets. */
+  @Override
+  public String toString() {
+    return "unit " + name;
   }
 }

@@ -8,7 +8,9 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
+import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.host.ToolObstacles;
@@ -16,9 +18,7 @@ import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.internal.shared.HostCommands;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * What a host offers to a rehearsal.
@@ -56,9 +56,9 @@ public record RehearsalLook(
   }
 
   /**
-   * Argument: the scratch directory. A program that runs in a container is had by its process,
-   * whatever its path means there. The image of etcd has etcdutl in /usr/local/bin, and OpenShift's
-   * in /usr/bin.
+   * Arguments: the scratch directory, and the program of a running etcd, if any. A program that
+   * runs in a container is had by its process, whatever its path means there. The image of etcd has
+   * etcdutl in /usr/local/bin, and OpenShift's in /usr/bin.
    */
   private static final String SCRIPT =
       ToolFolders.IN_PATH
@@ -71,10 +71,7 @@ public record RehearsalLook(
           echo "folder=$folder"
           [ "$folder" != LEFT ] || echo "left=$(cat "$1/rehearsal" 2>/dev/null)"
           etcd=$(command -v etcd)
-          for exe in /proc/[0-9]*/exe; do
-            [ -z "$etcd" ] || break
-            case $(readlink "$exe") in */etcd | */etcd' (deleted)') etcd=$exe ;; esac
-          done
+          etcd=${etcd:-$2}
           echo "etcd=$etcd"
           case $etcd in /proc/*)
             for tool in "${etcd%/exe}"/root/usr/local/bin/etcdutl "${etcd%/exe}"/root/usr/bin/etcdutl; do
@@ -84,27 +81,25 @@ public record RehearsalLook(
           """;
 
   public static RehearsalLook at(RemoteHost host) {
+    String running =
+        HostProcess.on(host).stream()
+            .filter(process -> process.program().equals("etcd"))
+            .map(process -> "/proc/" + process.pid() + "/exe")
+            .findFirst()
+            .orElse("");
     CommandResult looked =
-        runScript(host, "the search for the etcd program", SCRIPT, RehearsalFolder.PATH);
-    Map<String, String> seen =
-        looked
-            .wholeOut()
-            .lines()
-            .map(line -> line.split("=", 2))
-            .filter(words -> words.length == 2)
-            .collect(Collectors.toMap(words -> words[0], words -> words[1]));
-    String folder = seen.get("folder");
-    String etcd = seen.get("etcd");
-    if (folder == null || etcd == null) {
+        runScript(host, "the search for the etcd program", SCRIPT, RehearsalFolder.PATH, running);
+    HostAnswers seen = new HostAnswers(looked.out());
+    if (!seen.keys().containsAll(List.of("folder", "etcd"))) {
       throw HostCommands.failed(host, "the search for the etcd program", looked);
     }
     HostFacts facts = HostFacts.of(host, "/nonexistent", "localhost", RehearsalFolder.PATH);
     return new RehearsalLook(
-        Folder.valueOf(folder),
-        seen.getOrDefault("left", ""),
-        etcd,
+        Folder.valueOf(seen.text("folder")),
+        seen.text("left"),
+        seen.text("etcd"),
         facts.tool().path().isEmpty()
-            ? new RestoreTool(seen.getOrDefault("contained", ""), false)
+            ? new RestoreTool(seen.text("contained"), false)
             : facts.tool(),
         facts.obstacles(),
         facts.freeBytesOfRunFolder(),

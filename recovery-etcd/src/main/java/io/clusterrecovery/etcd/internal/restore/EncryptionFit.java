@@ -95,7 +95,7 @@ public final class EncryptionFit {
         "The snapshot has objects encrypted by %s. On %s, %s.".formatted(what, where(), why),
         "Put an EncryptionConfiguration with that key on "
             + where()
-            + ", and name its file in the API server's flag --encryption-provider-config.");
+            + ", and name its file in the API server's flag --encryption-provider-config. Restart the API server if it runs without that flag.");
   }
 
   /** {@return the keys and plugins that the snapshot's objects are encrypted by} */

@@ -1,48 +1,24 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
-import io.clusterrecovery.etcd.internal.host.ServerFiles;
+import io.clusterrecovery.etcd.internal.host.FileContent;
+import io.clusterrecovery.etcd.internal.setup.ApiServers;
+import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Looks on a host for its API server, running or as its manifest or unit says, for the file that
  * its flag names, and for the sockets in that.
  */
 final class HostEncryptionLook {
-  /**
-   * Prints {@code server} if there is an API server, {@code file=…} for its flag, and {@code
-   * root=…} for the file system that a running one sees, and {@code run=…} for the folder of a run
-   * that has its manifest.
-   */
-  private static final String LOOK =
-      """
-      flag=--encryption-provider-config
-      for process in /proc/[0-9]*; do
-        words=$(tr '\\0' '\\n' < "$process/cmdline" 2>/dev/null) || continue
-        case ${words%%[[:space:]]*} in kube-apiserver | */kube-apiserver) ;; *) continue ;; esac
-        echo server
-        echo "root=$process/root"
-        printf '%s\\n' "$words" | sed -n "s/^$flag=/file=/p"
-      done
-      aside=$(ls -dt /var/lib/cluster-recovery/*/manifests/kube-apiserver.yaml 2>/dev/null | head -n 1)
-      [ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || aside=
-      [ -z "$aside" ] || echo "run=${aside%/manifests/*}"
-      for file in /etc/kubernetes/manifests/kube-apiserver*.yaml "$aside" \
-        /etc/systemd/system/kube-apiserver.service /etc/systemd/system/kube-apiserver.service.d/* \
-        /lib/systemd/system/kube-apiserver.service; do
-        [ -f "$file" ] || continue
-        echo server
-        sed -n "s/.*$flag=\\([^ \\"']*\\).*/file=\\1/p" "$file"
-      done
-      echo looked
-      """;
+  private static final String FLAG = "encryption-provider-config";
 
   /**
    * Arguments: the places where the socket may be. curl ends with 7 if nobody listens; with
@@ -61,38 +37,63 @@ final class HostEncryptionLook {
   private HostEncryptionLook() {}
 
   static HostEncryption of(RemoteHost host) {
-    List<String> seen =
-        runScript(host, "reading the API server's encryption settings", LOOK)
-            .out()
-            .lines()
-            .toList();
-    if (!seen.contains("looked")) {
-      return new HostEncryption.Unread("the search for the API server's flags printed nothing");
+    ApiServers found = ApiServers.on(host);
+    List<Invocation> servers =
+        found.effective().stream().filter(HostEncryptionLook::showsFlags).toList();
+    Optional<String> file =
+        servers.stream()
+            .map(server -> server.flags().getOrDefault(FLAG, ""))
+            .filter(path -> !path.isEmpty())
+            .findFirst();
+    if (file.isPresent()) {
+      return read(host, found, file.get());
     }
-    Optional<String> file = first("file=", seen);
-    if (file.isEmpty()) {
-      return seen.contains("server") ? new HostEncryption.None() : new HostEncryption.NoApiServer();
+    Optional<String> failure = servers.isEmpty() ? found.failure() : servers.get(0).failure();
+    if (failure.isPresent()) {
+      return new HostEncryption.Unread(failure.get());
     }
-    ServerFiles files = ServerFiles.on(host, first("root=", seen), first("run=", seen));
-    Optional<byte[]> content =
-        files.places(file.get()).stream().flatMap(place -> host.read(place).stream()).findFirst();
-    if (content.isEmpty()) {
-      return new HostEncryption.Unread(file.get() + " does not exist");
-    }
-    return EncryptionConfig.parse(content.get())
-        .<HostEncryption>map(
-            config -> new HostEncryption.Read(file.get(), config, silent(host, files, config)))
-        .orElseGet(
-            () -> new HostEncryption.Unread(file.get() + " is not an EncryptionConfiguration"));
+    return servers.isEmpty() ? new HostEncryption.NoApiServer() : new HostEncryption.None();
   }
 
-  private static Set<String> silent(RemoteHost host, ServerFiles files, EncryptionConfig config) {
+  /** k3s and its like start the API server inside their own process, with flags of their own. */
+  private static boolean showsFlags(Invocation server) {
+    return server.name().startsWith("kube-apiserver")
+        || server.command().stream().anyMatch(word -> word.endsWith("kube-apiserver"))
+        || server.flags().containsKey("etcd-servers")
+        || server.flags().containsKey(FLAG);
+  }
+
+  private static HostEncryption read(RemoteHost host, ApiServers servers, String file) {
+    Optional<FileContent> content =
+        places(servers, file).stream()
+            .flatMap(place -> FileContent.read(host, place).stream())
+            .findFirst();
+    if (content.isEmpty()) {
+      return new HostEncryption.Unread(file + " does not exist");
+    }
+    String failure = content.get().failure().orElse(file + " is not an EncryptionConfiguration");
+    return EncryptionConfig.parse(content.get().text().getBytes(UTF_8))
+        .<HostEncryption>map(
+            config -> new HostEncryption.Read(file, config, silent(host, servers, config)))
+        .orElse(new HostEncryption.Unread(failure));
+  }
+
+  /** {@return where a server's file may be on the host} A process can end at any moment. */
+  private static List<String> places(ApiServers servers, String path) {
+    return Stream.concat(
+            servers.all().stream().map(server -> server.onHost().apply(path)), Stream.of(path))
+        .filter(place -> place.startsWith("/"))
+        .distinct()
+        .toList();
+  }
+
+  private static Set<String> silent(RemoteHost host, ApiServers servers, EncryptionConfig config) {
     Set<String> silent = new HashSet<>();
     config
         .plugins()
         .forEach(
             (name, endpoint) -> {
-              List<String> places = files.places(endpoint.replaceFirst("^unix://", ""));
+              List<String> places = places(servers, endpoint.replaceFirst("^unix://", ""));
               if (host.run(HostScripts.sh(ASK, places).asRoot())
                   .wholeOut()
                   .lines()
@@ -101,9 +102,5 @@ final class HostEncryptionLook {
               }
             });
     return silent;
-  }
-
-  private static Optional<String> first(String key, List<String> seen) {
-    return HostAnswers.after(key, seen).stream().findFirst();
   }
 }

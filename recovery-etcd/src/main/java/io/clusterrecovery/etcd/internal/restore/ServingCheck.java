@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Looks whether the restored etcd will serve with its data, on this host and for this client. */
 final class ServingCheck {
@@ -15,7 +16,11 @@ final class ServingCheck {
   static List<Refusal> refusals(ServingRules rules, RestoreSettings settings) {
     RemoteHost host = settings.survivor();
     List<Refusal> refusals = new ArrayList<>(rules.alarms(settings.disarmingNoSpace()));
-    DatabaseQuota.of(host)
+    Optional<String> data = settings.method().dataDirectory(host);
+    settings
+        .service()
+        .map(service -> service.quota(host, data))
+        .orElseGet(() -> DatabaseQuota.of(host, data))
         .flatMap(quota -> rules.full(quota, host.name()))
         .ifPresent(refusals::add);
     if (rules.state().administrators().isPresent()) {

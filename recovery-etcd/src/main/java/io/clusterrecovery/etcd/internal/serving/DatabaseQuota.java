@@ -1,12 +1,11 @@
 package io.clusterrecovery.etcd.internal.serving;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How large the database of a host's etcd may become: {@code --quota-backend-bytes}. At that size
@@ -19,28 +18,52 @@ public record DatabaseQuota(long bytes, boolean set) {
   /** etcd's {@code DefaultQuotaBytes} ({@code server/storage/quota.go}). */
   public static final DatabaseQuota OF_ETCD = new DatabaseQuota(2L << 30, false);
 
+  public static final DatabaseQuota UNLIMITED = new DatabaseQuota(Long.MAX_VALUE, true);
+
   /** etcd takes requests of up to 1.5 MiB, and counts the request before it looks at the quota. */
   private static final long LARGEST_REQUEST = 2L << 20;
 
   /** The most that etcd's documentation suggests. */
   private static final long LARGE = 8L << 30;
 
-  /**
-   * Prints each quota that a running etcd has, or that a manifest, a unit or a file of settings
-   * gives; then {@code etcd} if there is any of these. A restored etcd starts by the files, which
-   * may have been changed since the running one was started.
-   */
-  private static final String SCRIPT = HostScripts.load(DatabaseQuota.class, "quota.sh");
+  /** The name of the setting. */
+  public static final String SETTING = "quota-backend-bytes";
 
-  /** {@return the quota on a host; empty if no etcd is set up there, as far as its files tell} */
+  /**
+   * {@return the largest quota on a host} Empty if no etcd is set up there, or its settings are
+   * unknown.
+   */
   public static Optional<DatabaseQuota> of(RemoteHost host) {
-    return among(runScript(host, "reading etcd's quota", SCRIPT).out());
+    return of(host, Optional.empty());
+  }
+
+  /**
+   * {@return the quota that the etcd of a data directory will start with} Its unit or manifest may
+   * have changed since its start, so a process counts only where they do not tell.
+   */
+  public static Optional<DatabaseQuota> of(RemoteHost host, Optional<String> dataDirectory) {
+    List<EtcdInstance> all = EtcdInstance.on(host, dataDirectory);
+    return largest(all.stream().filter(etcd -> !etcd.invocation().runs()))
+        .or(() -> largest(all.stream()));
+  }
+
+  /** A restore must not be refused for another etcd's quota. */
+  private static Optional<DatabaseQuota> largest(Stream<EtcdInstance> instances) {
+    return instances
+        .filter(etcd -> etcd.knows(SETTING))
+        .flatMap(etcd -> ofFlag(etcd.settings().value(SETTING)).stream())
+        .max(Comparator.comparingLong(DatabaseQuota::bytes));
   }
 
   /** {@return the quota that a value of the flag gives; empty if the value is no number} */
   public static Optional<DatabaseQuota> ofFlag(Optional<String> value) {
     String number = value.orElse("0").strip();
-    return number.matches("-?\\d{1,18}") ? among(number) : Optional.empty();
+    if (!number.matches("-?\\d{1,18}")) {
+      return Optional.empty();
+    }
+    long bytes = Long.parseLong(number);
+    return Optional.of(
+        bytes == 0 ? OF_ETCD : new DatabaseQuota(bytes < 0 ? Long.MAX_VALUE : bytes, true));
   }
 
   /** {@return the flag that gives an etcd this quota} A negative value switches the quota off. */
@@ -56,19 +79,6 @@ public record DatabaseQuota(long bytes, boolean set) {
   /** {@return a quota that is enough for a database of that size} */
   public static long enoughFor(long databaseBytes) {
     return Math.max(LARGE, databaseBytes / 4 * 5);
-  }
-
-  /** Of several the largest counts: a restore must not be refused for another etcd's quota. */
-  static Optional<DatabaseQuota> among(String found) {
-    List<String> lines = found.lines().toList();
-    return lines.stream()
-        .filter(line -> line.matches("-?\\d{1,18}"))
-        .map(Long::parseLong)
-        .filter(bytes -> bytes != 0)
-        .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes)
-        .max(Comparator.naturalOrder())
-        .map(bytes -> new DatabaseQuota(bytes, true))
-        .or(() -> lines.isEmpty() ? Optional.empty() : Optional.of(OF_ETCD));
   }
 
   @Override

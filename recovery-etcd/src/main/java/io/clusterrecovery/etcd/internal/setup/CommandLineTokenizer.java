@@ -3,6 +3,8 @@ package io.clusterrecovery.etcd.internal.setup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,6 +13,8 @@ final class CommandLineTokenizer {
   private static final Pattern BRACED = Pattern.compile("\\$\\$|\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
   private static final Pattern ANY =
       Pattern.compile("\\$(?:\\{([A-Za-z_][A-Za-z0-9_]*)}|([A-Za-z_][A-Za-z0-9_]*))");
+
+  private static final Pattern IN_POD = Pattern.compile("\\$\\((\\w+)\\)");
 
   private CommandLineTokenizer() {}
 
@@ -81,5 +85,15 @@ final class CommandLineTokenizer {
               String name = found.group(1) == null ? found.group(2) : found.group(1);
               return Matcher.quoteReplacement(environment.getOrDefault(name, found.group()));
             });
+  }
+
+  /**
+   * {@return a container's command with the values for {@code $(X)}} (Kubernetes, {@code
+   * ExpandContainerCommandAndArgs})
+   */
+  static List<String> byKubelet(List<String> command, Map<String, String> environment) {
+    Function<MatchResult, String> value =
+        found -> Matcher.quoteReplacement(environment.getOrDefault(found.group(1), found.group()));
+    return command.stream().map(word -> IN_POD.matcher(word).replaceAll(value)).toList();
   }
 }

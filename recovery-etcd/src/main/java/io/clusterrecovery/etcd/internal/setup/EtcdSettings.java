@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,6 +36,33 @@ public record EtcdSettings(
   public static EtcdSettings ofPod(List<String> command, Map<String, String> environment) {
     return new EtcdSettings(
         StartCommand.of(command, Map.of(), "").flags(), environment, Optional.empty());
+  }
+
+  /**
+   * {@return the settings, with those of the configuration file that they name}
+   *
+   * @param files reads a file by etcd's path for it
+   */
+  static EtcdSettings of(
+      Map<String, String> flags,
+      Map<String, String> environment,
+      Function<String, Optional<String>> files) {
+    Optional<String> path = new EtcdSettings(flags, environment, Optional.empty()).configFile();
+    return new EtcdSettings(flags, environment, path.flatMap(files).flatMap(ConfigFile::parse));
+  }
+
+  boolean isReadable() {
+    return configFile().isEmpty() || file.isPresent();
+  }
+
+  /** {@return the name of the member; etcd calls one without a name {@code default}} */
+  public String memberName() {
+    return value("name").orElse("default");
+  }
+
+  /** {@return the data directory, by etcd's path for it} */
+  String dataDirectory() {
+    return value("data-dir").orElse(memberName() + ".etcd");
   }
 
   /** {@return the path of the configuration file, if etcd has one} */
@@ -70,7 +98,7 @@ public record EtcdSettings(
    */
   public List<String> repeated() {
     return flags.keySet().stream()
-        .filter(f -> environment.containsKey(variable(f)))
+        .filter(f -> configFile().isEmpty() && environment.containsKey(variable(f)))
         .sorted()
         .toList();
   }
@@ -83,5 +111,11 @@ public record EtcdSettings(
   private Optional<String> given(String flag) {
     return Optional.ofNullable(flags.getOrDefault(flag, environment.get(variable(flag))))
         .filter(value -> !value.isEmpty());
+  }
+
+  /** Leaves out flags and variables, which may hold secrets. */
+  @Override
+  public String toString() {
+    return "settings of " + memberName();
   }
 }

@@ -3,8 +3,8 @@ package io.clusterrecovery.etcd.internal.setup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
-import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,11 +20,6 @@ import java.util.stream.Stream;
  */
 public record EtcdUnit(
     SystemdUnit unit, List<String> arguments, StartCommand command, EtcdSettings settings) {
-  /** Prints the beginning of a program that is a script. Argument: its path. */
-  private static final String SCRIPT =
-      """
-      [ "$(head -c 2 -- "$1" 2>/dev/null | tr -d '\\0')" != '#!' ] || head -c 16384 -- "$1"
-      """;
 
   /** Copies the list. */
   public EtcdUnit {
@@ -33,17 +28,13 @@ public record EtcdUnit(
 
   /** Looks at a host, without changing anything. */
   public static EtcdUnit of(RemoteHost host, String name) {
-    SystemdUnit unit = SystemdUnit.of(host, name);
-    if (!unit.exists()) {
-      return of(unit, List.of(), "", path -> Optional.empty());
-    }
-    List<String> arguments = ExecStart.of(host, unit);
-    String script =
-        arguments.isEmpty()
-            ? ""
-            : host.run(HostScripts.sh(SCRIPT, arguments.get(0)).asRoot()).wholeOut();
+    HostInventory inventory = HostInventory.read(host, HostInventory.Part.unit(name));
+    SystemdUnit unit = inventory.unit(name);
     return of(
-        unit, arguments, script, path -> host.read(path).map(bytes -> new String(bytes, UTF_8)));
+        unit,
+        ExecStart.of(inventory, unit),
+        inventory.script(name),
+        path -> host.read(path).map(bytes -> new String(bytes, UTF_8)));
   }
 
   /**
@@ -58,14 +49,11 @@ public record EtcdUnit(
       String script,
       Function<String, Optional<String>> files) {
     StartCommand command = StartCommand.of(arguments, unit.environment(), script);
-    EtcdSettings given = new EtcdSettings(command.flags(), unit.environment(), Optional.empty());
-    Optional<ConfigFile> file =
-        given
-            .configFile()
-            .flatMap(path -> files.apply(inWorkingDirectory(unit, path)))
-            .flatMap(ConfigFile::parse);
     return new EtcdUnit(
-        unit, arguments, command, new EtcdSettings(command.flags(), unit.environment(), file));
+        unit,
+        arguments,
+        command,
+        EtcdSettings.of(command.flags(), unit.environment(), files.compose(unit::resolve)));
   }
 
   public String name() {
@@ -76,9 +64,8 @@ public record EtcdUnit(
     return unit.exists();
   }
 
-  /** {@return the name of the member; etcd calls one without a name {@code default}} */
   public String memberName() {
-    return settings.value("name").orElse("default");
+    return settings.memberName();
   }
 
   /** {@return etcd's data directory; empty if it is not known} */
@@ -86,8 +73,7 @@ public record EtcdUnit(
     if (!exists() || !isReadable()) {
       return Optional.empty();
     }
-    String given = settings.value("data-dir").orElse(memberName() + ".etcd");
-    return Optional.of(inWorkingDirectory(unit, given)).filter(path -> path.startsWith("/"));
+    return Optional.of(unit.resolve(settings.dataDirectory())).filter(path -> path.startsWith("/"));
   }
 
   /** {@return the words of the command line that may be the program etcd; some may be folders} */
@@ -104,12 +90,12 @@ public record EtcdUnit(
 
   /** {@return the path of etcd's configuration file, if it has one} */
   public Optional<String> configFile() {
-    return settings.configFile().map(path -> inWorkingDirectory(unit, path));
+    return settings.configFile().map(unit::resolve);
   }
 
   /** {@return whether the configuration file, if there is one, could be read} */
   public boolean isReadable() {
-    return settings.configFile().isEmpty() || settings.file().isPresent();
+    return settings.isReadable();
   }
 
   /** {@return the flags whose values only the shell that starts etcd knows} */
@@ -121,9 +107,9 @@ public record EtcdUnit(
         .toList();
   }
 
-  /** systemd shows {@code ~} for the home of the unit's user, which is not known here. */
-  private static String inWorkingDirectory(SystemdUnit unit, String path) {
-    String folder = unit.workingDirectory().replaceFirst("^!", "");
-    return path.startsWith("/") ? path : (folder + "/" + path).replaceAll("/+", "/");
+  /** Leaves out flags and variables, which may hold secrets. */
+  @Override
+  public String toString() {
+    return unit.toString();
   }
 }

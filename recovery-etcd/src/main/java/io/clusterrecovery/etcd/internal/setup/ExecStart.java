@@ -2,12 +2,10 @@ package io.clusterrecovery.etcd.internal.setup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.Command;
-import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -24,18 +22,8 @@ public final class ExecStart {
    * {@return the program and its arguments, variables and all} {@code systemctl show} puts words
    * together without quotes; {@code busctl} does not.
    */
-  static List<String> of(RemoteHost host, SystemdUnit unit) {
-    String printed =
-        host.run(
-                Command.of(
-                    "busctl",
-                    "get-property",
-                    "org.freedesktop.systemd1",
-                    "/org/freedesktop/systemd1/unit/" + label(unit.name()),
-                    "org.freedesktop.systemd1.Service",
-                    "ExecStart"))
-            .wholeOut();
-    return parse(printed).orElseGet(() -> shown(unit.execStart()));
+  static List<String> of(HostInventory inventory, SystemdUnit unit) {
+    return parse(inventory.execStart(unit.name())).orElseGet(unit::shownCommand);
   }
 
   /** Reads {@code a(sasbttttuii) COMMANDS "PATH" WORDS "WORD"… …}. */
@@ -56,14 +44,6 @@ public final class ExecStart {
     return words.size() == Math.max(count, 1) ? Optional.of(words) : Optional.empty();
   }
 
-  /** Reads {@code { path=… ; argv[]=WORDS ; ignore_errors=no ; … }}. */
-  static List<String> shown(String execStart) {
-    String text = execStart.replaceFirst("^.*?argv\\[\\]=", "").replaceFirst(" ; .*$", "");
-    int script = text.indexOf(" -c ");
-    List<String> words = Arrays.asList(text.split(" ", script < 0 ? -1 : 3));
-    return words.stream().filter(word -> !word.isEmpty()).toList();
-  }
-
   /** {@return the arguments as a unit file has them} */
   public static String written(List<String> arguments) {
     return arguments.stream().map(ExecStart::quoted).collect(Collectors.joining(" "));
@@ -77,18 +57,6 @@ public final class ExecStart {
             .replace("\n", "\\n")
             .replace("\t", "\\t");
     return word.matches("[\\w/.:@+,=$-]+") ? escaped : "\"" + escaped + "\"";
-  }
-
-  private static String label(String unit) {
-    String service = unit.endsWith(".service") ? unit : unit + ".service";
-    StringBuilder label = new StringBuilder();
-    for (byte b : service.getBytes(UTF_8)) {
-      char c = (char) (b & 0xff);
-      boolean plain = c < 128 && Character.isLetterOrDigit(c);
-      boolean first = label.isEmpty() && Character.isDigit(c);
-      label.append(plain && !first ? String.valueOf(c) : "_%02x".formatted((int) c));
-    }
-    return label.toString();
   }
 
   /** Bytes of other than ASCII come as three octal digits each (systemd, {@code cescape}). */

@@ -98,7 +98,7 @@ public record StartCommand(
       int equals = flag.indexOf('=');
       if (equals >= 0) {
         flags.put(flag.substring(0, equals), flag.substring(equals + 1));
-      } else if (i + 1 < words.size() && !words.get(i + 1).startsWith("-")) {
+      } else if (i + 1 < words.size() && isValue(words.get(i + 1))) {
         i++;
         flags.put(flag, words.get(i));
       } else {
@@ -106,6 +106,10 @@ public record StartCommand(
       }
     }
     return flags;
+  }
+
+  static boolean isValue(String word) {
+    return !word.startsWith("-") || word.matches("-\\d+");
   }
 
   private static String name(String program) {

@@ -1,7 +1,5 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
@@ -9,15 +7,15 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.storage.BoltFormatException;
 import io.clusterrecovery.etcd.internal.storage.WalCheck;
 import io.clusterrecovery.etcd.internal.storage.WalCommit;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -53,8 +51,6 @@ public record DataCheck(
   /** The data of an etcd that answers. */
   public static final DataCheck RUNNING =
       new DataCheck(Data.SOUND, "", true, Optional.empty(), Optional.empty(), 0);
-
-  private static final String FILES = HostScripts.load(DataCheck.class, "data-files.sh");
 
   /** So much takes about a second to fetch. */
   private static final long WALKED_WHOLE = 16L << 20;
@@ -97,23 +93,30 @@ public record DataCheck(
   }
 
   private static DataCheck of(RemoteHost host, String directory, Supplier<EtcdLog> etcdLog) {
-    HostAnswers files =
-        new HostAnswers(runScript(host, "listing etcd's data", FILES, directory).out());
-    boolean hasLog = !files.text("log").isEmpty();
-    if (!hasLog && files.text("database").isEmpty()) {
+    Optional<String> logDirectory = EtcdInstance.logDirectory(host, directory);
+    DataFiles files =
+        DataFiles.on(host, directory, logDirectory.orElse(directory + DataFiles.USUAL_LOG));
+    if (files.log().isEmpty() && !files.hasDatabase()) {
       return without(Data.NONE, directory + " has no data");
     }
     if (isOpen(host, directory)) {
-      return ofRunning(host, directory);
+      return ofRunning(host, directory, files);
     }
     CompletableFuture<Attempt<HostDatabase>> reading =
         Concurrently.start(() -> database(host, directory, files));
+    boolean lost = logDirectory.isPresent() || files.hasLogFolder();
+    String missing =
+        lost
+            ? "there is no log"
+            : directory
+                + " has no log, and the SDK cannot tell whether wal-dir names another folder";
     Attempt<Log> log =
-        hasLog
-            ? log(host, files.text("log"))
-            : new Attempt<>(Optional.empty(), true, "there is no log");
-    DataCheck read = judged(Concurrently.join(reading), log, files.all("received"));
-    return read.data().isBroken() ? read : read.after(etcdLog.get().fatal(), changed(files));
+        files
+            .log()
+            .map(path -> log(host, path))
+            .orElse(new Attempt<>(Optional.empty(), lost, missing));
+    DataCheck read = judged(Concurrently.join(reading), log, files.received());
+    return read.data().isBroken() ? read : read.after(etcdLog.get().fatal(), files.changed());
   }
 
   /** {@return whether an etcd stays running on the data in a directory} */
@@ -128,12 +131,10 @@ public record DataCheck(
         .allMatch(look -> EtcdProcesses.at(host, Optional.of(directory)).mayRun(member));
   }
 
-  private static DataCheck ofRunning(RemoteHost host, String directory) {
+  private static DataCheck ofRunning(RemoteHost host, String directory, DataFiles files) {
     Optional<HostDatabase> database = attempt(() -> HostDatabase.read(host, directory)).value();
     Optional<WalHead> owner =
-        HostData.on(host, directory) instanceof HostData.Of of
-            ? Optional.of(of.owner())
-            : Optional.empty();
+        files.data() instanceof HostData.Of of ? Optional.of(of.owner()) : Optional.empty();
     return new DataCheck(
         Data.SOUND,
         "",
@@ -144,8 +145,8 @@ public record DataCheck(
   }
 
   private static Attempt<HostDatabase> database(
-      RemoteHost host, String directory, HostAnswers files) {
-    if (files.text("database").isEmpty()) {
+      RemoteHost host, String directory, DataFiles files) {
+    if (!files.hasDatabase()) {
       return new Attempt<>(Optional.empty(), true, "there is no database");
     }
     return attempt(
@@ -219,11 +220,6 @@ public record DataCheck(
             Data.OUT_OF_STEP,
             "the database is at raft index %s, and the log needs %s".formatted(applied, snapshot))
         : sound;
-  }
-
-  private static Instant changed(HostAnswers files) {
-    return Instant.ofEpochSecond(
-        files.all("changed").stream().mapToLong(Long::parseLong).max().orElse(0));
   }
 
   /** A crash says nothing of files that somebody has replaced since. */

@@ -1,14 +1,12 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.host.DataFiles;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.storage.WalRequests;
-import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -19,7 +17,6 @@ import java.util.Optional;
  * defaultBatchInterval}, server/storage/backend/backend.go).
  */
 public final class LaterWrites {
-  private static final String FILES = HostScripts.load(LaterWrites.class, "data-files.sh");
 
   private LaterWrites() {}
 
@@ -37,19 +34,22 @@ public final class LaterWrites {
           method
               .dataDirectory(host)
               .orElseThrow(() -> new IOException("the data directory is unknown"));
-      HostAnswers files =
-          new HostAnswers(runScript(host, "listing etcd's data", FILES, directory).out());
-      if (files.text("database").isEmpty() && files.text("log").isEmpty()) {
+      DataFiles files =
+          DataFiles.on(
+              host,
+              directory,
+              EtcdInstance.logDirectory(host, directory).orElse(directory + DataFiles.USUAL_LOG));
+      if (!files.hasDatabase() && files.log().isEmpty()) {
         return Optional.empty();
       }
-      if (files.text("log").isEmpty()) {
+      if (files.log().isEmpty()) {
         throw new IOException(directory + " has no log");
       }
       return judge(
           revision,
           HostDatabase.read(host, directory).revision(),
           LogCopy.read(
-              host, files.text("log"), log -> WalRequests.after(index, ByteBuffer.wrap(log))));
+              host, files.log().get(), log -> WalRequests.after(index, ByteBuffer.wrap(log))));
     } catch (IOException | RecoveryException e) {
       return Optional.of("could not be checked (%s)".formatted(FailureText.of(e)));
     }

@@ -12,8 +12,4 @@ for pod in /var/lib/kubelet/pods/*; do
   done
   echo "pod=$name"
 done
-own=$(readlink "/proc/$$/ns/net")
-grep -lxE 'haproxy|nginx|envoy|traefik' /proc/[0-9]*/comm 2> /dev/null | while read -r comm; do
-  [ "$(readlink "${comm%/comm}/ns/net")" != "$own" ] || sed 's/^/proxy=/' "$comm" 2> /dev/null
-done
 ! grep -qs '^[0-9a-f]* [0-9a-f]* .. 00 ' /proc/net/if_inet6 || echo ipv6=yes

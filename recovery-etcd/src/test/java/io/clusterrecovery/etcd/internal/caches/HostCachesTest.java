@@ -1,22 +1,24 @@
 package io.clusterrecovery.etcd.internal.caches;
 
+import static io.clusterrecovery.etcd.PrintedInventory.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
-import java.util.List;
+import io.clusterrecovery.etcd.PrintedInventory;
+import io.clusterrecovery.etcd.RecordingHost;
 import org.junit.jupiter.api.Test;
 
-public class HostCachesTest {
-  private static final String UNIT = "0::/system.slice/%s.service|";
+class HostCachesTest {
+  private static final String UNIT = "0::/system.slice/%s.service";
   private static final String POD = "/pods/2f1c/containers/%s";
 
   @Test
   void of_kubespray_isPodsAndTheUnitOfTheKubelet() {
     HostCaches found =
         found(
-            line(11, "-", UNIT.formatted("kubelet"), "/usr/local/bin/kubelet"),
-            line(12, POD.formatted("kube-scheduler"), "0::/kubepods|", "kube-scheduler"),
-            line(13, POD.formatted("kube-apiserver"), "0::/kubepods|", "kube-apiserver"));
+            process(11, "", UNIT.formatted("kubelet"), "/usr/local/bin/kubelet"),
+            process(12, POD.formatted("kube-scheduler"), "0::/kubepods", "kube-scheduler"),
+            process(13, POD.formatted("kube-apiserver"), "0::/kubepods", "kube-apiserver"));
 
     assertThat(found.holders())
         .extracting(CacheHolder::id)
@@ -27,9 +29,11 @@ public class HostCachesTest {
 
   @Test
   void of_apiServerBetweenTwoLives_isFoundByItsUnitAndItsManifestOnce() {
-    List<CacheHolder> units =
-        CachingUnits.parse(
-            """
+    RecordingHost host =
+        new RecordingHost("h")
+            .prints(
+                "--type=service",
+                """
             ExecStart={ path=/opt/api ; argv[]=/opt/api --etcd-servers=https://h:2379 ; ignore_errors=no }
             Id=api.service
             ActiveState=activating
@@ -47,11 +51,14 @@ public class HostCachesTest {
             ActiveState=inactive
             """);
 
-    HostCaches found =
-        HostCaches.of(
-            processes(line(11, "-", UNIT.formatted("kubelet"), "/usr/bin/kubelet")),
-            units,
-            List.of(CacheHolder.pod(CachingProgram.CONTROLLER_MANAGER)));
+    host.prints(
+            PrintedInventory.PROCESSES,
+            process(11, "", UNIT.formatted("kubelet"), "/usr/bin/kubelet"))
+        .holds(
+            "/etc/kubernetes/manifests/kube-controller-manager.yaml",
+            "{kind: Pod, spec: {containers: [{command: [kube-controller-manager]}]}}");
+
+    HostCaches found = HostCaches.on(host);
 
     assertThat(found.holders())
         .extracting(CacheHolder::id)
@@ -62,7 +69,7 @@ public class HostCachesTest {
   void refusals_processThatNothingStartsAgain_isNamedWithWhatToDo() {
     HostCaches found =
         found(
-            line(812, "-", "0::/user.slice/session-3.scope|", "/opt/api\t--etcd-servers=http://h"));
+            process(812, "", "0::/user.slice/session-3.scope", "/opt/api --etcd-servers=http://h"));
 
     assertThat(found.holders()).isEmpty();
     assertThat(found.refusals("h"))
@@ -77,22 +84,8 @@ public class HostCachesTest {
             });
   }
 
-  @Test
-  void parse_hostThatDidNotLook_isNotTakenForOneWithoutCaches() {
-    assertThat(CachingProcesses.parse("")).isEmpty();
-    assertThat(CachingProcesses.parse("now 5\n").orElseThrow().all()).isEmpty();
-  }
-
   private static HostCaches found(String... lines) {
-    return HostCaches.of(processes(lines), List.of(), List.of());
-  }
-
-  private static List<CachingProcesses.CachingProcess> processes(String... lines) {
-    return CachingProcesses.parse("now 100\n" + String.join("\n", lines)).orElseThrow().all();
-  }
-
-  /** As the host prints it. */
-  public static String line(long pid, String pod, String groups, String command) {
-    return "%d 50 %s %s %s\t".formatted(pid, pod, groups, command);
+    return HostCaches.on(
+        new RecordingHost("h").prints(PrintedInventory.PROCESSES, String.join("", lines)));
   }
 }

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodCaches;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +35,12 @@ class StaticPodCachesTest {
   })
   void besideManifests_whatIsFound_isStartedAnewUnlessTheRestoreDoesSo(String found, String rest) {
     StaticPodFiles files =
-        new StaticPodFiles("/manifests", "/aside", Map.of("kube-controller-manager.yaml", MOVED));
+        new StaticPodFiles(
+            "/manifests",
+            "/aside",
+            Map.of("kube-controller-manager.yaml", MOVED),
+            Optional.empty(),
+            List.of());
     List<CacheHolder> holders =
         Arrays.stream(found.split(" "))
             .map(CachingProgram::valueOf)

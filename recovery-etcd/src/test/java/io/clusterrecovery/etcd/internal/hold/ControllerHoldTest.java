@@ -6,6 +6,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,15 +27,12 @@ class ControllerHoldTest {
       ExecStart=
       """;
 
-  private final RecordingHost host =
-      new RecordingHost("master-0")
-          .prints("kube|k3s|rke2", "now 1000\n")
-          .prints("--type=service", UNITS);
+  private final RecordingHost host = new RecordingHost("master-0").prints("--type=service", UNITS);
 
   @Test
   void describe_unitsAndPods_namesThoseThatRunAndNoApiServer() {
-    host.prints("kube-scheduler)$", "kube-scheduler.yaml\n")
-        .prints("apiserver|etcd-servers", "kube-apiserver\t--v=2\n");
+    host.holds("/etc/kubernetes/manifests/kube-scheduler.yaml", "  name: kube-scheduler\r\n")
+        .prints(PrintedInventory.PROCESSES, PrintedInventory.process("kube-apiserver"));
 
     Change change = described().changes().get(0);
 
@@ -45,7 +43,8 @@ class ControllerHoldTest {
 
   @Test
   void describe_hostWithoutIptables_saysWhatOtherHostsWillDo() {
-    host.fails("unshare --net", 1).prints("apiserver|etcd-servers", "kube-apiserver\t--v=2\n");
+    host.fails("unshare --net", 1)
+        .prints(PrintedInventory.PROCESSES, PrintedInventory.process("kube-apiserver"));
 
     assertThat(described().warnings())
         .singleElement()
@@ -67,14 +66,14 @@ class ControllerHoldTest {
 
   @Test
   void describe_controllersApiServerAndIptables_warnsOfNothing() {
-    host.prints("apiserver|etcd-servers", "kube-apiserver\t--v=2\n");
+    host.prints(PrintedInventory.PROCESSES, PrintedInventory.process("kube-apiserver"));
 
     assertThat(described().warnings()).isEmpty();
   }
 
   @Test
   void describe_podsInTheHostsNetwork_namesAllButKubeProxy() {
-    host.prints("apiserver|etcd-servers", "kube-apiserver\t--v=2\n")
+    host.prints(PrintedInventory.PROCESSES, PrintedInventory.process("kube-apiserver"))
         .prints(
             "(host network)",
             "pod=kube-system/kube-proxy-7x2\npod=kube-system/aws-cloud-controller-manager-q4k\n");

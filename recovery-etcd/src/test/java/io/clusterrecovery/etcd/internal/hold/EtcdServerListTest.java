@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.TaskSubject;
@@ -17,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EtcdServerListTest {
   private static final String ALL =
       "https://10.0.0.10:2379,https://10.0.0.11:2379,https://10.0.0.12:2379";
-  private static final String PROCESSES = "apiserver|etcd-servers";
 
   private final RecordingHost host = new RecordingHost("master-0");
 
@@ -36,7 +36,9 @@ class EtcdServerListTest {
         "--etcd-servers=https://127.0.0.1:2379 | ''"
       })
   void judge_runningProcess_namesTheLostMembersThatItLists(String flags, String names) {
-    host.prints(PROCESSES, "/usr/bin/kube-apiserver\t--v=2\t" + flags.replace(' ', '\t') + "\t\n")
+    host.prints(
+            PrintedInventory.PROCESSES,
+            PrintedInventory.process("/usr/bin/kube-apiserver --v=2 " + flags))
         .prints("ahosts -- etcd-2.example.com", "10.0.0.12  STREAM etcd-2\n");
 
     assertThat(judged().warnings().stream().map(w -> w.replaceAll(".*servers: |\\. If.*", "")))
@@ -71,10 +73,8 @@ class EtcdServerListTest {
       })
   void judge_staticPodThatDoesNotRun_warns(String command) {
     String path = "/etc/kubernetes/manifests/kube-apiserver.yaml";
-    host.prints("ls -d", path + "\n")
-        .holds(
-            path,
-            "kind: Pod\nspec: {containers: [{command: %s}]}".formatted(command.formatted(ALL)));
+    host.holds(
+        path, "kind: Pod\nspec: {containers: [{command: %s}]}".formatted(command.formatted(ALL)));
 
     assertThat(judged().warnings()).singleElement().asString().contains("m1, m2");
   }
@@ -86,7 +86,9 @@ class EtcdServerListTest {
 
   @Test
   void judge_newMasterAtOneAddress_leavesOnlyTheOtherUrl() {
-    host.prints(PROCESSES, "/usr/bin/kube-apiserver\t--etcd-servers=" + ALL + "\t\n");
+    host.prints(
+        PrintedInventory.PROCESSES,
+        PrintedInventory.process("/usr/bin/kube-apiserver --etcd-servers=" + ALL));
 
     Plan plan = OpenTasks.without(judged(), TaskSubject.address("10.0.0.11")::equals);
 

@@ -14,7 +14,6 @@ class SystemdRestartTest {
       "Id=kubelet.service\nActiveState=active\n\nId=kube-apiserver.service\nActiveState=active\n";
   private final RecordingHost host =
       new RecordingHost("10.0.0.10")
-          .prints("/proc/[0-9]*/cmdline", "now 100\n")
           .prints("--type=service", UNITS)
           .prints("systemctl show kubelet", "LoadState=loaded\nActiveState=active\n")
           .prints("systemctl show kube-apiserver", "LoadState=loaded\nActiveState=active\n")

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans for snapshots as clusters in the field have them. */
 class FieldSnapshotsTest {
-  private static final String QUOTA = "quota[-_]backend[-_]bytes";
 
   /** etcd 3.5.1 to 3.5.19 writes a member that joins like this, and never again. */
   private static final String JOINED =
@@ -104,7 +103,11 @@ class FieldSnapshotsTest {
   @Test
   void plan_databaseAsLargeAsTheQuota_isRefused() throws Exception {
     byte[] database = new EtcdBytes().put(1, "/x", "y").done();
-    RecordingHost host = QuorumRestorerTest.survivor("m0").prints(QUOTA, "1048576\netcd\n");
+    RecordingHost host =
+        QuorumRestorerTest.survivor("m0")
+            .holds(
+                "/etc/etcd.env",
+                "ETCD_NAME=m0\nETCD_DATA_DIR=/var/lib/etcd\nETCD_QUOTA_BACKEND_BYTES=1048576\n");
 
     assertThat(settings(host, "m0", "m0.test", database).build().plan().refusals())
         .filteredOn(refusal -> refusal.code() == Code.DATABASE_FULL)

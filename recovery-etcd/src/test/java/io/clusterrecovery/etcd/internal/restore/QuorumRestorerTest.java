@@ -186,7 +186,7 @@ class QuorumRestorerTest {
     host.prints("restored-revision; do", record + "2000000007\n");
     RecordingHost other =
         new RecordingHost("10.0.0.11")
-            .prints("/proc/1/fd", "looked\n")
+            .prints(" sh open-logs=", "looked\n")
             .prints("restored-revision; do", "3000000001\n");
 
     assertThat(restorer("127.0.0.1").lost("m1", "m2").build().plan().details())
@@ -231,7 +231,7 @@ class QuorumRestorerTest {
 
   @Test
   void plan_toolThatCannotBump_warnsAndLeavesATask() {
-    host.prints("etcd-restored", facts("bump=no")).prints("kube|k3s|rke2", "now 1000\n");
+    host.prints("etcd-restored", facts("bump=no"));
 
     Plan plan = restorer("127.0.0.1").lost("m1", "m2").build().plan();
 

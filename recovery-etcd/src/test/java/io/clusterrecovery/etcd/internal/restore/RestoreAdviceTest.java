@@ -7,6 +7,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.AdviceCalls;
 import io.clusterrecovery.etcd.KubernetesBytes;
+import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RecordingHost;
@@ -39,9 +40,7 @@ class RestoreAdviceTest {
   private static final int ROUNDS = 4;
   private static final String ASKED_PORTS = "/dev/tcp/";
   private static final String FACTS = "etcd-restored";
-  private static final String QUOTA = "quota[-_]backend[-_]bytes";
-  private static final String CACHES = "kube|k3s|rke2";
-  private static final String NO_CACHES = "now 1000\n";
+  private static final String QUOTA = "ETCD_QUOTA_BACKEND_BYTES";
 
   /** Nothing listens at its client URL. */
   private static final String MEMBER =
@@ -72,11 +71,12 @@ class RestoreAdviceTest {
         });
     ADVICE.on(
         "--quota-backend-bytes=(\\d+) for etcd on that host",
-        (caller, quota) -> caller.host.prints(QUOTA, quota.group(1) + "\netcd\n"));
+        (caller, quota) -> caller.settings.put(QUOTA, quota.group(1)));
     ADVICE.on(
         "Give an etcdutl .* with tools\\(…\\)",
         (caller, tool) -> caller.method = caller.method.tools(caller.folder.resolve("s.db")));
-    ADVICE.on("Stop this process", (caller, host) -> caller.host.prints(CACHES, NO_CACHES));
+    ADVICE.on(
+        "Stop this process", (caller, host) -> caller.host.prints(PrintedInventory.PROCESSES, ""));
     ADVICE.on("Create it with the owner and mode", (caller, host) -> caller.facts("data=yes"));
     ADVICE.on("Free some space there", (caller, host) -> caller.facts("free=99999999999"));
     ADVICE.on(
@@ -135,7 +135,7 @@ class RestoreAdviceTest {
         situation(
             "a database as large as the quota",
             Code.DATABASE_FULL,
-            caller -> caller.host.prints(QUOTA, "1048576\netcd\n")),
+            caller -> caller.settings.put(QUOTA, "1048576")),
         situation(
             "a snapshot of three days ago",
             Code.SNAPSHOT_TOO_OLD,
@@ -154,9 +154,7 @@ class RestoreAdviceTest {
             caller -> {
               caller.facts("bump=no");
               caller.host.prints(
-                  CACHES,
-                  NO_CACHES
-                      + "77 500 - 0::/user.slice /usr/bin/kube-apiserver\t--etcd-servers=x\n");
+                  PrintedInventory.PROCESSES, PrintedInventory.process("/usr/bin/kube-apiserver"));
             }),
         situation(
             "a host that cannot ask ports",
@@ -230,7 +228,7 @@ class RestoreAdviceTest {
               MEMBER.formatted("m1"),
               "c",
               MEMBER.formatted("m2")));
-      host.prints(CACHES, NO_CACHES);
+
       settings.put("ETCD_NAME", "m0");
       settings.put("ETCD_DATA_DIR", "/var/lib/etcd");
       accepted.put("", QuorumRestorerBuilder::acceptMemberListOfSnapshot);

@@ -46,7 +46,7 @@ class RestoreLossTest {
 
   @BeforeEach
   void save() throws Exception {
-    host.prints("kube|k3s|rke2", "now 1000\n");
+
     snapshot = Files.write(folder.resolve("s.db"), BoltBytes.withTrailer(saved("one").done()));
   }
 

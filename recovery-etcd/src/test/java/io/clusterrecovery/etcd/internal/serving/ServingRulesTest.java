@@ -58,7 +58,7 @@ class ServingRulesTest {
 
   @Test
   void full_withoutLimit_isNever() {
-    DatabaseQuota unlimited = DatabaseQuota.among("-1").orElseThrow();
+    DatabaseQuota unlimited = DatabaseQuota.ofFlag(Optional.of("-1")).orElseThrow();
 
     assertThat(rules(1L << 40, List.of(), null).full(unlimited, "host")).isEmpty();
   }

@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.KubernetesCertificates;
+import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
@@ -140,13 +141,17 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
    * etcd founds a cluster if it finds no log ({@code bootstrap}, server/etcdserver/bootstrap.go).
    */
   private boolean lacksData(PodManifest etcd) {
-    return StaticPodRules.dataDir(etcd)
-        .map(directory -> HostData.on(host, directory))
-        .filter(
-            data ->
-                data instanceof HostData.None
-                    || (data instanceof HostData.Unreadable && etcd.flag("--wal-dir").isEmpty()))
-        .isPresent();
+    Optional<String> directory = StaticPodRules.dataDir(etcd);
+    if (directory.isEmpty()) {
+      return false;
+    }
+    String log =
+        StaticPodRules.settings(etcd)
+            .value("wal-dir")
+            .flatMap(etcd::fileOnHost)
+            .orElse(directory.get() + DataFiles.USUAL_LOG);
+    DataFiles files = DataFiles.on(host, directory.get(), log);
+    return !(files.data() instanceof HostData.Of);
   }
 
   private static boolean isAuthority(HostState.CertificateSpan span) {

@@ -3,7 +3,9 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -67,6 +69,10 @@ record EtcdEnvironment(Map<String, String> variables) {
                     "peer-trusted-ca-file",
                     file("ETCDCTL_CACERT")))
         .orElse(Map.of());
+  }
+
+  Optional<DatabaseQuota> quota() {
+    return DatabaseQuota.ofFlag(Optional.of(value("ETCD_QUOTA_BACKEND_BYTES")));
   }
 
   /** {@return the beginnings of each master's variables} */

@@ -1,11 +1,9 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.clusterrecovery.RemoteHost;
-import java.io.IOException;
-import java.util.ArrayList;
+import io.clusterrecovery.etcd.internal.host.PodManifest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +17,6 @@ import java.util.TreeSet;
  * @param images what its containers and init containers are made from
  */
 record OpenShift4Pod(List<String> containers, Set<String> images) {
-  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
   /** What a pod of etcd is for. */
   enum Kind {
@@ -33,21 +30,14 @@ record OpenShift4Pod(List<String> containers, Set<String> images) {
 
   /** {@return the manifest, or nothing if the text is none} */
   static Optional<OpenShift4Pod> parse(byte[] text) {
-    try {
-      JsonNode pod = YAML.readTree(text);
-      List<String> containers = new ArrayList<>();
-      Set<String> images = new TreeSet<>();
-      for (JsonNode each : pod.path("spec").path("containers")) {
-        containers.add(each.path("name").asText());
-        images.add(each.path("image").asText());
-      }
-      pod.path("spec").path("initContainers").forEach(e -> images.add(e.path("image").asText()));
-      return pod.path("kind").asText().equals("Pod") && !containers.isEmpty()
-          ? Optional.of(new OpenShift4Pod(containers, images))
-          : Optional.empty();
-    } catch (IOException e) {
+    List<PodManifest> all = PodManifest.ofEachContainer(new String(text, UTF_8));
+    if (all.isEmpty()) {
       return Optional.empty();
     }
+    Set<String> images = new TreeSet<>(all.stream().map(PodManifest::image).toList());
+    all.get(0).pod().at("/spec/initContainers").forEach(e -> images.add(e.path("image").asText()));
+    return Optional.of(
+        new OpenShift4Pod(all.stream().map(PodManifest::containerName).toList(), images));
   }
 
   /** {@return the manifest in a file of a host, if there is one} */

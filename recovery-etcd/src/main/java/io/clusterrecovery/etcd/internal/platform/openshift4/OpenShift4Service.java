@@ -8,7 +8,9 @@ import io.clusterrecovery.etcd.internal.health.EtcdOperator;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletState;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
@@ -27,6 +29,12 @@ public record OpenShift4Service() implements EtcdService {
     return EtcdEnvironment.on(host).settings();
   }
 
+  /** The operator writes the same variables into {@code etcd.env} and the pods that restore. */
+  @Override
+  public Optional<DatabaseQuota> quota(RemoteHost host, Optional<String> dataDirectory) {
+    return DatabaseQuota.of(host, dataDirectory).or(() -> EtcdEnvironment.on(host).quota());
+  }
+
   @Override
   public ServiceState state(RemoteHost host) {
     CompletableFuture<KubeletState> kubelet =
@@ -38,6 +46,10 @@ public record OpenShift4Service() implements EtcdService {
         new HostAnswers(runScript(host, "reading the state of etcd's pod", STATE).out());
     return new PodRules(
             seen,
+            HostProcess.on(host).stream()
+                .filter(OpenShift4Service::isMember)
+                .map(HostProcess::pid)
+                .findFirst(),
             OpenShift4Pod.on(host, OpenShift4Files.ETCD_MANIFEST),
             Concurrently.join(kubelet),
             Concurrently.join(certificate))
@@ -63,5 +75,12 @@ public record OpenShift4Service() implements EtcdService {
   @Override
   public Optional<EtcdOperator> operator() {
     return Optional.of(new OpenShift4Operator());
+  }
+
+  private static boolean isMember(HostProcess process) {
+    return process.program().equals("etcd")
+        && process.command().stream()
+            .anyMatch(
+                word -> word.startsWith("--peer-cert-file=/etc/kubernetes/static-pod-certs/"));
   }
 }

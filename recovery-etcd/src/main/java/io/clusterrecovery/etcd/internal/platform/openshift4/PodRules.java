@@ -17,16 +17,18 @@ import java.util.stream.Stream;
  * was seen.
  *
  * @param seen what {@code member-state.sh} has printed
+ * @param process the id of etcd's process, if it runs
  * @param pod the manifest of etcd that the kubelet has
  * @param certificate the kubelet's client certificate
  */
 record PodRules(
     HostAnswers seen,
+    Optional<Long> process,
     Optional<OpenShift4Pod> pod,
     KubeletState kubelet,
     CertificateDates certificate) {
   ServiceState state() {
-    Optional<String> process = seen.all("process").stream().findFirst();
+
     Supervision supervision = supervision();
     List<Cause> causes =
         supervision == Supervision.NOT_INSTALLED
@@ -46,7 +48,7 @@ record PodRules(
             List.of(command("systemctl", "restart", "kubelet")),
             Stream.concat(
                     Stream.of(command("systemctl", "stop", "kubelet")),
-                    process.stream().map(id -> command("kill", "-KILL", id)))
+                    process.stream().map(id -> command("kill", "-KILL", id.toString())))
                 .toList(),
             "in /var/log/pods/openshift-etcd_etcd-*",
             process.map(id -> "/proc/" + id + "/root/usr/bin/etcdctl").orElse("etcdctl")),

@@ -19,12 +19,21 @@ record KubeletRules(String host, HostAnswers seen, StaticPodFiles files, boolean
 
   Supervision supervision() {
     if (files.etcd().isEmpty()) {
-      return seen.is("joined") ? Supervision.STOPPED : Supervision.NOT_INSTALLED;
+      return seen.is("joined") || files.invalid().isPresent()
+          ? Supervision.STOPPED
+          : Supervision.NOT_INSTALLED;
     }
     return new KubeletState(host, seen).supervision();
   }
 
   List<Cause> causes() {
+    if (files.invalid().isPresent()) {
+      return List.of(
+          cause(
+              Kind.LEFTOVER,
+              files.invalid().get() + ".",
+              "Correct that file. 'journalctl -u kubelet' shows the error."));
+    }
     if (files.etcd().isEmpty()) {
       return seen.is("joined") ? List.of(missingManifest()) : List.of();
     }

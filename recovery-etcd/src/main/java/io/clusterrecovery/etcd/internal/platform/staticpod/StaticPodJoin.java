@@ -4,6 +4,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Command;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
@@ -42,6 +43,11 @@ final class StaticPodJoin implements Join {
   @Override
   public String subject(JoiningMember member) {
     return host.name();
+  }
+
+  @Override
+  public List<Refusal> refusals() {
+    return StaticPodRules.joinRefusals(host.name(), files);
   }
 
   @Override

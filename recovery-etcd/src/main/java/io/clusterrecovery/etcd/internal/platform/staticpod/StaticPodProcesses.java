@@ -1,11 +1,10 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
-import java.util.Arrays;
+import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,22 +16,6 @@ import java.util.stream.Stream;
  * @param all those in containers whose program has the name of a control plane's
  */
 public record StaticPodProcesses(List<PodProcess> all) {
-  /** A container's id is 64 hexadecimal digits in the name of its control group. */
-  private static final String LIST =
-      """
-      for process in /proc/[0-9]*; do
-        program=$(readlink "$process/exe" 2>/dev/null) || continue
-        case ${program##*/} in
-          etcd | kube-apiserver | kube-controller-manager | kube-scheduler) ;;
-          *) continue ;;
-        esac
-        container=$(grep -oE '[0-9a-f]{64}' "$process/cgroup" 2>/dev/null | head -n 1)
-        [ -n "$container" ] || continue
-        printf '%s %s ' "${process#/proc/}" "$container"
-        tr '\\000\\n' '\\t ' < "$process/cmdline" 2>/dev/null
-        echo
-      done
-      """;
 
   /**
    * A process in a container.
@@ -49,15 +32,20 @@ public record StaticPodProcesses(List<PodProcess> all) {
 
     /** Whether it has the data of that etcd, however it is configured otherwise. */
     boolean isMember(PodManifest etcd) {
-      return Stream.of("--name", "--data-dir")
-          .map(flag -> etcd.flag(flag).map(value -> flag + "=" + value))
-          .allMatch(word -> word.filter(command::contains).isPresent());
+      EtcdSettings own = EtcdSettings.ofPod(command, etcd.environment());
+      EtcdSettings wanted = StaticPodRules.settings(etcd);
+      return own.flags().containsKey("data-dir")
+          && Stream.of("name", "data-dir")
+              .allMatch(flag -> own.value(flag).equals(wanted.value(flag)));
     }
   }
 
   public static StaticPodProcesses on(RemoteHost host) {
-    String listed = runScript(host, "listing the processes of static pods", LIST).out();
-    return new StaticPodProcesses(listed.lines().flatMap(StaticPodProcesses::parse).toList());
+    return among(HostProcess.on(host));
+  }
+
+  static StaticPodProcesses among(List<HostProcess> processes) {
+    return new StaticPodProcesses(processes.stream().flatMap(StaticPodProcesses::inPod).toList());
   }
 
   /** Those of the manifests. */
@@ -75,13 +63,11 @@ public record StaticPodProcesses(List<PodProcess> all) {
         || files.etcd().filter(process::isMember).isPresent();
   }
 
-  private static Stream<PodProcess> parse(String line) {
-    String[] parts = line.split(" ", 3);
-    if (parts.length < 3) {
-      return Stream.empty();
-    }
-    List<String> command =
-        Arrays.stream(parts[2].split("\t", -1)).filter(w -> !w.isEmpty()).toList();
-    return Stream.of(new PodProcess(Long.parseLong(parts[0]), parts[1], command));
+  private static Stream<PodProcess> inPod(HostProcess process) {
+    return process
+        .container()
+        .filter(any -> PodManifest.PROGRAMS.contains(process.program()))
+        .map(container -> new PodProcess(process.pid(), container, process.command()))
+        .stream();
   }
 }

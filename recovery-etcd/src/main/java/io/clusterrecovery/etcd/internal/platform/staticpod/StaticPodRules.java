@@ -1,35 +1,23 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-import io.clusterrecovery.Code;
+import static io.clusterrecovery.etcd.internal.setup.SettingRules.unsupported;
+
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.HostPath;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
+import io.clusterrecovery.etcd.internal.setup.SettingRules;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * What a host must be like for etcd to be restored where the kubelet runs it: a pure function of
  * what was seen.
  */
 public final class StaticPodRules {
-  private static final String REMOVE =
-      "Remove this setting, wait until etcd runs without it, and plan again.";
-
-  /** What etcd must not be told, by flag or by variable, and the way on. */
-  private static final Map<String, String> UNSUPPORTED =
-      new TreeMap<>(
-          Map.of(
-              "config-file",
-              "Give etcd the settings of that file as flags, as kubeadm does, and plan again.",
-              "discovery",
-              REMOVE,
-              "force-new-cluster",
-              REMOVE));
 
   private StaticPodRules() {}
 
@@ -41,6 +29,13 @@ public final class StaticPodRules {
           unsupported(
               "%s has no unit 'kubelet'.".formatted(host),
               "Choose the restore method that matches how etcd runs on this host."));
+    }
+    if (files.invalid().isPresent()) {
+      refusals.add(
+          unsupported(
+              "On %s, %s.".formatted(host, files.invalid().get()),
+              "Correct the file, then plan again."));
+      return refusals;
     }
     Optional<PodManifest> etcd = files.etcd();
     if (etcd.isEmpty()) {
@@ -57,28 +52,16 @@ public final class StaticPodRules {
   }
 
   private static List<Refusal> manifestRefusals(String host, PodManifest etcd, String memberName) {
-    List<Refusal> refusals = new ArrayList<>();
-    EtcdSettings settings = settings(etcd);
-    UNSUPPORTED.forEach(
-        (name, next) -> {
-          if (settings.isGiven(name)) {
-            refusals.add(
-                unsupported("The manifest of etcd on %s sets %s.".formatted(host, name), next));
-          }
-        });
-    settings
-        .repeated()
-        .forEach(
-            flag ->
-                refusals.add(
-                    unsupported(
-                        "The manifest of etcd on %s sets %s as a flag and as a variable, so etcd does not start."
-                            .formatted(host, flag),
-                        "Remove the variable from the manifest, and plan again.")));
-    settings
-        .value("wal-dir")
-        .map(folder -> separateLog(host, etcd, folder))
-        .ifPresent(refusals::add);
+    SettingRules rules = rules(host, etcd);
+    if (rules.settings().configFile().isPresent()) {
+      return List.of(
+          unsupported(
+              rules.source() + " sets config-file.",
+              "Give etcd the settings of that file as flags, as kubeadm does, and plan again."));
+    }
+    List<Refusal> refusals =
+        new ArrayList<>(rules.refusals(memberName, folder -> moveLog(etcd, folder)));
+    refusals.addAll(rules.repeatedRefusals());
     if (dataDir(etcd).isEmpty()) {
       refusals.add(
           unsupported(
@@ -89,25 +72,24 @@ public final class StaticPodRules {
     etcd.flag("--data-dir").map(etcd::mountsIn).orElse(List.of()).stream()
         .map(path -> volumeInData(host, path))
         .forEach(refusals::add);
-    String name = etcd.flag("--name").orElse("");
-    if (!name.equals(memberName)) {
-      refusals.add(
-          new Refusal(
-              Code.MEMBER_MISMATCH,
-              "etcd on %s is called '%s', not '%s'.".formatted(host, name, memberName),
-              "Check that this is the right host and the right name."));
-    }
+
     return refusals;
   }
 
-  private static Refusal separateLog(String host, PodManifest etcd, String folder) {
-    return unsupported(
-        "etcd on %s keeps its write-ahead log outside the data directory (wal-dir %s)."
-            .formatted(host, folder),
-        "Move etcd.yaml out of the manifests' folder and wait until etcd has ended. Run 'cp -aT %s %s'. Remove wal-dir from etcd.yaml, move the file back, and plan again."
-            .formatted(
-                HostPath.quoted(etcd.fileOnHost(folder).orElse(folder)),
-                HostPath.quoted(dataDir(etcd).orElse("/var/lib/etcd") + "/member/wal")));
+  /** {@return the further refusals where etcd is to join by a list of members} */
+  static List<Refusal> joinRefusals(String host, StaticPodFiles files) {
+    return files.etcd().map(etcd -> rules(host, etcd).joinRefusals()).orElse(List.of());
+  }
+
+  private static SettingRules rules(String host, PodManifest etcd) {
+    return new SettingRules(host, "The manifest of etcd on " + host, settings(etcd));
+  }
+
+  private static String moveLog(PodManifest etcd, String folder) {
+    return "Move etcd.yaml out of the manifests' folder and wait until etcd has ended. Run 'cp -aT %s %s'. Remove wal-dir from etcd.yaml, move the file back, and plan again."
+        .formatted(
+            HostPath.quoted(etcd.fileOnHost(folder).orElse(folder)),
+            HostPath.quoted(dataDir(etcd).orElse("/var/lib/etcd") + DataFiles.USUAL_LOG));
   }
 
   /** It would lie over the data that a restore puts in place. */
@@ -124,11 +106,7 @@ public final class StaticPodRules {
     return etcd.flag("--data-dir").flatMap(etcd::onHost);
   }
 
-  static EtcdSettings settings(PodManifest etcd) {
+  public static EtcdSettings settings(PodManifest etcd) {
     return EtcdSettings.ofPod(etcd.command(), etcd.environment());
-  }
-
-  private static Refusal unsupported(String found, String next) {
-    return new Refusal(Code.ETCD_CONFIG_UNSUPPORTED, found, next);
   }
 }

@@ -46,7 +46,7 @@ public record StaticPodRuntime(RemoteHost host, StaticPodFiles files) implements
     boolean kubelet = SystemdUnit.of(host, "kubelet").exists();
     return Stream.concat(
             StaticPodRules.refusals(host.name(), files, kubelet, memberName).stream(),
-            ManifestCopies.refusals(host, files.folder()).stream())
+            ManifestCopies.refusals(host.name(), files).stream())
         .toList();
   }
 
@@ -123,7 +123,7 @@ public record StaticPodRuntime(RemoteHost host, StaticPodFiles files) implements
 
   @Override
   public Actions fence(Plan.Builder plan) {
-    ManifestCopies.refusals(host, files.folder()).forEach(plan::refuse);
+    ManifestCopies.refusals(host.name(), files).forEach(plan::refuse);
     boolean mayRun =
         Stream.concat(Stream.of(StaticPodFiles.ETCD), StaticPodFiles.USERS.stream())
                 .anyMatch(name -> host.read(files.folder() + "/" + name).isPresent())

@@ -23,6 +23,7 @@ public final class StaticPodScripts {
       systemctl stop kubelet
       for process in "$@"; do
         program=$(readlink "/proc/$process/exe" 2>/dev/null) || continue
+        program=${program% (deleted)}
         case ${program##*/} in
           etcd | kube-apiserver | kube-controller-manager | kube-scheduler)
             kill -KILL "$process" 2>/dev/null || true ;;

@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -23,7 +24,11 @@ public record StaticPodService() implements EtcdService {
 
   /** {@return the manifests of a host, also if a run has fenced it} */
   public static StaticPodFiles files(RemoteHost host) {
-    StaticPodFiles inPlace = StaticPodFiles.of(host, "/nonexistent");
+    return files(host, HostInventory.read(host, HostInventory.Part.PODS));
+  }
+
+  private static StaticPodFiles files(RemoteHost host, HostInventory inventory) {
+    StaticPodFiles inPlace = StaticPodFiles.in(inventory, "/nonexistent");
     return inPlace.etcd().isPresent()
         ? inPlace
         : StaticPodRuntime.fencedFiles(host).orElse(inPlace);
@@ -71,12 +76,15 @@ public record StaticPodService() implements EtcdService {
   public ServiceState state(RemoteHost host) {
     CompletableFuture<KubeletState> asked =
         Concurrently.start(() -> KubeletState.of(host, "kube-system"));
-    StaticPodFiles files = files(host);
+    HostInventory inventory =
+        HostInventory.read(host, HostInventory.Part.PODS, HostInventory.Part.PROCESSES);
+    StaticPodFiles files = files(host, inventory);
     boolean fenced = files.isAnyAside(host);
     Optional<PodManifest> etcd = files.etcd();
     Optional<Long> pid =
-        etcd.flatMap(StaticPodProcesses.on(host)::running).map(process -> process.pid());
-    List<Cause> causes = new ArrayList<>(ManifestCopies.on(host, files.folder()));
+        etcd.flatMap(StaticPodProcesses.among(inventory.processes())::running)
+            .map(process -> process.pid());
+    List<Cause> causes = new ArrayList<>(ManifestCopies.causes(host.name(), files));
     KubeletState kubelet = Concurrently.join(asked);
     KubeletRules rules = new KubeletRules(host.name(), kubelet.seen(), files, pid.isPresent());
     causes.addAll(rules.causes());

@@ -53,7 +53,20 @@ record EtcdProgram(String path, Optional<Version> version) {
                     "On %s, the program %s of the unit %s cannot run: %s."
                         .formatted(
                             host.name(), program.orElseThrow(), unit.name(), result.summary()),
-                    HostCommands.MAKE_IT_RUN));
+                    HostCommands.MAKE_IT_RUN))
+        .or(() -> repeatedSetting(host, unit));
+  }
+
+  /** The package of RHEL 7 repeats variables as flags, which its etcd 3.3 accepts. */
+  private static Optional<Refusal> repeatedSetting(RemoteHost host, EtcdUnit unit) {
+    return EtcdUnitRules.rules(host.name(), unit).repeatedRefusals().stream()
+        .findFirst()
+        .filter(
+            any ->
+                of(host, unit)
+                    .version()
+                    .filter(found -> found.major() == 3 && found.minor() >= 4)
+                    .isPresent());
   }
 
   static EtcdProgram of(RemoteHost host, EtcdUnit unit) {

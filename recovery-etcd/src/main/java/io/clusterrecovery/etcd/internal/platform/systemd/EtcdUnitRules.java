@@ -1,10 +1,13 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import io.clusterrecovery.Code;
+import static io.clusterrecovery.etcd.internal.setup.SettingRules.unsupported;
+
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.HostPath;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.setup.JoinSettings;
+import io.clusterrecovery.etcd.internal.setup.SettingRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +17,6 @@ import java.util.Optional;
  * what was seen.
  */
 final class EtcdUnitRules {
-  /** They cannot stand beside a list of members. */
-  private static final List<String> DISCOVERY =
-      List.of("discovery", "discovery-srv", "discovery-endpoints");
 
   private EtcdUnitRules() {}
 
@@ -31,29 +31,18 @@ final class EtcdUnitRules {
     if (unreadable.isPresent()) {
       return List.of(unreadable.get());
     }
-    List<Refusal> refusals = new ArrayList<>();
-    if (unit.settings().isOn("force-new-cluster")) {
-      refusals.add(set(host, unit, "force-new-cluster"));
-    }
-    Optional<String> dataDirectory = unit.dataDirectory();
-    dataDirectory.ifPresentOrElse(
-        folder -> {
-          log(host, unit, folder).ifPresent(refusals::add);
-          refusals.addAll(bindRefusals(host, unit, folder));
-        },
-        () ->
-            refusals.add(
-                unsupported(
-                    "Unit '%s' on %s gives etcd a data directory that is not an absolute path."
-                        .formatted(unit.name(), host),
-                    "Set an absolute path there, restart etcd, and plan again.")));
-    if (!unit.memberName().equals(memberName)) {
-      refusals.add(
-          new Refusal(
-              Code.MEMBER_MISMATCH,
-              "etcd on %s is called '%s', not '%s'.".formatted(host, unit.memberName(), memberName),
-              "Check that this is the right host and the right name."));
-    }
+    List<Refusal> refusals =
+        new ArrayList<>(rules(host, unit).refusals(memberName, folder -> moveLog(folder, unit)));
+    unit.dataDirectory()
+        .ifPresentOrElse(
+            folder -> refusals.addAll(bindRefusals(host, unit, folder)),
+            () ->
+                refusals.add(
+                    unsupported(
+                        "Unit '%s' on %s gives etcd a data directory that is not an absolute path."
+                            .formatted(unit.name(), host),
+                        "Set an absolute path there, restart etcd, and plan again.")));
+
     return refusals;
   }
 
@@ -62,10 +51,7 @@ final class EtcdUnitRules {
     if (!unit.exists() || unreadable(host, unit).isPresent()) {
       return List.of();
     }
-    List<Refusal> refusals = new ArrayList<>();
-    DISCOVERY.stream()
-        .filter(flag -> unit.settings().value(flag).isPresent())
-        .forEach(flag -> refusals.add(set(host, unit, flag)));
+    List<Refusal> refusals = new ArrayList<>(rules(host, unit).joinRefusals());
     if (!JoinSettings.isPossible(unit)) {
       refusals.add(
           unsupported(
@@ -116,19 +102,11 @@ final class EtcdUnitRules {
         "Correct the file, then plan again.");
   }
 
-  private static Optional<Refusal> log(String host, EtcdUnit unit, String dataDirectory) {
-    return unit.settings()
-        .value("wal-dir")
-        .filter(folder -> !HostPath.isSame(folder, dataDirectory + "/member/wal"))
-        .map(
-            folder ->
-                unsupported(
-                    "etcd on %s keeps its write-ahead log in %s, outside the data directory (wal-dir)."
-                        .formatted(host, folder),
-                    "Stop etcd and run 'ln -sT %s %s'. Remove the setting wal-dir, start etcd, and plan again."
-                        .formatted(
-                            HostPath.quoted(folder),
-                            HostPath.quoted(dataDirectory + "/member/wal"))));
+  private static String moveLog(String folder, EtcdUnit unit) {
+    return "Stop etcd and run 'ln -sT %s %s'. Remove the setting wal-dir, start etcd, and plan again."
+        .formatted(
+            HostPath.quoted(folder),
+            HostPath.quoted(unit.dataDirectory().orElse("DATA") + DataFiles.USUAL_LOG));
   }
 
   /** Data that only etcd sees in its data directory is not what a restore finds and moves there. */
@@ -148,13 +126,7 @@ final class EtcdUnitRules {
         .toList();
   }
 
-  private static Refusal set(String host, EtcdUnit unit, String flag) {
-    return unsupported(
-        "Unit '%s' on %s starts etcd with the setting %s.".formatted(unit.name(), host, flag),
-        "Remove this setting, then plan again.");
-  }
-
-  private static Refusal unsupported(String found, String next) {
-    return new Refusal(Code.ETCD_CONFIG_UNSUPPORTED, found, next);
+  static SettingRules rules(String host, EtcdUnit unit) {
+    return new SettingRules(host, "Unit '%s' on %s".formatted(unit.name(), host), unit.settings());
   }
 }

@@ -67,12 +67,15 @@ record OwnDataCopy(RemoteHost host, RestorePaths paths, DataSwap swap) {
     return Actions.of(copy, this::make).then(Actions.of(force, run -> force(forced, run)));
   }
 
-  /** A script that starts etcd may give it a quota that the unit does not show. */
+  /**
+   * A script that starts etcd may give it a quota that the unit does not show. An unknown quota
+   * must not raise NOSPACE in the copy.
+   */
   private DatabaseQuota quotaOf(EtcdUnit unit) {
-    return DatabaseQuota.ofFlag(unit.settings().value("quota-backend-bytes"))
+    return DatabaseQuota.ofFlag(unit.settings().value(DatabaseQuota.SETTING))
         .filter(DatabaseQuota::set)
-        .or(() -> DatabaseQuota.of(host))
-        .orElse(DatabaseQuota.OF_ETCD);
+        .or(() -> DatabaseQuota.of(host, unit.dataDirectory()))
+        .orElse(DatabaseQuota.UNLIMITED);
   }
 
   /** What an earlier attempt has copied may be older than the data, so it is copied anew. */

@@ -10,6 +10,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
+import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
 import java.net.URI;
@@ -25,6 +26,7 @@ class JoinEndpointTest {
   private final RunContext run = RunContext.builder().clock(new FakeClock()).build();
 
   JoinEndpointTest() {
+    master.on("inventory.sh").prints(PrintedInventory.of("", "pods="));
     master.on("kubeadm-config").prints("10.0.0.1:6443\n");
     host.on("curl").fails(28, "");
     host.on("https://10.0.0.1:6443/version").prints("{}");

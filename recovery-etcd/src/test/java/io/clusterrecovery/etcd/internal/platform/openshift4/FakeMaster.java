@@ -10,6 +10,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.Upload;
+import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.testkit.FakeHost;
 import java.nio.file.Path;
@@ -70,7 +71,13 @@ final class FakeMaster implements RemoteHost {
     files.put(MANIFESTS + OpenShift4Files.ETCD, USUAL);
     files.put(REVISION + "/" + OpenShift4Files.ETCD, USUAL);
     host.on("");
-    host.on("ls -ln /proc").prints("looked\n");
+    host.on("inventory.sh")
+        .does(
+            look ->
+                out(
+                    PrintedInventory.of(
+                        kubelet ? "ActiveState=active" : "ActiveState=inactive",
+                        argument(look, 0))));
     host.on("--initial-cluster-token")
         .does(
             look ->

@@ -3,11 +3,13 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.HostState;
+import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletState;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +75,18 @@ class PodRulesTest {
     assertThat(EtcdEnvironment.parse("").settings()).isEmpty();
   }
 
+  @Test
+  void quota_withoutManifestAndProcess_isThatOfTheEnvironmentFile() {
+    RecordingHost host =
+        new RecordingHost("m0")
+            .holds(
+                "/etc/kubernetes/static-pod-resources/etcd-certs/configmaps/etcd-scripts/etcd.env",
+                "export ETCD_QUOTA_BACKEND_BYTES=\"8589934592\"\n");
+
+    assertThat(new OpenShift4Service().quota(host, Optional.of("/var/lib/etcd")))
+        .contains(new DatabaseQuota(8L << 30, true));
+  }
+
   private static ServiceState state(String containers, String seen, String kubelet, Instant until) {
     Optional<OpenShift4Pod> pod =
         Optional.of(containers)
@@ -82,6 +96,7 @@ class PodRulesTest {
         new HostState.CertificateSpan("kubelet.pem", "CN=m0", Instant.MIN, until);
     return new PodRules(
             new HostAnswers(seen),
+            new HostAnswers(seen).all("process").stream().map(Long::valueOf).findFirst(),
             pod,
             new KubeletState("m0", new HostAnswers("kubelet=" + kubelet)),
             new CertificateDates(Instant.ofEpochSecond(1), List.of(span)))

@@ -7,6 +7,7 @@ import static org.mockito.Mockito.mock;
 import io.clusterrecovery.ClusterProxy;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.testkit.FakeHost;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ class OpenShift41ProxyTest {
 
   private static OpenShift41Proxy ofClusterWithout(String kubelet) {
     FakeHost host = FakeHost.named("m0");
-    host.on("systemctl show kubelet").prints(kubelet);
+    host.on("unit=kubelet").prints(PrintedInventory.of(kubelet, "unit=kubelet"));
     return OpenShift41Proxy.find(
         Optional.empty(), Optional.of(() -> ClusterProxy.NONE), host, DIRECT);
   }

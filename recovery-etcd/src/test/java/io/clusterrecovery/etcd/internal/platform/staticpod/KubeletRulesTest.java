@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +44,7 @@ class KubeletRulesTest {
     return new KubeletRules(
         "a",
         new HostAnswers(printed.replace(';', '\n')),
-        new StaticPodFiles("/pods", "/aside", pods),
+        new StaticPodFiles("/pods", "/aside", pods, Optional.empty(), List.of()),
         false);
   }
 }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses.PodProcess;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -143,6 +143,44 @@ class PodManifestTest {
         .containsExactly(edited);
   }
 
+  @Test
+  void invalidManifest_isNotCalledMissing() {
+    assertThat(StaticPodRules.refusals("host", files("["), true, "master-0"))
+        .singleElement()
+        .asString()
+        .contains("etcd.yaml is not a valid manifest");
+    assertThat(new KubeletRules("host", new HostAnswers("joined=yes"), files("["), false).causes())
+        .singleElement()
+        .asString()
+        .contains("etcd.yaml is not a valid manifest");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--discovery-srv=example.test, 1", "--wal-dir=/data/member/wal, 0"})
+  void refusals_settingThatDoesNotHinderARestore_areAsForAUnit(String flag, int ofJoin) {
+    StaticPodFiles files = files(etcd(ETCD).with(flag));
+
+    assertThat(StaticPodRules.refusals("host", files, true, "master-0")).isEmpty();
+    assertThat(StaticPodRules.joinRefusals("host", files)).hasSize(ofJoin);
+  }
+
+  @Test
+  void refusals_valuesAsWordsOfTheirOwn_none() {
+    assertThat(
+            StaticPodRules.refusals("host", files(ETCD.replace("=", "\n    - ")), true, "master-0"))
+        .isEmpty();
+  }
+
+  @Test
+  void copies_secondFileWithEtcdsPod_isNamed() {
+    RecordingHost host =
+        new RecordingHost("host")
+            .holds("/etc/kubernetes/manifests/etcd.yaml", ETCD)
+            .holds("/etc/kubernetes/manifests/etcd.yaml.bak", ETCD);
+
+    assertThat(StaticPodFiles.of(host, "/run").copies()).containsExactly("etcd.yaml.bak");
+  }
+
   private static PodProcess process(List<String> command) {
     return new PodProcess(1, "c", command);
   }
@@ -152,8 +190,7 @@ class PodManifestTest {
   }
 
   private static StaticPodFiles files(String text) {
-    Map<String, PodManifest> manifests = new LinkedHashMap<>();
-    PodManifest.parse(text).ifPresent(m -> manifests.put(StaticPodFiles.ETCD, m));
-    return new StaticPodFiles("/etc/kubernetes/manifests", "/aside", manifests);
+    return StaticPodFiles.of(
+        new RecordingHost("host").holds("/etc/kubernetes/manifests/etcd.yaml", text), "/run");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
@@ -221,6 +222,19 @@ class EtcdUnitRulesTest {
     assertThat(new UploadedTool(nowhere, "/run/etcdutl").refusals())
         .singleElement()
         .satisfies(r -> assertThat(r.found()).contains(nowhere.toString()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.3.11, false", "3.4.0, true"})
+  void refusal_flagThatRepeatsAVariable_onlyIfThatEtcdWouldNotStart(
+      String version, boolean refused) {
+    RecordingHost host =
+        new RecordingHost("h").prints("MainPID", "/usr/bin/etcd\netcd Version: " + version);
+
+    assertThat(
+            EtcdProgram.refusal(host, unit("loaded", "/usr/bin/etcd --name=m0", PLAIN, ""))
+                .isPresent())
+        .isEqualTo(refused);
   }
 
   private static List<Refusal> refusals(String commandLine, Map<String, String> environment) {

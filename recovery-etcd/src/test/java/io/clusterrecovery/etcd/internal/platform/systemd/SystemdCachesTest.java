@@ -7,20 +7,21 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.SystemdEtcd;
-import io.clusterrecovery.etcd.internal.caches.HostCachesTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A host as kubespray sets it up: etcd and the kubelet are units, the API server is a pod. */
 class SystemdCachesTest {
   private static final String KUBELET =
-      HostCachesTest.line(11, "-", "0::/system.slice/kubelet.service|", "/usr/local/bin/kubelet");
+      PrintedInventory.process(
+          11, "", "0::/system.slice/kubelet.service", "/usr/local/bin/kubelet");
   private static final String API_SERVER =
-      HostCachesTest.line(12, "/pods/1/containers/kube-apiserver", "0::/", "kube-apiserver");
+      PrintedInventory.process(12, "/pods/1/containers/kube-apiserver", "0::/", "kube-apiserver");
   private static final String BY_HAND =
-      HostCachesTest.line(13, "-", "0::/user.slice/session-1.scope|", "kube-scheduler");
+      PrintedInventory.process(13, "", "0::/user.slice/session-1.scope", "kube-scheduler");
 
   @Test
   void prepareRestart_revisionsNotRaised_restartsAllThatCaches() {
@@ -68,7 +69,7 @@ class SystemdCachesTest {
   private static Plan plan(boolean raised, List<String> processes, String... named) {
     RecordingHost host =
         new RecordingHost("h")
-            .prints("/proc/[0-9]*/cmdline", "now 100\n" + String.join("\n", processes))
+            .prints(PrintedInventory.PROCESSES, String.join("\n", processes))
             .prints("systemctl show", "LoadState=not-found\nActiveState=inactive\n");
     Plan.Builder plan = Plan.of("restore", "h");
     SystemdEtcd.unit("etcd")

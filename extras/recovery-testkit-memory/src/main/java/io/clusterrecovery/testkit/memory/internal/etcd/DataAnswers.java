@@ -20,20 +20,11 @@ import java.util.function.Function;
 
 /** Answers the scripts that read etcd's data directory. */
 final class DataAnswers {
-  private static final String LOG = ModelPlatform.DATA + "/member/wal/0.wal";
 
   private DataAnswers() {}
 
   static void addTo(ModelShell shell) {
-    shell.print(
-        "data-files.sh",
-        call ->
-            call.machine().data == null
-                ? ""
-                : "member=yes\ndatabase=1\nchanged=0\nlog=" + LOG + "\n");
-    shell.print(
-        "data-owner.sh",
-        call -> call.machine().data == null ? "none" : "log " + logHead(call.machine()));
+
     shell.print("received-bytes.sh", call -> "");
     shell.print("published-members.sh", call -> "");
     shell.answer("find-namespace.sh", call -> read(call, 1, all -> ""));

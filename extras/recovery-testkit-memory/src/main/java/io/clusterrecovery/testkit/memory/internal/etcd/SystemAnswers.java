@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Answers the scripts that read a host's programs, processes and network. */
+/** Answers the scripts that read a host's programs and network. */
 final class SystemAnswers {
   private SystemAnswers() {}
 
@@ -16,18 +16,10 @@ final class SystemAnswers {
     shell.answer("test", SystemAnswers::testPath);
     shell.print("missing-programs.sh", call -> "");
     shell.print("api-servers.sh", call -> "");
-    shell.print("quota.sh", call -> "");
-
-    shell.print("etcd-processes.sh", call -> processes(call.machine()));
     shell.print(
         "getent", call -> call.world().at(call.argument(2)).map(Machine::address).orElse(""));
     shell.print("peer-ports.sh", call -> openPorts(call.world(), call.machine(), call.arguments()));
     shell.print("identity.sh", call -> identity(call.world(), call.machine(), call.arguments()));
-  }
-
-  private static String processes(Machine machine) {
-    return (machine.runs ? "log data host etcd " + DataAnswers.logHead(machine) + "\n" : "")
-        + "looked\n";
   }
 
   /** A fence leaves its record in the folder of its run. */

@@ -4,24 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdLab;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
+import io.clusterrecovery.etcd.internal.host.PodManifest;
+import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
+import io.clusterrecovery.etcd.internal.setup.ApiServers;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
+import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** What a real host says of its API server's encryption, and of its own etcd data. */
+/** The inventory of a real host, and the settings and data that are read from it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class HostEncryptionLookIT {
+class HostInventoryIT {
   private static final String MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 
   private EtcdLab lab;
@@ -47,6 +56,8 @@ class HostEncryptionLookIT {
             """
             systemctl stop vault.socket pretended-server 2>/dev/null
             rm -rf /etc/kubernetes/manifests /etc/kubernetes/enc.yaml /run/vault.sock /run/server
+            rm -f /run/systemd/system/*-server.service /var/lib/kubelet/config.yaml
+            systemctl daemon-reload
             """)
         .orThrow();
   }
@@ -129,13 +140,91 @@ class HostEncryptionLookIT {
     }
   }
 
+  @Test
+  void of_stoppedUnitOfAnyNameWithEnvironmentFiles_readsTheFlag() {
+    configuration();
+    host.script(
+            """
+            mkdir -p /run/server
+            printf 'ARGS="--encryption-provider-config /etc/kubernetes/enc.yaml"\\r\\n' > '/run/server/a b.env'
+            printf '[Service]\\nEnvironmentFile=/run/server/*.env\\nExecStart=/opt/kube-apiserver $ARGS "--a=b c"\\n' \
+              > /run/systemd/system/1st_api-server.service
+            systemctl daemon-reload
+            """)
+        .orThrow();
+
+    assertThat(read().config().keys()).containsExactly("aescbc:key1");
+    assertThat(ApiServers.on(ssh).values("a")).containsExactly("b c");
+
+    host.script("rm /run/server/*; mkdir /run/server/a.env").orThrow();
+    assertThat(HostEncryptionLook.of(ssh)).asString().contains("a.env is not a regular file");
+  }
+
+  @Test
+  void manifests_inTheKubeletsOwnFolder_areAbsentUnreadableOrInvalid() {
+    host.script(
+            """
+            mkdir -p /run/server/folder /var/lib/kubelet && cd /run/server
+            echo 'staticPodPath: /run/server' > /var/lib/kubelet/config.yaml
+            echo '[' | tee .hidden > 'in valid'
+            mkfifo pipe
+            """)
+        .orThrow();
+
+    assertThat(HostInventory.readPrograms(ssh).manifests())
+        .map(file -> PodManifest.failureOf(file).orElseThrow())
+        .containsExactly(
+            "/run/server/in valid is not a valid manifest of a pod",
+            "/run/server/pipe is not a regular file of at most 256 KiB");
+  }
+
+  @Test
+  void quota_fileThatNothingLoads_doesNotCount() {
+    host.script("echo ETCD_QUOTA_BACKEND_BYTES=8589934592 > /etc/etcd/etcd.env.bak").orThrow();
+
+    assertThat(DatabaseQuota.of(ssh)).contains(DatabaseQuota.OF_ETCD);
+    assertThat(EtcdInstance.on(ssh, Optional.empty()))
+        .map(etcd -> etcd.invocation().origin() + " " + etcd.settings().memberName())
+        .containsExactly("PROCESS a", "UNIT a");
+  }
+
+  @Test
+  void dataCheck_logOutsideTheDataDirectory_isDamagedOnlyIfItIsLost() {
+    host.script(
+            """
+            cat > /run/systemd/system/pretended-server.service <<END
+            [Service]
+            Type=notify
+            ExecStart=$(command -v etcd) --data-dir /srv/data --wal-dir /srv/log --listen-peer-urls http://127.0.0.1:3380 \
+              --listen-client-urls http://127.0.0.1:3379 --advertise-client-urls http://127.0.0.1:3379
+            END
+            systemctl daemon-reload && systemctl start pretended-server
+            """)
+        .orThrow();
+    assertThat(checked().open()).isTrue();
+    assertThat(checked().owner()).isPresent();
+
+    host.script("systemctl stop pretended-server").orThrow();
+    assertThat(checked().data()).isEqualTo(MemberHealth.Data.SOUND);
+
+    host.script("rm -r /srv/log").orThrow();
+    assertThat(checked().data()).isEqualTo(MemberHealth.Data.LOG_DAMAGED);
+
+    clean();
+    assertThat(checked().data()).as("without settings").isEqualTo(MemberHealth.Data.UNKNOWN);
+  }
+
+  private DataCheck checked() {
+    return DataCheck.of(ssh, () -> Optional.of("/srv/data"), () -> EtcdLog.EMPTY);
+  }
+
   private HostEncryption.Read read() {
     return (HostEncryption.Read) HostEncryptionLook.of(ssh);
   }
 
   private void manifest(String flag) {
     host.script(
-            "mkdir -p /etc/kubernetes/manifests && printf '    - %s\\n' '"
+            "mkdir -p /etc/kubernetes/manifests && printf '{kind: Pod, spec: {containers: [{command: [kube-apiserver, \"%s\"]}]}}' '"
                 + flag
                 + "' > "
                 + MANIFEST)
