@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.caches;
 
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses.CachingProcess;
 import io.clusterrecovery.etcd.internal.caches.Supervisor.Kind;
+import io.clusterrecovery.etcd.internal.setup.CachingProgram;
 import java.util.Optional;
 
 /**

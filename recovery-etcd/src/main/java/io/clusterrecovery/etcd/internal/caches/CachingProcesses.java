@@ -6,6 +6,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
+import io.clusterrecovery.etcd.internal.setup.CachingProgram;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.stream.Stream;

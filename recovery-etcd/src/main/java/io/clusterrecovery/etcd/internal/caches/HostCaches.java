@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.internal.caches.Supervisor.Kind;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.setup.CachingProgram;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.clusterrecovery.etcd.internal.setup;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.caches.CachingProgram;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses.CachingProcess;
+import io.clusterrecovery.etcd.internal.setup.CachingProgram;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

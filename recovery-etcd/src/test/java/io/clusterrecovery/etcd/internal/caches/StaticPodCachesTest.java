@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodCaches;
+import io.clusterrecovery.etcd.internal.setup.CachingProgram;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

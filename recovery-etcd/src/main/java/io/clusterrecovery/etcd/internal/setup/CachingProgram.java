@@ -1,4 +1,4 @@
-package io.clusterrecovery.etcd.internal.caches;
+package io.clusterrecovery.etcd.internal.setup;
 
 import java.util.Arrays;
 import java.util.List;
@@ -38,7 +38,7 @@ public enum CachingProgram {
     this.program = program;
   }
 
-  boolean isController() {
+  public boolean isController() {
     return this == CONTROLLER_MANAGER || this == CLOUD_CONTROLLER_MANAGER || this == SCHEDULER;
   }
 

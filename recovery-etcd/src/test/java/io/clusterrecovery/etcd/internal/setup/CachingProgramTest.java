@@ -1,4 +1,4 @@
-package io.clusterrecovery.etcd.internal.caches;
+package io.clusterrecovery.etcd.internal.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
