@@ -76,7 +76,7 @@ public record SettingRules(String host, String source, EtcdSettings settings) {
         "Remove this setting, then plan again.");
   }
 
-  public static Refusal unsupported(String found, String next) {
+  private static Refusal unsupported(String found, String next) {
     return new Refusal(Code.ETCD_CONFIG_UNSUPPORTED, found, next);
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.testkit.FakeHost;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -64,5 +66,19 @@ class HostInventoryTest {
                     EtcdUnit.of(host, "etcd"))
                 .toString())
         .doesNotContain("hush");
+  }
+
+  @Test
+  void unit_unreadableEnvironmentFile_isRefusedUntilItIsCorrected() {
+    FakeHost host = FakeHost.named("h");
+    String unit = "LoadState=loaded\n#section environment:etcd /env\n";
+    host.on("unit=etcd").prints(PrintedInventory.of(unit + "!cannot be read", "unit=etcd"));
+    assertThatThrownBy(() -> SystemdUnit.of(host, "etcd"))
+        .hasMessageContaining("FILE_UNREADABLE")
+        .hasMessageContaining("/env cannot be read");
+
+    String corrected = Base64.getEncoder().encodeToString("A=1".getBytes(UTF_8));
+    host.on("unit=etcd").prints(PrintedInventory.of(unit + corrected, "unit=etcd"));
+    assertThat(SystemdUnit.of(host, "etcd").environment()).containsEntry("A", "1");
   }
 }

@@ -1,7 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
-import static io.clusterrecovery.etcd.internal.setup.SettingRules.unsupported;
-
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.HostPath;
@@ -108,5 +107,9 @@ public final class StaticPodRules {
 
   public static EtcdSettings settings(PodManifest etcd) {
     return EtcdSettings.ofPod(etcd.command(), etcd.environment());
+  }
+
+  private static Refusal unsupported(String found, String next) {
+    return new Refusal(Code.ETCD_CONFIG_UNSUPPORTED, found, next);
   }
 }

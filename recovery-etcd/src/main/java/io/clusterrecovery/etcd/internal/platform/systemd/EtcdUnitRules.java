@@ -1,7 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import static io.clusterrecovery.etcd.internal.setup.SettingRules.unsupported;
-
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.HostPath;
@@ -128,5 +127,9 @@ final class EtcdUnitRules {
 
   static SettingRules rules(String host, EtcdUnit unit) {
     return new SettingRules(host, "Unit '%s' on %s".formatted(unit.name(), host), unit.settings());
+  }
+
+  private static Refusal unsupported(String found, String next) {
+    return new Refusal(Code.ETCD_CONFIG_UNSUPPORTED, found, next);
   }
 }
