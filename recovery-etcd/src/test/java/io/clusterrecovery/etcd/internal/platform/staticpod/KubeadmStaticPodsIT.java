@@ -149,7 +149,10 @@ class KubeadmStaticPodsIT {
         .contains("from=/var/lib/etcd/member", "mode=700");
     assertThat(
             host.script("cd /var/lib/cluster-recovery && find . -type f | sort").orThrow().lines())
-        .allMatch(file -> file.matches(".*/(etcd-data-1/.*|restore\\.json|begun|unit-was)"));
+        .allMatch(
+            file ->
+                file.matches(
+                    ".*/(etcd-data-1/.*|restore\\.json|begun|unit-was|superseded-members)"));
   }
 
   @Test
