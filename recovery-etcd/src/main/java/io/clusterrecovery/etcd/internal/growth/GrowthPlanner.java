@@ -17,6 +17,8 @@ import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.TakenPort;
 import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
@@ -102,7 +104,10 @@ public final class GrowthPlanner {
     check(() -> alarms(reports).forEach(plan::refuse));
     Map<String, String> machines = machines();
     for (MemberToAdd add : settings.adds()) {
-      if (MembershipRules.stage(staying(reports), add) == Stage.NEW
+      Stage stage = MembershipRules.stage(staying(reports), add);
+      if (stage == Stage.UNSTARTED || stage == Stage.LEARNER) {
+        tryPeers(add, reports, true);
+      } else if (stage == Stage.NEW
           && look(() -> identity(add, staying(reports), machines)).isPresent()) {
         tryPeers(add, reports, true);
         // Other starters set the host up themselves, and rely on steps that have not run yet.
@@ -123,6 +128,10 @@ public final class GrowthPlanner {
         .filter(refusal -> !fenced || refusal.code() != Code.MEMBER_ALREADY_THERE)
         .forEach(plan::refuse);
     NewEtcdRules.of(add, reports).refusals(start).forEach(plan::refuse);
+    service()
+        .filter(any -> fenced)
+        .flatMap(service -> TakenPort.refusal(add.host(), () -> service.state(add.host())))
+        .ifPresent(plan::refuse);
   }
 
   private void checkHosts(
@@ -142,16 +151,16 @@ public final class GrowthPlanner {
               new JoinConnection(
                   add.host(),
                   add.peerUrl(),
-                  settings
-                      .guard()
-                      .flatMap(guard -> guard.observer().service())
-                      .map(service -> service.settings(add.host()))
-                      .orElse(Map.of()));
+                  service().map(service -> service.settings(add.host())).orElse(Map.of()));
           (beforeRemoval
                   ? connection.beforeRemoval(reports, settings.probeHosts())
                   : connection.rejections(reports))
               .forEach(plan::refuse);
         });
+  }
+
+  private Optional<EtcdService> service() {
+    return settings.guard().flatMap(guard -> guard.observer().service());
   }
 
   private void check(Runnable check) {

@@ -37,6 +37,9 @@ public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> s
    */
   public List<Refusal> beforeRemoval(List<VoterReport> voters, List<RemoteHost> members) {
     List<EtcdMember> peers = healthy(voters);
+    if (peers.isEmpty()) {
+      return withoutQuorum(voters);
+    }
     Map<URI, PeerPort> ports =
         PeerPorts.askAt(
             host,
@@ -65,6 +68,18 @@ public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> s
                 PeerHandshake.Verdict.CLOSED,
                 PeerHandshake.Verdict.FILE_MISSING))
         : refusals;
+  }
+
+  /** The start of a listed voter can give quorum back, so one voter that it reaches is enough. */
+  private List<Refusal> withoutQuorum(List<VoterReport> voters) {
+    List<URI> urls =
+        voters.stream()
+            .filter(report -> report.status().isPresent())
+            .flatMap(report -> report.voter().peerUrls().stream())
+            .toList();
+    boolean silent =
+        PeerPorts.askAt(host, urls).values().stream().allMatch(PeerPort.SILENT::equals);
+    return silent ? urls.stream().map(url -> blocked(url, host)).toList() : List.of();
   }
 
   private boolean isOpenHere(Map<URI, PeerPort> ports) {

@@ -99,6 +99,11 @@ public record MemberRetirement(
     }
     if (!plan.build().satisfied()) {
       guard.ifPresent(hosts -> hosts.check(cluster, changed, plan));
+      if (removed.isEmpty()) {
+        // Without quorum the list may be old, and lack the member of a host that would be fenced.
+        RetirementRules.withoutQuorum(new MembershipObserver(cluster).reports())
+            .ifPresent(plan::refuse);
+      }
     }
     return new Prepared<>(
         plan.build(),

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Whether members may be removed, and in which order: pure functions of what the voters report.
@@ -52,9 +53,9 @@ record RetirementRules(List<VoterReport> reports, List<EtcdMember> removed) {
     if (removed.isEmpty()) {
       return List.of();
     }
-    if (reports.stream().filter(VoterReport::isHealthy).count()
-        < new Quorum(reports.size()).needed()) {
-      return List.of(MembershipRefusals.tooFewHealthy(reports));
+    Optional<Refusal> down = withoutQuorum(reports);
+    if (down.isPresent()) {
+      return List.of(down.get());
     }
     long healthy = staying().stream().filter(VoterReport::isHealthy).count();
     if (healthy < new Quorum(staying().size()).needed()) {
@@ -66,6 +67,13 @@ record RetirementRules(List<VoterReport> reports, List<EtcdMember> removed) {
               "Mend or remove the broken members first, and keep at least one healthy voter."));
     }
     return new MembershipAgreement(staying()).refusals();
+  }
+
+  static Optional<Refusal> withoutQuorum(List<VoterReport> reports) {
+    return reports.stream().filter(VoterReport::isHealthy).count()
+            < new Quorum(reports.size()).needed()
+        ? Optional.of(MembershipRefusals.tooFewHealthy(reports))
+        : Optional.empty();
   }
 
   void tell(Plan.Builder plan) {

@@ -102,7 +102,8 @@ public record Side(List<MemberHistory> members) {
   /**
    * {@return whether a member may have been dropped by force, with writes that this side lacks} It
    * does not know of its removal, and most voters in its list are gone without a successor. Only
-   * their data could tell that from one removal after the other.
+   * their data could tell that from one removal after the other. Data from before a recorded
+   * restore does not count.
    */
   public boolean mayHaveDropped(MemberHistory member) {
     List<EtcdMember> current =
@@ -130,7 +131,9 @@ public record Side(List<MemberHistory> members) {
         && members.contains(member)
         && member.entry().filter(gone::contains).isPresent()
         && gone.size() >= new Quorum(member.voters().size()).needed()
-        && restores().noneMatch(past -> past.supersedes(member));
+        && restores()
+            .noneMatch(
+                past -> past.supersedes(member) || member.revision() <= past.record().revision());
   }
 
   /** {@return why this side may be given up for the other without a person's word} */

@@ -104,7 +104,7 @@ public record EtcdProcesses(
   }
 
   /** Whether an etcd of any cluster runs in the host's own network. */
-  boolean showsAny() {
+  public boolean showsAny() {
     return logs.stream().anyMatch(OpenLog::inHostNetwork);
   }
 

@@ -6,6 +6,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
+import io.clusterrecovery.etcd.internal.health.TakenPort;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
@@ -82,6 +83,9 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
         QuorumDecision.soundMajority(seen.members()).ifPresent(refusals::add);
       }
     }
+    if (seen.status().isEmpty()) {
+      takenPort(settings.survivor()).ifPresent(refusals::add);
+    }
     if (restoration.serving() && seen.status().isEmpty()) {
       refusals.add(RestoreRules.endpointSilent(settings.survivor().name(), settings.etcd()));
     } else {
@@ -127,6 +131,12 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
                         .formatted(host.name(), span.path(), span.subject(), span.until()),
                     Certificates.RENEW))
         .toList();
+  }
+
+  private Optional<Refusal> takenPort(RemoteHost host) {
+    return settings
+        .service()
+        .flatMap(service -> TakenPort.refusal(host, () -> MemberData.state(service, host)));
   }
 
   /** Somebody has changed etcd's settings, and etcd still runs with the old ones. */

@@ -38,7 +38,7 @@ public final class DirectWorld extends ModelWorld {
 
   private final Clock clock;
   private final Function<String, Optional<String>> resolver;
-  private final ModelPlatform platform = new ModelPlatform(this, Optional.empty());
+  private final ModelPlatform platform = new ModelPlatform(this);
 
   private final Set<Machine> cutOff = new HashSet<>();
 

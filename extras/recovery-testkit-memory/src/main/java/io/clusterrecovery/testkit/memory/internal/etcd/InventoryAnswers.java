@@ -24,7 +24,8 @@ final class InventoryAnswers {
           case "unit" -> "LoadState=not-found\nActiveState=inactive\n";
           case "processes" -> "/proc/1/stat:1 (sh)" + " 0".repeat(20) + "\n/proc/1/cmdline:sh\n";
           case "open-logs" ->
-              machine.runs ? "log data host etcd " + DataAnswers.logHead(machine) + "\n" : "";
+              (machine.runs ? "log data host etcd " + DataAnswers.logHead(machine) + "\n" : "")
+                  + (machine.portTaken ? "port 094C\n" : "");
           case "data" -> machine.data == null ? "" : "member=yes\ndatabase=1\nchanged=0\n";
           case "log" ->
               machine.data == null

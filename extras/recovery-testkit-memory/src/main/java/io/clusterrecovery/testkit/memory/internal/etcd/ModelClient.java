@@ -69,7 +69,17 @@ final class ModelClient implements EtcdClient {
 
   @Override
   public List<EtcdMember> members() {
-    return call("member list", at -> at.data().agreed().members());
+    return call(
+        "member list",
+        at -> {
+          Agreed known = at.data().agreed();
+          // See isRPCSupportedForLearner in etcd's server/etcdserver/api/v3rpc/util.go.
+          if (known.member(at.data().member()).filter(own -> !own.votes()).isPresent()) {
+            throw EtcdCallException.refused(
+                endpoint, "member list", "etcdserver: rpc not supported for learner");
+          }
+          return known.members();
+        });
   }
 
   @Override

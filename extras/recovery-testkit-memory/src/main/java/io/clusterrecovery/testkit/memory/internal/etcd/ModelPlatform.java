@@ -26,9 +26,8 @@ final class ModelPlatform implements RestoreMethod, MemberStarter, Supervised {
 
   private final ModelWorld world;
 
-  ModelPlatform(ModelWorld world, Optional<SlowWork> slowWork) {
+  ModelPlatform(ModelWorld world) {
     this.world = world;
-    world.slowWork = slowWork;
   }
 
   @Override

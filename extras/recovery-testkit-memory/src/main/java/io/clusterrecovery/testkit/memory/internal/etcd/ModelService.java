@@ -12,7 +12,7 @@ import java.util.Map;
 /** The supervisor of etcd on a host of the model. */
 final class ModelService implements EtcdService {
   private static final String BIND_FAILED =
-      "{\"level\":\"fatal\",\"msg\":\"discovery failed\",\"error\":\"bind: address already in use\"}";
+      "{\"level\":\"fatal\",\"msg\":\"discovery failed\",\"error\":\"listen tcp 0.0.0.0:2380: bind: address already in use\"}";
 
   @Override
   public Map<String, String> settings(RemoteHost host) {

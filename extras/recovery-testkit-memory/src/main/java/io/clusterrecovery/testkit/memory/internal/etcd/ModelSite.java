@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The model as a platform of site files. Its masters run etcd alone. */
@@ -25,7 +24,7 @@ final class ModelSite implements PlatformType {
 
   ModelSite(ModelWorld world) {
     this.world = world;
-    this.platform = new ModelPlatform(world, Optional.empty());
+    this.platform = new ModelPlatform(world);
   }
 
   /**

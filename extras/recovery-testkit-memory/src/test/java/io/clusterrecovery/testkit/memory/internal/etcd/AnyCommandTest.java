@@ -72,7 +72,7 @@ class AnyCommandTest {
       Origin origin, int writes, Running running, Verb verb, String through, String target) {}
 
   private final World world = new World(new Random(0), 100, Set.of());
-  private final ModelPlatform platform = new ModelPlatform(world, Optional.empty());
+  private final ModelPlatform platform = new ModelPlatform(world);
   private final List<Machine> machines = new ArrayList<>();
   @TempDir Path folder;
   private int runs;

@@ -56,8 +56,8 @@ final class History {
     disaster.strike();
     world.scheduler().pass(Duration.ofSeconds(random.nextInt(10)));
     Trouble trouble = new Trouble(world, disaster, random);
-    ModelPlatform platform =
-        new ModelPlatform(world, Optional.of(new Comeback(world, disaster, trouble, random)));
+    ModelPlatform platform = new ModelPlatform(world);
+    world.slowWork = Optional.of(new Comeback(world, disaster, trouble, random));
     List<String> newMembers = newMembers(disaster);
     giveFlaw(newMembers);
     Operator operator = Operator.after(world, disaster, platform, snapshot, newMembers, folder);

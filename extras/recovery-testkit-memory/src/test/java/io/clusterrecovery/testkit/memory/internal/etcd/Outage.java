@@ -46,6 +46,13 @@ final class Outage {
     return states.get(machines.indexOf(machine));
   }
 
+  /** Frees the ports, and mends the network. */
+  void cure() {
+    machines.forEach(machine -> machine.portTaken = false);
+    world.heal();
+    world.scheduler().pass(SETTLING);
+  }
+
   private void changeMembers() {
     Agreed agreed = machines.get(0).data.agreed();
     for (MemberState state : MemberState.values()) {

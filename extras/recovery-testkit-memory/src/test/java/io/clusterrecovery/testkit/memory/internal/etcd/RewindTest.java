@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -56,7 +55,7 @@ class RewindTest {
             .member("a", a.peerUrl())
             .memberHost("b", world.host("b"))
             .memberHost("c", world.host("c"))
-            .method(new ModelPlatform(world, Optional.empty()))
+            .method(new ModelPlatform(world))
             .fromSnapshot(
                 Files.write(folder.resolve("old.db"), SnapshotFile.of(a.data().agreed(), world)))
             .safetySnapshotsIn(folder)

@@ -1,0 +1,106 @@
+package io.clusterrecovery.testkit.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.site.ClusterDiagnoser;
+import io.clusterrecovery.site.ClusterHost;
+import io.clusterrecovery.site.ClusterRestore;
+import io.clusterrecovery.site.Diagnosis;
+import io.clusterrecovery.site.MasterChange;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Diagnoses and remedies, as a user of the kit tests them. */
+class DiagnosisInMemoryTest {
+  /** The example of {@code docs/testing.md}. */
+  @Test
+  void damagedMember_isReplaced(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.damageDatabase("m1");
+    var diagnoser = ClusterDiagnoser.on(cluster.description()).build();
+
+    Diagnosis found = diagnoser.diagnose();
+    assertThat(found.situation()).isEqualTo(Situation.MINORITY_BROKEN);
+    cluster.run(found.remedy().orElseThrow()).orThrow();
+
+    assertThat(diagnoser.diagnose().isHealthy()).isTrue();
+  }
+
+  @Test
+  void damageLog_ofAllMembers_isRestoredWithAJournal(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1");
+    cluster.write("/late");
+    cluster.damageLog("m0", "m1");
+
+    Diagnosis found = diagnose(cluster);
+    found
+        .remedy(found.advice().get(0))
+        .orElseThrow()
+        .runbook(folder.resolve("journal"))
+        .clock(cluster.clock())
+        .build()
+        .run()
+        .orThrow();
+
+    assertThat(cluster.voters()).containsExactly("m0", "m1");
+    assertThat(cluster.keys()).contains("/late");
+  }
+
+  @Test
+  void stopEtcd_ofAMajority_needsOnlyAStart(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.stopEtcd("m1", "m2");
+
+    assertThat(diagnose(cluster).advice().get(0).action()).isEqualTo(Advice.Action.START);
+    cluster.startEtcd("m1", "m2");
+    assertThat(diagnose(cluster).isHealthy()).isTrue();
+  }
+
+  @Test
+  void cutOff_oneMember_isDiagnosedUntilItIsReconnected(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.cutOff("m2");
+
+    assertThat(diagnose(cluster).causes())
+        .extracting(Cause::kind)
+        .containsOnly(Cause.Kind.PEER_PORT_BLOCKED);
+    cluster.reconnect("m2");
+    assertThat(diagnose(cluster).isHealthy()).isTrue();
+  }
+
+  @Test
+  void description_afterCreate_reachesTheNewMaster(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.lose("m2");
+    cluster.create("m3");
+    cluster.carryOut(cluster.dnsUpdater().record("etcd-2", cluster.address("m3")).build());
+
+    cluster
+        .run(
+            MasterChange.of(cluster.description())
+                .replace("m2", new Master("m3", cluster.address("m3")))
+                .build())
+        .orThrow();
+
+    assertThat(diagnose(cluster, "m0", "m1", "m3").isHealthy()).isTrue();
+  }
+
+  @Test
+  void findRewindSurvivor_firstMasterIsStopped_isOneWithQuorum(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.stopEtcd("m0");
+
+    assertThat(ClusterRestore.of(cluster.description()).findRewindSurvivor())
+        .map(ClusterHost::name)
+        .contains("m1");
+  }
+
+  private static Diagnosis diagnose(InMemoryCluster cluster, String... masters) {
+    return ClusterDiagnoser.on(cluster.description(masters)).build().diagnose();
+  }
+}
