@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
+import io.clusterrecovery.internal.shared.Causes;
 import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
@@ -65,10 +66,7 @@ final class ConcurrentPlans implements AutoCloseable {
           "Start again when you are ready.",
           e);
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw new IllegalStateException(e.getCause());
+      throw Causes.unchecked(e.getCause());
     }
   }
 

@@ -2,9 +2,9 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.Wrapped;
 import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Durations;
-import io.clusterrecovery.internal.text.Wrapped;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.Refusals;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The results and the failures of a check on several hosts. Every host is in exactly one of the two
@@ -39,13 +39,7 @@ public record FleetResult<T>(Map<String, T> results, Map<String, RecoveryExcepti
 
   /** {@return the reasons of all hosts that failed} */
   public List<Refusal> refusals() {
-    return failures.values().stream().flatMap(FleetResult::refusals).toList();
-  }
-
-  private static Stream<Refusal> refusals(RecoveryException failure) {
-    return failure instanceof RefusedException refused
-        ? refused.refusals().stream()
-        : Stream.of(new Refusal(failure.code(), failure.found(), failure.next()));
+    return failures.values().stream().map(Refusals::reasons).flatMap(List::stream).toList();
   }
 
   @Override

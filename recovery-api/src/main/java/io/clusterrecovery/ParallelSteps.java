@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.Causes;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +39,7 @@ record ParallelSteps(String operation, List<List<RunbookStep<Boolean>>> chains)
     head.changes().forEach(plan::change);
     head.refusals().forEach(plan::refuse);
     head.forced().forEach(plan::forced);
-    head.notes()
-        .forEach(note -> plan.note(OpenTasks.isNote(note) ? note : head.operation() + ": " + note));
+    OpenTasks.notesForOuterPlan(head).forEach(plan::note);
   }
 
   private boolean act(RunContext run) {
@@ -84,10 +84,7 @@ record ParallelSteps(String operation, List<List<RunbookStep<Boolean>>> chains)
     }
     Throwable first = failures.get(0);
     failures.subList(1, failures.size()).forEach(first::addSuppressed);
-    if (first instanceof Error error) {
-      throw error;
-    }
-    throw first instanceof RuntimeException told ? told : new IllegalStateException(first);
+    throw Causes.unchecked(first);
   }
 
   private static boolean carriedOut(List<RunbookStep<Boolean>> chain, RunContext run) {

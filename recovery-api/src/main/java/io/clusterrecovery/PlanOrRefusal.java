@@ -1,6 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.util.List;
 import java.util.function.Function;
 
@@ -26,10 +27,8 @@ final class PlanOrRefusal {
   private static <R> Prepared<R> look(RecoveryStep<R> step, RunContext run) {
     try {
       return step.prepare(run);
-    } catch (RefusedException e) {
-      return refused(step, e.refusals(), e);
     } catch (RecoveryException e) {
-      return refused(step, List.of(new Refusal(e.code(), e.found(), e.next())), e);
+      return refused(step, Refusals.reasons(e), e);
     } catch (RuntimeException e) {
       String found = "The current state could not be read: " + FailureText.of(e) + ".";
       String next =

@@ -1,12 +1,11 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.Wrapped;
 import io.clusterrecovery.internal.text.ChangeSentence;
-import io.clusterrecovery.internal.text.Wrapped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A plan as somebody reads it who has to decide: first what counts, then the changes. {@link
@@ -33,8 +32,7 @@ final class PlanSummary {
   }
 
   static String of(RunbookPlan plan) {
-    List<Plan> plans =
-        plan.steps().stream().flatMap(ahead -> Stream.ofNullable(ahead.plan())).toList();
+    List<Plan> plans = plan.plans();
     List<String> lines = first(plans);
     String maker = plan.maker().map(person -> ", planned by " + person).orElse("");
     lines.add(Printable.line("Runbook '%s'%s".formatted(plan.runbook(), maker)));

@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.OpenTasks;
-import io.clusterrecovery.internal.text.TextTable;
+import io.clusterrecovery.internal.shared.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,7 +12,7 @@ final class PlanTable {
 
   static String of(Plan plan) {
     return RemainingTasks.after(
-        warnings(plan.warnings()) + table(plan, plan.notes()), plan.remaining());
+        warnings(plan.warnings()) + table(plan, OpenTasks.notesForPeople(plan)), plan.remaining());
   }
 
   static String warnings(List<String> warnings) {
@@ -23,7 +23,9 @@ final class PlanTable {
   static String inRunbook(Plan plan) {
     return table(
         plan,
-        plan.notes().stream().filter(n -> !PlanMaker.names(n) && !StepIntents.isOne(n)).toList());
+        OpenTasks.notesForPeople(plan).stream()
+            .filter(n -> !PlanMaker.names(n) && !StepIntents.isOne(n))
+            .toList());
   }
 
   private static String table(Plan plan, List<String> notes) {
@@ -36,9 +38,7 @@ final class PlanTable {
         .filter(f -> !f.name().equals(Plan.WARNING) && !f.name().equals(Plan.REMAINS))
         .forEach(f -> text.append(line("  found   " + f)));
     plan.forced().forEach(f -> text.append(line("  forced  " + f)));
-    notes.stream()
-        .filter(n -> !OpenTasks.isNote(n))
-        .forEach(n -> text.append(line("  note    " + n)));
+    notes.forEach(n -> text.append(line("  note    " + n)));
     plan.refusals().forEach(r -> text.append(line("  REFUSED " + r)));
     text.append(plan.changes().isEmpty() ? "  " + nothing(plan) : table(plan.changes()));
     return text.toString().stripTrailing();

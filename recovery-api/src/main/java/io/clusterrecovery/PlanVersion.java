@@ -1,6 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.Plans;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,14 +42,7 @@ final class PlanVersion {
     }
     List<String> notes = new ArrayList<>(plan.notes());
     notes.add(OTHER);
-    return new Plan(
-        plan.operation(),
-        plan.target(),
-        plan.facts(),
-        plan.changes(),
-        plan.refusals(),
-        plan.forced(),
-        notes);
+    return Plans.with(plan, plan.facts(), notes);
   }
 
   static boolean isOther(Plan plan) {

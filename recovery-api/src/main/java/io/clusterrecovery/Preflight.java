@@ -205,9 +205,7 @@ public final class Preflight implements RecoveryStep<PreflightReport> {
      * Preflight#DEFAULT_CERTIFICATE_DAYS} days if not set.
      */
     public Builder certificatesFor(Duration time) {
-      if (time.isNegative()) {
-        throw new IllegalArgumentException("certificatesFor must not be negative, was " + time);
-      }
+      Limits.notNegative("certificatesFor", time);
       this.certificatesFor = SetOnce.value("certificatesFor", this.certificatesFor, time);
       return this;
     }

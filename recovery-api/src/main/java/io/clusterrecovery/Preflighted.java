@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -15,20 +16,13 @@ import java.util.Set;
  *
  * @param masters the {@link Participants}
  */
-record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks, List<Fact> masters)
-    implements RecoveryStep<R> {
-  @Override
-  public String operation() {
-    return first.operation();
+record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks, List<Fact> masters) {
+
+  RecoveryStep<R> asStep() {
+    return new ForwardingStep<>(first, this::prepare);
   }
 
-  @Override
-  public List<RemoteHost> hosts() {
-    return first.hosts();
-  }
-
-  @Override
-  public Prepared<R> prepare(RunContext run) {
+  private Prepared<R> prepare(RunContext run) {
     if (looks.isEmpty()) {
       return merged(first.prepare(run), List.of());
     }
@@ -58,10 +52,7 @@ record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks, List<F
       notes.add(
           "also checked before the first change: %s, %s"
               .formatted(other.operation(), other.target()));
-      other
-          .notes()
-          .forEach(
-              note -> notes.add(OpenTasks.isNote(note) ? note : other.operation() + ": " + note));
+      notes.addAll(OpenTasks.notesForOuterPlan(other));
     }
     return new Plan(
         own.operation(),
@@ -71,10 +62,5 @@ record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks, List<F
         List.copyOf(refusals),
         List.copyOf(forced),
         notes);
-  }
-
-  @Override
-  public String toString() {
-    return first.toString();
   }
 }

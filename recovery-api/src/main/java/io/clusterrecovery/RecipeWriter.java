@@ -4,6 +4,8 @@ import io.clusterrecovery.RecoverySettings.Extra;
 import io.clusterrecovery.RecoverySettings.Given;
 import io.clusterrecovery.RecoverySettings.Made;
 import io.clusterrecovery.RecoverySettings.Told;
+import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.OpenTasks;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,13 +42,13 @@ final class RecipeWriter<R> {
             setUp -> {
               book.step(
                   setUp.operation(),
-                  new Preflighted<>(foreseen(setUp), looks, Participants.of(recovery)));
+                  new Preflighted<>(foreseen(setUp), looks, Participants.of(recovery)).asStep());
               book.step(restored.name(), results -> restore());
             },
             () ->
                 book.step(
                     restored.name(),
-                    new Preflighted<>(restore(), looks, Participants.of(recovery))));
+                    new Preflighted<>(restore(), looks, Participants.of(recovery)).asStep()));
     pause();
     extras(RecoveryPart.RESTORE);
     boolean beside = recovery.order() == RecoveryOrder.SIDE_BY_SIDE && isGiven();
@@ -86,8 +88,14 @@ final class RecipeWriter<R> {
             : recovery.restore());
   }
 
+  /** {@return the step, whose plan leaves out the tasks that later steps close} */
   private <X> RecoveryStep<X> foreseen(RecoveryStep<X> step) {
-    return new Foreseen<>(step, recovery::takesOver);
+    return new ForwardingStep<>(
+        step,
+        run -> {
+          Prepared<X> own = step.prepare(run);
+          return new Prepared<>(OpenTasks.without(own.plan(), recovery::takesOver), own.act());
+        });
   }
 
   /** Somebody looks at what went back in time, before the controllers act on it. */
@@ -104,7 +112,7 @@ final class RecipeWriter<R> {
   }
 
   private RecoveryStep<Boolean> release(PausableRestore<R> restore) {
-    return new ReviewedRelease(restore.releasing(), recovery.releaseLooks());
+    return new ReviewedRelease(restore.releasing(), recovery.releaseLooks()).asStep();
   }
 
   private boolean isGiven() {

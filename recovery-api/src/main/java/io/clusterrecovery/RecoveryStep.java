@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import java.util.List;
 import java.util.function.Function;
 
@@ -27,7 +28,13 @@ public interface RecoveryStep<R> {
 
   /** {@return this step with a converted result} */
   default <T> RecoveryStep<T> map(Function<? super R, ? extends T> result) {
-    return new Mapped<>(this, requireNonNull(result, "result"));
+    requireNonNull(result, "result");
+    return new ForwardingStep<>(
+        this,
+        run -> {
+          Prepared<R> own = prepare(run);
+          return new Prepared<>(own.plan(), own.act().andThen(result));
+        });
   }
 
   /**

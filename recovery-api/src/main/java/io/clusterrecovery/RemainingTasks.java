@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.text.Wrapped;
+import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import java.util.List;
 
@@ -8,20 +9,13 @@ import java.util.List;
  * looked at if no controllers wait. A look that fails is a warning: the release still needs a
  * decision.
  */
-record ReviewedRelease(RecoveryStep<Boolean> release, List<RecoveryStep<?>> looks)
-    implements RecoveryStep<Boolean> {
-  @Override
-  public String operation() {
-    return release.operation();
+record ReviewedRelease(RecoveryStep<Boolean> release, List<RecoveryStep<?>> looks) {
+
+  RecoveryStep<Boolean> asStep() {
+    return new ForwardingStep<>(release, this::prepare);
   }
 
-  @Override
-  public List<RemoteHost> hosts() {
-    return release.hosts();
-  }
-
-  @Override
-  public Prepared<Boolean> prepare(RunContext run) {
+  private Prepared<Boolean> prepare(RunContext run) {
     Prepared<Boolean> own = release.prepare(run);
     if (looks.isEmpty() || own.plan().changes().isEmpty()) {
       return own;
@@ -35,12 +29,7 @@ record ReviewedRelease(RecoveryStep<Boolean> release, List<RecoveryStep<?>> look
   private static void add(Plan seen, Plan.Builder reviewed) {
     seen.warnings().forEach(reviewed::warn);
     OpenTasks.of(seen).forEach(task -> OpenTasks.plan(reviewed, task));
-    seen.notes().stream().filter(note -> !OpenTasks.isNote(note)).forEach(reviewed::warn);
+    OpenTasks.notesForPeople(seen).forEach(reviewed::warn);
     seen.refusals().forEach(refusal -> reviewed.warn(refusal.toString()));
-  }
-
-  @Override
-  public String toString() {
-    return release.toString();
   }
 }

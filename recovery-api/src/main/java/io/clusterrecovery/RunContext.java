@@ -335,7 +335,6 @@ public final class RunContext {
         settings, name, new ChangeRecorder(settings, name, changes), "", releases);
   }
 
-  /** An operation by itself is known by its own name. */
   /** Plans or carries out one step, and then runs what the step gave to {@link #atEnd}. */
   <T> T releasing(Function<RunContext, T> work) {
     RunContext own = new RunContext(settings, step, changes, system, new ConcurrentLinkedQueue<>());
@@ -346,6 +345,7 @@ public final class RunContext {
     }
   }
 
+  /** An operation by itself is known by its own name. */
   private RunContext named(RecoveryStep<?> operation) {
     return step.isEmpty()
         ? new RunContext(settings.lockingByItself(), operation.operation(), changes)

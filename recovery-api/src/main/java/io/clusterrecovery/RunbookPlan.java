@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,15 +188,8 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return steps.stream().map(Ahead::step).toList();
   }
 
-  private List<Plan> plans() {
-    List<Plan> plans = new ArrayList<>();
-    for (Ahead ahead : steps) {
-      Plan plan = ahead.plan();
-      if (plan != null) {
-        plans.add(plan);
-      }
-    }
-    return plans;
+  List<Plan> plans() {
+    return steps.stream().flatMap(ahead -> Stream.ofNullable(ahead.plan())).toList();
   }
 
   @Override

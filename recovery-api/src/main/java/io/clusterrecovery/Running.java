@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.Causes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +64,7 @@ public final class Running<R> {
     try {
       return result.get();
     } catch (ExecutionException e) {
-      throw thrown(e);
+      throw Causes.unchecked(e.getCause());
     }
   }
 
@@ -82,7 +83,7 @@ public final class Running<R> {
     } catch (TimeoutException e) {
       return Optional.empty();
     } catch (ExecutionException e) {
-      throw thrown(e);
+      throw Causes.unchecked(e.getCause());
     }
   }
 
@@ -93,13 +94,6 @@ public final class Running<R> {
    */
   public void cancel() {
     thread.interrupt();
-  }
-
-  private static RuntimeException thrown(ExecutionException e) {
-    if (e.getCause() instanceof Error error) {
-      throw error;
-    }
-    return e.getCause() instanceof RuntimeException r ? r : new IllegalStateException(e.getCause());
   }
 
   @Override

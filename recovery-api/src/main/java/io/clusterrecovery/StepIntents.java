@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * What the steps without a plan will do, in words. Notes of the first plan hold them, so that they
@@ -36,8 +35,7 @@ final class StepIntents {
 
   /** {@return what that step will do, such as "delete the node master-1"} */
   static Optional<String> of(RunbookPlan plan, String step) {
-    return plan.steps().stream()
-        .flatMap(ahead -> Stream.ofNullable(ahead.plan()))
+    return plan.plans().stream()
         .flatMap(own -> own.notes().stream())
         .filter(note -> note.startsWith(prefix(step)))
         .map(note -> note.substring(prefix(step).length()))

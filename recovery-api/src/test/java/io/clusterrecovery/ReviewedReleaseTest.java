@@ -52,7 +52,10 @@ class ReviewedReleaseTest {
   }
 
   private static Plan planned(RecoveryStep<Boolean> release, RecoveryStep<Boolean> look) {
-    return new ReviewedRelease(release, List.of(look)).prepare(RunContext.standalone()).plan();
+    return new ReviewedRelease(release, List.of(look))
+        .asStep()
+        .prepare(RunContext.standalone())
+        .plan();
   }
 
   private static RecoveryStep<Boolean> release(Plan plan) {

@@ -98,7 +98,7 @@ public final class OperatorRedeployer implements RecoveryStep<OnCluster<List<Red
    * the operators do all by themselves as a rule.
    */
   public <R> RecoveryStep<R> ifStalled(RecoveryStep<R> step) {
-    return new StalledStep<>(requireNonNull(step, "step"), this, this::ofStuck);
+    return new StalledStep<>(requireNonNull(step, "step"), this, this::ofStuck).asStep();
   }
 
   private Optional<OperatorRedeployer> ofStuck(RunContext run) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +18,6 @@ final class Facts {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
-  private static final int WIDTH = 80;
   private static final String INDENT = " ".repeat(17);
 
   private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
@@ -74,21 +74,7 @@ final class Facts {
    * that it can be copied.
    */
   static String wrapped(String label, String text, String indent) {
-    List<String> lines = new ArrayList<>();
-    String line = label;
-    int empty = line.length();
-    for (String word : Printable.line(text).split(" ", -1)) {
-      boolean first = line.length() == empty;
-      if (!first && line.length() + 1 + word.length() > WIDTH) {
-        lines.add(line);
-        line = indent;
-        empty = indent.length();
-        first = true;
-      }
-      line += (first ? "" : " ") + word;
-    }
-    lines.add(line);
-    return String.join(System.lineSeparator(), lines);
+    return Wrapped.hanging(label, text, indent).replace("\n", System.lineSeparator());
   }
 
   static JsonNode parse(String json) {

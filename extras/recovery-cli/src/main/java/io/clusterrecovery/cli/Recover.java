@@ -9,6 +9,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.cli.prompt.LibraryLogs;
 import io.clusterrecovery.cli.site.SiteFileException;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -131,7 +132,7 @@ public final class Recover {
     Outcome outcome = usage || e instanceof RefusedException ? Outcome.REFUSED : Outcome.FAILED;
     Failure failure =
         e instanceof RecoveryException known
-            ? new Failure(outcome, reasons(known), null)
+            ? new Failure(outcome, Refusals.reasons(known), null)
             : new Failure(outcome, List.of(), OptionWords.of(FailureText.of(e)));
     PrintWriter err = command.getErr();
     Optional.ofNullable(failure.error())
@@ -143,12 +144,6 @@ public final class Recover {
     Output.printFailure(
         failure, command.getParseResult().matchedOptionValue("--json", false), command);
     return usage ? ExitCode.USAGE : outcome.exitStatus();
-  }
-
-  static List<Refusal> reasons(RecoveryException failure) {
-    return failure instanceof RefusedException refused
-        ? refused.refusals()
-        : List.of(new Refusal(failure.code(), failure.found(), failure.next()));
   }
 
   /** A person reads lines that fit the terminal; a log keeps one line for each message. */

@@ -3,6 +3,7 @@ package io.clusterrecovery.cli;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ final class RunJson {
   static String of(String report, StoredRun run, @Nullable RecoveryException failure, String next) {
     ObjectNode json = named((ObjectNode) Facts.parse(report), run, next);
     if (failure != null) {
-      json.set("refusals", JSON.valueToTree(Recover.reasons(failure)));
+      json.set("refusals", JSON.valueToTree(Refusals.reasons(failure)));
     }
     return json.toString();
   }

@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.Quoting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -213,7 +214,7 @@ record AdviceRemedies(
     return List.of(
         Stream.of(List.of("recover", command, cluster.source()), first, more, config)
             .flatMap(List::stream)
-            .map(AdviceRemedies::quoted)
+            .map(Quoting::ifNeeded)
             .toList());
   }
 
@@ -226,14 +227,12 @@ record AdviceRemedies(
             .command(connections.target(cluster.host(command.host()).master()))
             .stream();
     Stream<String> remote =
-        Stream.concat(Stream.of("sudo"), command.words().stream()).map(AdviceRemedies::quoted);
+        Stream.concat(Stream.of("sudo"), command.words().stream()).map(Quoting::ifNeeded);
     return Stream.concat(
-            ssh.map(AdviceRemedies::quoted),
-            remote.map(word -> word.matches("'[^'\"$`\\\\!]*'") ? '"' + word + '"' : quoted(word)))
+            ssh.map(Quoting::ifNeeded),
+            remote.map(
+                word ->
+                    word.matches("'[^'\"$`\\\\!]*'") ? '"' + word + '"' : Quoting.ifNeeded(word)))
         .toList();
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

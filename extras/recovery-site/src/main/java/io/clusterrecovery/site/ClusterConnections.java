@@ -1,5 +1,7 @@
 package io.clusterrecovery.site;
 
+import static io.clusterrecovery.internal.shared.IpAddresses.bracketed;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
@@ -147,10 +149,6 @@ final class ClusterConnections implements AutoCloseable {
                         .anyMatch(url -> "http".equals(url.getScheme())));
     return URI.create(
         "%s://%s:%s".formatted(plain ? "http" : "https", bracketed(master.address()), PEER_PORT));
-  }
-
-  static String bracketed(String address) {
-    return address.contains(":") ? "[" + address + "]" : address;
   }
 
   /** {@return the way to a master's own etcd} */

@@ -1,15 +1,15 @@
 package io.clusterrecovery.site;
 
-import io.clusterrecovery.Printable;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.internal.shared.TextTable;
+import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +22,8 @@ record DiagnosisText(
   private static final int WIDTH = 80;
 
   String text() {
-    List<String> blocks = new ArrayList<>(List.of(wrapped(found.summary(), ""), table()));
+    List<String> blocks =
+        new ArrayList<>(List.of(Wrapped.hanging("", found.summary(), ""), table()));
     List<String> evidence = new ArrayList<>();
     found
         .members()
@@ -32,7 +33,9 @@ record DiagnosisText(
     evidence.addAll(notes);
     if (!evidence.isEmpty()) {
       blocks.add(
-          evidence.stream().map(line -> wrapped(line, "  ")).collect(Collectors.joining("\n")));
+          evidence.stream()
+              .map(line -> Wrapped.hanging("", line, "  "))
+              .collect(Collectors.joining("\n")));
     }
     found.advice().forEach(advice -> blocks.add(advice(advice)));
     if (!found.advice().isEmpty()) {
@@ -50,27 +53,14 @@ record DiagnosisText(
               : "";
       rows.add(
           List.of(
-              Printable.line(member.name()),
+              member.name(),
               words(member.host()),
               words(member.etcd()),
               member.data().phrase() + revision));
     }
-    int[] widths =
-        IntStream.range(0, 3)
-            .map(column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0))
-            .toArray();
-    return rows.stream()
-        .map(
-            row ->
-                IntStream.range(0, 3)
-                        .mapToObj(
-                            column ->
-                                "  "
-                                    + row.get(column)
-                                    + " ".repeat(widths[column] - row.get(column).length()))
-                        .collect(Collectors.joining())
-                    + "  "
-                    + row.get(3))
+    return TextTable.of(rows)
+        .lines()
+        .map(line -> "  " + line)
         .map(
             line ->
                 line.length() > WIDTH ? line.replaceFirst(", revision", ",\n      revision") : line)
@@ -83,34 +73,9 @@ record DiagnosisText(
 
   private String advice(Advice advice) {
     return Stream.concat(
-            Stream.of(wrapped(advice.text(), "")),
+            Stream.of(Wrapped.hanging("", advice.text(), "")),
             commands.apply(advice).stream()
-                .map(words -> "  " + filled(words, 2, WIDTH - 2, " \\\n", "    ")))
+                .map(words -> String.join(" \\\n", Wrapped.lines("  ", words, "    ", WIDTH - 2))))
         .collect(Collectors.joining("\n"));
-  }
-
-  private static String wrapped(String text, String indent) {
-    return filled(List.of(text.split(" ", -1)), 0, WIDTH, "\n", indent);
-  }
-
-  /** A word that is longer than a line stays whole, so that it can be copied. */
-  private static String filled(
-      List<String> words, int start, int width, String end, String indent) {
-    StringBuilder text = new StringBuilder();
-    int column = start;
-    for (String raw : words) {
-      String word = Printable.line(raw);
-      if (text.isEmpty()) {
-        text.append(word);
-        column += word.length();
-      } else if (column + 1 + word.length() > width) {
-        text.append(end).append(indent).append(word);
-        column = indent.length() + word.length();
-      } else {
-        text.append(' ').append(word);
-        column += 1 + word.length();
-      }
-    }
-    return text.toString();
   }
 }

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberRemover;
 import io.clusterrecovery.etcd.Membership;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -57,6 +58,6 @@ record FailedMembers(EtcdCluster etcd, List<Master> failed)
     return member.started()
         ? member.name().equals(master.name())
         : member.peerUrls().stream()
-            .anyMatch(url -> ClusterConnections.bracketed(master.address()).equals(url.getHost()));
+            .anyMatch(url -> IpAddresses.bracketed(master.address()).equals(url.getHost()));
   }
 }

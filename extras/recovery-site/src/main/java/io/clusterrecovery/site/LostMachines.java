@@ -3,7 +3,7 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
-import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.MachineReplacer;
 import io.clusterrecovery.k8s.Machines;
@@ -31,25 +31,19 @@ record LostMachines(
             .survivors(survivors)
             .restoredAt(since)
             .build();
-    return new RecoveryStep<>() {
-      @Override
-      public String operation() {
-        return replacer.operation();
-      }
-
-      @Override
-      public Prepared<List<Master>> prepare(RunContext run) {
-        Prepared<List<Machine>> replacing = replacer.prepare(run);
-        return new Prepared<>(
-            replacing.plan(),
-            acting -> {
-              int count = replacing.act().apply(acting).size();
-              acting.carryOut(
-                  approval.apply(acting.carryOut(machines(since, count).build().asMasters())));
-              return acting.carryOut(machines(since, count).registered().build().asMasters());
-            });
-      }
-    };
+    return new ForwardingStep<>(
+        replacer,
+        run -> {
+          Prepared<List<Machine>> replacing = replacer.prepare(run);
+          return new Prepared<>(
+              replacing.plan(),
+              acting -> {
+                int count = replacing.act().apply(acting).size();
+                acting.carryOut(
+                    approval.apply(acting.carryOut(machines(since, count).build().asMasters())));
+                return acting.carryOut(machines(since, count).registered().build().asMasters());
+              });
+        });
   }
 
   private Machines.Builder machines(Instant since, int count) {

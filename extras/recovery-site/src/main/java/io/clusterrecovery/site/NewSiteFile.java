@@ -2,6 +2,7 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.etcd.EtcdSetup;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.site.ClusterHost.Role;
 import java.net.URI;
 import java.nio.file.Files;
@@ -118,7 +119,7 @@ final class NewSiteFile {
     if (!host.ssh().equals(host.address())) {
       more.add("ssh: " + plain(host.ssh()));
     }
-    String usual = "https://%s:2380".formatted(ClusterConnections.bracketed(host.address()));
+    String usual = "https://%s:2380".formatted(IpAddresses.bracketed(host.address()));
     host.peerUrl()
         .map(URI::toString)
         .filter(url -> isPlain() || !url.equals(usual))

@@ -121,7 +121,7 @@ public final class OpenShift4Platform implements SitePlatform {
    */
   private static RecoveryStep<Boolean> ifNeeded(OvnRenewal renewal, RecoverySite site) {
     RecoveryStep<Boolean> always = renewal.map(changes -> true);
-    return new PatientStep<>(
+    return PatientStep.of(
         site.restorer().isFromOwnData()
             ? ByRelease.on(
                 site.kubernetes(),

@@ -45,11 +45,11 @@ record OpenShiftRollouts(ApiClient client, EtcdCluster etcd, String reason, Wait
   }
 
   private <R> RecoveryStep<R> guarded(RecoveryStep<R> step) {
-    return new PatientStep<>(QuorumGuard.on(client).build().during(new PatientStep<>(step)));
+    return PatientStep.of(QuorumGuard.on(client).build().during(PatientStep.of(step)));
   }
 
   private RecoveryStep<List<MemberList.Entry>> wait(List<Master> masters) {
-    return new PatientStep<>(
+    return PatientStep.of(
         limits
             .set(
                 WaitLimit.OPERATORS,
@@ -71,7 +71,7 @@ record OpenShiftRollouts(ApiClient client, EtcdCluster etcd, String reason, Wait
 
   /** {@return a step after which the rest of the control plane knows etcd's members} */
   RecoveryStep<String> ofAllOthers() {
-    return new PatientStep<>(
+    return PatientStep.of(
         ByRelease.on(
             client,
             BY_THEMSELVES,
@@ -82,7 +82,7 @@ record OpenShiftRollouts(ApiClient client, EtcdCluster etcd, String reason, Wait
             redeployer()
                 .build()
                 .ifStalled(
-                    new PatientStep<>(
+                    PatientStep.of(
                         limits
                             .set(
                                 WaitLimit.OPERATORS,

@@ -5,39 +5,25 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
-import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import java.time.Duration;
-import java.util.List;
 
-/**
- * A step that begins while operators restart API servers: it looks again until the API answers.
- *
- * @param <R> the result
- */
-record PatientStep<R>(RecoveryStep<R> step) implements RecoveryStep<R> {
+/** A step that begins while operators restart API servers: it looks again until the API answers. */
+final class PatientStep {
   private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final Duration PACE = Duration.ofSeconds(2);
 
-  @Override
-  public String operation() {
-    return step.operation();
+  private PatientStep() {}
+
+  static <R> RecoveryStep<R> of(RecoveryStep<R> step) {
+    Wait wait = Wait.named("the API answers, to " + step.operation(), LIMIT).every(PACE);
+    return new ForwardingStep<>(
+        step, run -> run.at("Kubernetes").await(wait, () -> look(step, run)));
   }
 
-  @Override
-  public List<RemoteHost> hosts() {
-    return step.hosts();
-  }
-
-  @Override
-  public Prepared<R> prepare(RunContext run) {
-    return run.at("Kubernetes")
-        .await(
-            Wait.named("the API answers, to " + operation(), LIMIT).every(PACE), () -> look(run));
-  }
-
-  private Poll<Prepared<R>> look(RunContext run) {
+  private static <R> Poll<Prepared<R>> look(RecoveryStep<R> step, RunContext run) {
     try {
       return Poll.done(step.prepare(run));
     } catch (RecoveryException e) {
@@ -46,10 +32,5 @@ record PatientStep<R>(RecoveryStep<R> step) implements RecoveryStep<R> {
       }
       return Poll.notYet(e.found());
     }
-  }
-
-  @Override
-  public String toString() {
-    return step.toString();
   }
 }

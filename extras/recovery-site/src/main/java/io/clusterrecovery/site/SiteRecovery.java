@@ -94,7 +94,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   private void addSetUp(LostMastersRecoveryBuilder<RestoreResult> recovery, FirstMaster first) {
     Master master = settings.survivor();
     recovery
-        .setUp(new CheckedSetUp(first.setUp(), restorer()))
+        .setUp(new CheckedSetUp(first.setUp(), restorer()).asStep())
         .describe(
             RecoveryPart.RESTORE.title(),
             "prove again that the old members are off, restore the snapshot on %s, and start etcd and the API server"
@@ -452,7 +452,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
 
   /** The cleaning makes all checks, so it also does the work of that optional step. */
   private RecoveryStep<CleanReport> cleaner(ClusterCleaner.Builder leftovers, String optional) {
-    return new SettlingStep<>(
+    return SettlingStep.of(
         leftovers.store(EtcdStore.of(settings.etcd())).build(),
         List.of(TaskSubject.OPTIONAL_STEP.of(optional)));
   }
@@ -462,7 +462,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
    * are the first writes to the API, so webhooks that would reject them are suspended before.
    */
   private RecoveryStep<CleanReport> locks(Instant restoredAt) {
-    return new PatientStep<>(
+    return PatientStep.of(
         afterRestore(restoredAt).only("blocking-webhooks", "dead-leaders", "leader-locks").build());
   }
 

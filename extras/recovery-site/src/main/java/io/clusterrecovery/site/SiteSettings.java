@@ -8,6 +8,7 @@ import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.Witness;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.k8s.Requester;
 import io.kubernetes.client.openapi.ApiClient;
 import java.net.URI;
@@ -63,12 +64,12 @@ record SiteSettings(
     return client.orElseThrow(() -> new IllegalStateException("this site has no Kubernetes"));
   }
 
-  /** {@return the name of etcd's member on that master} */
   /** {@return the survivor's member, if a person has said to keep its cluster} */
   Optional<String> keptMember() {
     return Optional.of(survivor).filter(any -> layout.chosen()).map(this::memberName);
   }
 
+  /** {@return the name of etcd's member on that master} */
   String memberName(Master master) {
     return layout.members().apply(master).orElseGet(() -> platform.memberName(master.name()));
   }
@@ -80,9 +81,7 @@ record SiteSettings(
       return known;
     }
     if (peerUrls.isEmpty()) {
-      String address = master.address();
-      return URI.create(
-          "https://%s:2380".formatted(address.contains(":") ? "[" + address + "]" : address));
+      return URI.create("https://%s:2380".formatted(IpAddresses.bracketed(master.address())));
     }
     if (master.equals(survivor)) {
       return peerUrls.get(0);

@@ -31,7 +31,7 @@ class PatientStepTest {
     return RunContext.builder()
         .clock(new FakeClock())
         .build()
-        .carryOut(new PatientStep<>(failingThreeTimes(failure)));
+        .carryOut(PatientStep.of(failingThreeTimes(failure)));
   }
 
   private RecoveryStep<String> failingThreeTimes(Code failure) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.temporal;
 
+import io.clusterrecovery.internal.shared.Causes;
 import io.clusterrecovery.temporal.internal.SetRequest;
 import io.clusterrecovery.temporal.internal.command.Arguments;
 import io.clusterrecovery.temporal.internal.command.OutageFile;
@@ -159,10 +160,7 @@ public final class ManyCommand {
   }
 
   private static String cause(Throwable failure) {
-    Throwable cause = failure;
-    while (cause.getCause() != null) {
-      cause = cause.getCause();
-    }
+    Throwable cause = Causes.root(failure);
     return cause instanceof ApplicationFailure told
         ? told.getOriginalMessage()
         : String.valueOf(cause.getMessage());

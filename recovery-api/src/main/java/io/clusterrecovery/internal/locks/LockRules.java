@@ -26,16 +26,6 @@ record LockRules(
     @Nullable String undone,
     Predicate<LockEntry> leftBehind) {
 
-  /** The rules of a run that is the first in its journal. */
-  LockRules(
-      RunId run,
-      String owner,
-      @Nullable String takeOver,
-      @Nullable String undone,
-      Predicate<LockEntry> leftBehind) {
-    this(run, null, owner, takeOver, undone, leftBehind);
-  }
-
   /**
    * Decides.
    *

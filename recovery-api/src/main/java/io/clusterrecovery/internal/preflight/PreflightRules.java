@@ -32,16 +32,6 @@ public final class PreflightRules {
   }
 
   /**
-   * Decides.
-   *
-   * @param now the time on this machine
-   */
-  public static PreflightReport report(
-      FleetResult<HostState> seen, PreflightWants wants, Instant now) {
-    return judge(seen, wants, now, (host, path) -> CertificateUse.NEEDED).report();
-  }
-
-  /**
    * What the rules have decided.
    *
    * @param shown the report's warnings that a plan prints; the text of the others changes with time

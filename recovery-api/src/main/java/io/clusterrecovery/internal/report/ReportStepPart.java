@@ -49,7 +49,7 @@ final class ReportStepPart {
             .formatted(Html.text(plan.operation()), Html.text(plan.target()), plan.fingerprint())
         + facts(plan)
         + list("Refused", plan.refusals().stream().map(Refusal::toString).toList())
-        + list("Notes", plan.notes().stream().filter(note -> !OpenTasks.isNote(note)).toList());
+        + list("Notes", OpenTasks.notesForPeople(plan));
   }
 
   private static String facts(Plan plan) {

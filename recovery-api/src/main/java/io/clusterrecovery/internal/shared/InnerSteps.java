@@ -7,7 +7,6 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -23,11 +22,7 @@ public final class InnerSteps {
       return inner.prepare(run);
     } catch (RecoveryException e) {
       Plan.Builder plan = Plan.of(inner.operation(), "unknown, because the check failed");
-      List<Refusal> refusals =
-          e instanceof RefusedException refused
-              ? refused.refusals()
-              : List.of(new Refusal(e.code(), e.found(), e.next()));
-      refusals.forEach(plan::refuse);
+      Refusals.reasons(e).forEach(plan::refuse);
       return new Prepared<>(
           plan.build(),
           acting -> {

@@ -46,4 +46,9 @@ public final class IpAddresses {
       return Optional.empty();
     }
   }
+
+  /** {@return an address or a name as a URL has it: an IPv6 address in brackets} */
+  public static String bracketed(String host) {
+    return host.contains(":") ? "[" + host + "]" : host;
+  }
 }

@@ -32,8 +32,19 @@ public final class OpenTasks {
     plan.note(CLOSES + subject);
   }
 
-  /** {@return whether a note is one of this class, and not meant for people} */
-  public static boolean isNote(String note) {
+  /** {@return the notes of a plan, without those in which this class stores subjects} */
+  public static List<String> notesForPeople(Plan plan) {
+    return plan.notes().stream().filter(note -> !isNote(note)).toList();
+  }
+
+  /** {@return the notes of a plan for an outer plan} Those for people name their operation. */
+  public static List<String> notesForOuterPlan(Plan plan) {
+    return plan.notes().stream()
+        .map(note -> isNote(note) ? note : plan.operation() + ": " + note)
+        .toList();
+  }
+
+  private static boolean isNote(String note) {
     return note.startsWith(SUBJECTS) || note.startsWith(CLOSES);
   }
 
@@ -74,14 +85,7 @@ public final class OpenTasks {
                     .flatMap(task -> task.without(closed).stream())
                     .map(rest -> SUBJECTS + rest.stored()))
             .toList();
-    return new Plan(
-        plan.operation(),
-        plan.target(),
-        facts,
-        plan.changes(),
-        plan.refusals(),
-        plan.forced(),
-        notes);
+    return Plans.with(plan, facts, notes);
   }
 
   /** Closes the tasks about a subject. */

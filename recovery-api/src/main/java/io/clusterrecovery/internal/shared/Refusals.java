@@ -1,11 +1,13 @@
 package io.clusterrecovery.internal.shared;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the exception for a single refusal. */
+/** Converts between refusals and exceptions. */
 public final class Refusals {
   private Refusals() {}
 
@@ -16,5 +18,12 @@ public final class Refusals {
   public static RefusedException refused(
       Code code, String found, String next, @Nullable Throwable cause) {
     return new RefusedException(new Refusal(code, found, next), cause);
+  }
+
+  /** {@return all reasons of a failure, at least one} */
+  public static List<Refusal> reasons(RecoveryException failure) {
+    return failure instanceof RefusedException refused
+        ? refused.refusals()
+        : List.of(new Refusal(failure.code(), failure.found(), failure.next()));
   }
 }

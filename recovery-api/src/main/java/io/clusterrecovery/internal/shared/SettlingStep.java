@@ -3,14 +3,12 @@ package io.clusterrecovery.internal.shared;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
-import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.RunContext;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A step whose success closes the tasks about these subjects. */
-public record SettlingStep<R>(RecoveryStep<R> step, List<String> subjects)
-    implements RecoveryStep<R> {
+/** Makes steps whose success closes the tasks about some subjects. */
+public final class SettlingStep {
+  private SettlingStep() {}
 
   /** {@return a step that lets these masters join, so that their addresses are no longer lost} */
   public static <R> RecoveryStep<R> joining(RecoveryStep<R> step, List<Master> masters) {
@@ -19,22 +17,14 @@ public record SettlingStep<R>(RecoveryStep<R> step, List<String> subjects)
     if (!masters.isEmpty()) {
       subjects.add(TaskSubject.MISSING_MASTERS.name());
     }
-    return new SettlingStep<>(step, subjects);
+    return of(step, subjects);
   }
 
-  @Override
-  public String operation() {
-    return step.operation();
+  public static <R> RecoveryStep<R> of(RecoveryStep<R> step, List<String> subjects) {
+    return new ForwardingStep<>(step, run -> settling(step.prepare(run), subjects));
   }
 
-  @Override
-  public List<RemoteHost> hosts() {
-    return step.hosts();
-  }
-
-  @Override
-  public Prepared<R> prepare(RunContext run) {
-    Prepared<R> own = step.prepare(run);
+  private static <R> Prepared<R> settling(Prepared<R> own, List<String> subjects) {
     return new Prepared<>(
         own.plan(),
         acting -> {
@@ -42,10 +32,5 @@ public record SettlingStep<R>(RecoveryStep<R> step, List<String> subjects)
           subjects.forEach(subject -> OpenTasks.close(acting, subject));
           return result;
         });
-  }
-
-  @Override
-  public String toString() {
-    return step.toString();
   }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.internal.text;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,16 +14,7 @@ public final class Fingerprint {
   private Fingerprint() {}
 
   public static String of(Plan plan) {
-    Plan withoutNotes =
-        new Plan(
-            plan.operation(),
-            plan.target(),
-            plan.facts(),
-            plan.changes(),
-            plan.refusals(),
-            plan.forced(),
-            List.of());
-    return digest(withoutNotes);
+    return digest(Plans.with(plan, plan.facts(), List.of()));
   }
 
   /**

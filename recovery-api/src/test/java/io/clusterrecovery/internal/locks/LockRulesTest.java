@@ -94,10 +94,12 @@ class LockRulesTest {
         new LockEntry("other", "alice@lap", "m", "p", Instant.EPOCH, "/runs/1/journal", null)
             .text();
     for (boolean gone : new boolean[] {true, false}) {
-      LockRules undoing = new LockRules(MINE, "alice@lap", null, "/runs/1/journal", lock -> gone);
+      LockRules undoing =
+          new LockRules(MINE, null, "alice@lap", null, "/runs/1/journal", lock -> gone);
       assertThat(undoing.decide("master-0", text) instanceof LockAction.TakeOver).isEqualTo(gone);
     }
-    LockRules another = new LockRules(MINE, "alice@lap", null, "/runs/2/journal", lock -> true);
+    LockRules another =
+        new LockRules(MINE, null, "alice@lap", null, "/runs/2/journal", lock -> true);
     assertThat(another.decide("master-0", text)).isInstanceOf(LockAction.Refuse.class);
   }
 
@@ -109,7 +111,8 @@ class LockRulesTest {
   }
 
   private static LockAction decide(String seen, @Nullable String takeOver, boolean gone) {
-    return new LockRules(MINE, "alice@lap", takeOver, null, lock -> gone).decide("master-0", seen);
+    return new LockRules(MINE, null, "alice@lap", takeOver, null, lock -> gone)
+        .decide("master-0", seen);
   }
 
   private static String lock(String run, String owner, boolean journal) {

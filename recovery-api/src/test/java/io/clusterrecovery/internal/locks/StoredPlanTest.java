@@ -144,8 +144,9 @@ class StoredPlanTest {
       assertThat(LockEntry.of(stored).text()).isEqualTo(stored);
     }
     LockEntry lock = LockEntry.of(StoredFiles.text("lock.json"));
-    LockRules sameRun = new LockRules(new RunId(lock.run()), "carol", null, null, left -> false);
-    LockRules other = new LockRules(new RunId("other"), "carol", null, null, left -> false);
+    LockRules sameRun =
+        new LockRules(new RunId(lock.run()), null, "carol", null, null, left -> false);
+    LockRules other = new LockRules(new RunId("other"), null, "carol", null, null, left -> false);
 
     assertThat(sameRun.decide("master-0", StoredFiles.text("lock.json")))
         .isInstanceOf(LockAction.Keep.class);

@@ -64,7 +64,8 @@ class PreflightRulesTest {
     RefusedException off =
         new RefusedException(new Refusal(Code.HOST_UNREACHABLE, "b is off.", "On."), null);
     FleetResult<HostState> seen = new FleetResult<>(Map.of("a", host("a", 0, 0)), Map.of("b", off));
-    PreflightReport report = PreflightRules.report(seen, WANTS, NOW);
+    PreflightReport report =
+        PreflightRules.judge(seen, WANTS, NOW, (host, path) -> CertificateUse.NEEDED).report();
     assertThat(report.problems()).extracting(Refusal::code).containsExactly(Code.HOST_UNREACHABLE);
     assertThat(report.hosts()).containsOnlyKeys("a");
   }
@@ -157,7 +158,9 @@ class PreflightRulesTest {
   private static PreflightReport report(HostState... hosts) {
     Map<String, HostState> seen = new LinkedHashMap<>();
     Arrays.stream(hosts).forEach(h -> seen.put(h.host(), h));
-    return PreflightRules.report(new FleetResult<>(seen, Map.of()), WANTS, NOW);
+    return PreflightRules.judge(
+            new FleetResult<>(seen, Map.of()), WANTS, NOW, (host, path) -> CertificateUse.NEEDED)
+        .report();
   }
 
   private static HostState host(

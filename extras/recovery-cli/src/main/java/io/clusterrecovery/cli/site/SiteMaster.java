@@ -1,6 +1,7 @@
 package io.clusterrecovery.cli.site;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.URI;
 import java.util.Optional;
 
@@ -31,7 +32,6 @@ public record SiteMaster(Master host, String ssh, Optional<URI> peerUrl, Optiona
 
   /** {@return a master's address as a URL has it} */
   public static String bracketed(Master master) {
-    String address = master.address();
-    return address.contains(":") ? "[" + address + "]" : address;
+    return IpAddresses.bracketed(master.address());
   }
 }

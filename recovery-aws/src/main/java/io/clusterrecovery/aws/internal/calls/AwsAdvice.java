@@ -1,6 +1,7 @@
 package io.clusterrecovery.aws.internal.calls;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.internal.shared.Causes;
 import java.net.UnknownHostException;
 import java.util.Set;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -51,7 +52,7 @@ record AwsAdvice(Code code, String next) {
   }
 
   private static AwsAdvice onClient(SdkException failure) {
-    if (AwsFailures.caused(failure, UnknownHostException.class)) {
+    if (Causes.include(failure, UnknownHostException.class)) {
       return new AwsAdvice(
           Code.CLOUD_UNREACHABLE,
           "The name of the AWS endpoint cannot be resolved on this machine. Check the client's"

@@ -1,5 +1,6 @@
 package io.clusterrecovery.aws.internal.calls;
 
+import io.clusterrecovery.internal.shared.Causes;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.FileSystemException;
@@ -7,7 +8,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
@@ -105,22 +105,14 @@ public final class AwsFailures {
   /** The SDK reads files too: those with credentials. */
   private static boolean brokenConnection(Throwable failure) {
     return failure instanceof SdkClientException
-        && caused(failure, IOException.class)
-        && !caused(failure, FileSystemException.class);
+        && Causes.include(failure, IOException.class)
+        && !Causes.include(failure, FileSystemException.class);
   }
 
   private static boolean slow(Throwable failure) {
     return failure instanceof ApiCallTimeoutException
         || failure instanceof ApiCallAttemptTimeoutException
-        || (failure instanceof SdkException && caused(failure, SocketTimeoutException.class));
-  }
-
-  static boolean caused(Throwable failure, Class<? extends Throwable> kind) {
-    for (@Nullable Throwable t = failure; t != null; t = t.getCause()) {
-      if (kind.isInstance(t)) {
-        return true;
-      }
-    }
-    return false;
+        || (failure instanceof SdkException
+            && Causes.include(failure, SocketTimeoutException.class));
   }
 }

@@ -3,6 +3,7 @@ package io.clusterrecovery.aws.internal.credentials;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Causes;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.Optional;
@@ -53,9 +54,10 @@ public final class CredentialFailures {
     if (failure instanceof AwsServiceException answer) {
       return ISSUERS.contains(issuer(answer));
     }
-    boolean network = chain(failure).anyMatch(t -> t instanceof IOException && !isOfAFile(t));
+    boolean network =
+        Causes.chain(failure).anyMatch(t -> t instanceof IOException && !isOfAFile(t));
     return !network
-        && (chain(failure).anyMatch(CredentialFailures::isOfAFile)
+        && (Causes.chain(failure).anyMatch(CredentialFailures::isOfAFile)
             || WORDS.matcher(FailureText.of(failure)).find());
   }
 
@@ -207,9 +209,5 @@ public final class CredentialFailures {
         .filter(part -> part != null && !part.isBlank())
         .collect(Collectors.joining(": "))
         .replaceFirst("\\.$", "");
-  }
-
-  private static Stream<Throwable> chain(Throwable failure) {
-    return Stream.iterate(failure, t -> t != null, Throwable::getCause);
   }
 }

@@ -19,10 +19,6 @@ public record DnsAccepted(
     Set<String> severalValues,
     Set<String> foreign) {
 
-  static DnsAccepted nothing() {
-    return new DnsAccepted(false, Set.of(), Map.of(), Set.of(), Set.of());
-  }
-
   public DnsAccepted {
     alias = Set.copyOf(alias);
     routed = Map.copyOf(routed);

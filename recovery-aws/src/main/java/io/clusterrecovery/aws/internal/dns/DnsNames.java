@@ -2,10 +2,10 @@ package io.clusterrecovery.aws.internal.dns;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.DnsName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -20,16 +20,11 @@ public final class DnsNames {
 
   public static String require(String name) {
     requireNonNull(name, "name");
-    String plain = relative(name);
+    String plain = DnsName.normalized(name);
     if (plain.length() > LONGEST || !NAME.matcher(plain).matches()) {
       throw new IllegalArgumentException("'" + name + "' is not a host name in DNS");
     }
     return plain;
-  }
-
-  static String relative(String name) {
-    String lower = name.toLowerCase(Locale.ROOT);
-    return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
   }
 
   /** What Route 53 sorts by: the labels from the last to the first, with a dot at the end. */
@@ -42,7 +37,7 @@ public final class DnsNames {
   /** The host in a value of an SRV record, which is its last field (RFC 2782). */
   static String serviceTarget(String value) {
     String entry = value.strip();
-    return relative(entry.substring(entry.lastIndexOf(' ') + 1));
+    return DnsName.normalized(entry.substring(entry.lastIndexOf(' ') + 1));
   }
 
   public static String zoneId(String id) {

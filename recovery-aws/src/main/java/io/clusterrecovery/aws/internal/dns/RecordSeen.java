@@ -1,8 +1,8 @@
 package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.aws.internal.calls.Ip;
+import io.clusterrecovery.internal.shared.DnsName;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import software.amazon.awssdk.services.route53.model.ResourceRecord;
@@ -22,7 +22,7 @@ record RecordSeen(ResourceRecordSet set) {
 
   RecordId id() {
     String identifier = set.setIdentifier() == null ? "" : set.setIdentifier();
-    return new RecordId(DnsNames.relative(set.name()), type(), identifier);
+    return new RecordId(DnsName.normalized(set.name()), type(), identifier);
   }
 
   String type() {
@@ -49,7 +49,7 @@ record RecordSeen(ResourceRecordSet set) {
     return Optional.ofNullable(set.aliasTarget())
         .map(alias -> alias.dnsName())
         .or(() -> values().stream().filter(value -> type().equals("CNAME")).findFirst())
-        .map(DnsNames::relative);
+        .map(DnsName::normalized);
   }
 
   /** The same record with other values. */
@@ -92,7 +92,7 @@ record RecordSeen(ResourceRecordSet set) {
   /** As plans and errors show it. */
   String shown() {
     if (set.aliasTarget() != null) {
-      return "alias of " + DnsNames.relative(set.aliasTarget().dnsName());
+      return "alias of " + DnsName.normalized(set.aliasTarget().dnsName());
     }
     String routing = kind().map(k -> k + " '" + id().setIdentifier() + "' ").orElse("");
     return routing + String.join(", ", values()) + " (TTL " + ttl() + " s)";
@@ -109,8 +109,7 @@ record RecordSeen(ResourceRecordSet set) {
   // The dot at the end of a name in a value is optional, and its case does not count; that the same
   // is done to texts does no harm, since none is ever wanted.
   private static String normal(String value) {
-    String lower = value.strip().toLowerCase(Locale.ROOT);
-    return Ip.normal(lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower);
+    return Ip.normal(DnsName.normalized(value.strip()));
   }
 
   private static List<ResourceRecord> records(List<String> values) {

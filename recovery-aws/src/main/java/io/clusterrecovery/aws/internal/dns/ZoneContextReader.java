@@ -3,6 +3,7 @@ package io.clusterrecovery.aws.internal.dns;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.Ip;
 import io.clusterrecovery.aws.internal.calls.OptionalReads;
+import io.clusterrecovery.internal.shared.DnsName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -61,7 +62,7 @@ final class ZoneContextReader {
     Optional<ListHostedZonesByVpcResponse> page = zonesOf(vpc, null);
     while (page.isPresent()) {
       for (var other : page.get().hostedZoneSummaries()) {
-        String name = DnsNames.relative(other.name());
+        String name = DnsName.normalized(other.name());
         if (name.endsWith("." + zone.name())) {
           inner.add(
               new ZoneContext.InnerZone(DnsNames.zoneId(other.hostedZoneId()), name, vpc.vpcId()));
@@ -111,7 +112,7 @@ final class ZoneContextReader {
     String host =
         next(config.ipAddress())
             .map(Ip::normal)
-            .or(() -> next(config.fullyQualifiedDomainName()).map(DnsNames::relative))
+            .or(() -> next(config.fullyQualifiedDomainName()).map(DnsName::normalized))
             .orElse("");
     return new ZoneContext.Check(check.id(), host, config.childHealthChecks());
   }

@@ -3,6 +3,7 @@ package io.clusterrecovery.aws.internal.dns;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
+import io.clusterrecovery.internal.shared.DnsName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,11 +84,11 @@ final class ZoneFinder {
     while (true) {
       ListHostedZonesByNameResponse page = page(name, fromId);
       page.hostedZones().stream()
-          .filter(zone -> DnsNames.relative(zone.name()).equals(name))
+          .filter(zone -> DnsName.normalized(zone.name()).equals(name))
           .forEach(found::add);
       boolean more =
           Boolean.TRUE.equals(page.isTruncated())
-              && DnsNames.relative(page.nextDNSName()).equals(name);
+              && DnsName.normalized(page.nextDNSName()).equals(name);
       if (!more) {
         return found;
       }
@@ -126,7 +127,7 @@ final class ZoneFinder {
   }
 
   private static ZoneSeen seen(HostedZone zone) {
-    return new ZoneSeen(plainId(zone), DnsNames.relative(zone.name()), isPrivate(zone), Map.of());
+    return new ZoneSeen(plainId(zone), DnsName.normalized(zone.name()), isPrivate(zone), Map.of());
   }
 
   private static boolean isPrivate(HostedZone zone) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.aws.internal.dns;
 
+import io.clusterrecovery.internal.shared.DnsName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -49,14 +50,14 @@ final class ZoneReader {
       page.resourceRecordSets().forEach(set -> keep(set, found));
       boolean more =
           Boolean.TRUE.equals(page.isTruncated())
-              && ORDER.compare(DnsNames.relative(page.nextRecordName()), last) <= 0;
+              && ORDER.compare(DnsName.normalized(page.nextRecordName()), last) <= 0;
       if (!more) {
         return found;
       }
       page =
           page(
               caller,
-              DnsNames.relative(page.nextRecordName()),
+              DnsName.normalized(page.nextRecordName()),
               page.nextRecordTypeAsString(),
               page.nextRecordIdentifier());
     }

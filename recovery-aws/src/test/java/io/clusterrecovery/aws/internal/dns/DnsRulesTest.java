@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DnsRulesTest {
   private static final String NAME = "etcd-1.lab.test";
-  private static final DnsAccepted NOTHING = DnsAccepted.nothing();
+  private static final DnsAccepted NOTHING =
+      new DnsAccepted(false, Set.of(), Map.of(), Set.of(), Set.of());
 
   // What the zone holds of the name; what is wanted; what is done about it.
   @ParameterizedTest(name = "{0} holding {2} -> {3}: {4}")

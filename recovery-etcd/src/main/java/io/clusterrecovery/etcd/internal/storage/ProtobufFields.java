@@ -52,10 +52,6 @@ public final class ProtobufFields {
     return true;
   }
 
-  int field() {
-    return field;
-  }
-
   public boolean isBytes(int wanted) {
     return field == wanted && type == BYTES;
   }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.net.InetAddress;

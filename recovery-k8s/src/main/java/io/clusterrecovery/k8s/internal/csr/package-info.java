@@ -21,7 +21,6 @@
  *   <li>{@link Pkcs10Reader} reads it.
  *   <li>{@link RequestedNames} are the names that it asks for.
  *   <li>{@link AltName} is one of them.
- *   <li>{@link DnsName} compares those of DNS.
  *   <li>{@link PublicKeyInfo} is its key.
  *   <li>{@link PublicKeys} tells strong keys.
  *   <li>{@link OldObjects} finds objects that go by the names of expected nodes.

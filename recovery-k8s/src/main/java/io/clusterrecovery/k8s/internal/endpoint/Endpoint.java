@@ -1,6 +1,7 @@
 package io.clusterrecovery.k8s.internal.endpoint;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -62,13 +63,12 @@ public record Endpoint(
 
   /** An IPv6 address has several spellings. */
   static String normal(String address) {
-    HttpUrl url =
-        HttpUrl.parse("https://" + (address.contains(":") ? "[" + address + "]" : address));
+    HttpUrl url = HttpUrl.parse("https://" + IpAddresses.bracketed(address));
     return url == null ? address : url.host();
   }
 
   @Override
   public String toString() {
-    return (url.host().contains(":") ? "[" + url.host() + "]" : url.host()) + ":" + url.port();
+    return IpAddresses.bracketed(url.host()) + ":" + url.port();
   }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.openshift;
 
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
@@ -9,7 +10,6 @@ import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Pages;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
-import io.clusterrecovery.k8s.internal.csr.DnsName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -6,9 +6,8 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
-import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import java.util.List;
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -22,24 +21,16 @@ import java.util.function.Function;
 public record StalledStep<R>(
     RecoveryStep<R> waiting,
     RecoveryStep<?> help,
-    Function<RunContext, Optional<? extends RecoveryStep<?>>> needed)
-    implements RecoveryStep<R> {
+    Function<RunContext, Optional<? extends RecoveryStep<?>>> needed) {
 
-  @Override
-  public String operation() {
-    return waiting.operation();
+  public RecoveryStep<R> asStep() {
+    return new ForwardingStep<>(waiting, this::prepare);
   }
 
-  @Override
-  public List<RemoteHost> hosts() {
-    return waiting.hosts();
-  }
-
-  @Override
-  public Prepared<R> prepare(RunContext run) {
+  private Prepared<R> prepare(RunContext run) {
     Prepared<R> prepared = waiting.prepare(run);
     Plan first = prepared.plan();
-    Plan.Builder plan = Plan.of(operation(), first.target()).addAll(first);
+    Plan.Builder plan = Plan.of(waiting.operation(), first.target()).addAll(first);
     if (!first.changes().isEmpty()) {
       Plan then = help.prepare(run).plan();
       then.changes().forEach(change -> plan.change(onlyIfStalled(change)));
@@ -65,10 +56,5 @@ public record StalledStep<R>(
       run.carryOut(now);
     }
     return run.carryOut(waiting);
-  }
-
-  @Override
-  public String toString() {
-    return waiting.toString();
   }
 }

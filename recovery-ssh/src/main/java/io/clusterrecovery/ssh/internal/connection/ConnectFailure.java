@@ -6,6 +6,7 @@ import com.jcraft.jsch.JSchRevokedHostKeyException;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.Causes;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.TurnedAway;
 import java.io.EOFException;
@@ -133,10 +134,7 @@ final class ConnectFailure {
   }
 
   private static String said(@Nullable Throwable failure) {
-    Throwable deepest = failure;
-    while (deepest != null && deepest.getCause() != null) {
-      deepest = deepest.getCause();
-    }
+    Throwable deepest = failure == null ? null : Causes.root(failure);
     return deepest == null || deepest instanceof EOFException
         ? "the connection was closed"
         : FailureText.of(deepest);

@@ -12,7 +12,6 @@ public final class Incoming extends OutputStream {
   private final OutputStream bytes;
   private final ByteArrayOutputStream head = new ByteArrayOutputStream();
   private volatile @Nullable Reply reply;
-  private volatile @Nullable IOException failure;
 
   public Incoming(OutputStream bytes) {
     this.bytes = bytes;
@@ -22,11 +21,6 @@ public final class Incoming extends OutputStream {
     return Optional.ofNullable(reply);
   }
 
-  /** {@return what went wrong on this side} */
-  @Nullable IOException failure() {
-    return failure;
-  }
-
   @Override
   public void write(int b) throws IOException {
     write(new byte[] {(byte) b}, 0, 1);
@@ -34,15 +28,10 @@ public final class Incoming extends OutputStream {
 
   @Override
   public void write(byte[] from, int offset, int count) throws IOException {
-    try {
-      if (reply == null) {
-        readHead(from, offset, count);
-      } else {
-        bytes.write(from, offset, count);
-      }
-    } catch (IOException e) {
-      failure = e;
-      throw e;
+    if (reply == null) {
+      readHead(from, offset, count);
+    } else {
+      bytes.write(from, offset, count);
     }
   }
 

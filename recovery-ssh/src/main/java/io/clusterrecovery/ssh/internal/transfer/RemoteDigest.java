@@ -1,6 +1,6 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
-import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.internal.shared.Causes;
 import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.internal.shell.Scripts;
 import java.util.concurrent.ExecutionException;
@@ -36,10 +36,7 @@ final class RemoteDigest {
       return running.get();
     } catch (ExecutionException e) {
       task = null;
-      if (e.getCause() instanceof RecoveryException failure) {
-        throw failure;
-      }
-      throw new IllegalStateException(e.getCause());
+      throw Causes.unchecked(e.getCause());
     }
   }
 

@@ -22,7 +22,7 @@ final class TransferWatch {
   private final Failures failures;
   private final Consumer<TransferProgress> progress;
   private final AtomicLong done = new AtomicLong();
-  private volatile long total;
+  private final long total;
   private volatile long begun;
   private volatile boolean arrived;
   private long told = -1;
@@ -44,11 +44,6 @@ final class TransferWatch {
   /** {@return how long reading and digesting so many bytes may take on a host} */
   static Duration digestLimit(long bytes) {
     return STILL.plusSeconds(bytes / DIGEST_SPEED);
-  }
-
-  /** Sets how many bytes there are, where that was not known from the start. */
-  void total(long bytes) {
-    total = bytes;
   }
 
   /** Notes that so much is there already, and the rest is now on its way. */

@@ -8,9 +8,9 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
-import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.QuotingTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ class LoginShellsIT {
       new Random(3).nextBytes(bytes);
       Path file = Files.write(dir.resolve("file"), bytes);
       assertThat(host.run(Command.of("sha256sum").asRoot().stdin(Secret.of(bytes))).out())
-          .startsWith(LocalFiles.sha256(file, new Failures("here")));
+          .startsWith(Sha256.hex(Files.readAllBytes(file)));
       CommandResult killed = host.run(Command.of("sh", "-c", "kill -TERM $$"));
       assertThat(killed.signal()).isEqualTo("TERM");
       assertThat(killed.exitStatus()).isEqualTo(143);

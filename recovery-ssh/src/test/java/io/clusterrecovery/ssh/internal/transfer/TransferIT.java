@@ -9,10 +9,10 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
+import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.ssh.Eventually;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
-import io.clusterrecovery.ssh.internal.Failures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,11 +58,11 @@ class TransferIT {
   }
 
   @Test
-  void upload_newFile_isThereWithDigestModeAndOwner() {
+  void upload_newFile_isThereWithDigestModeAndOwner() throws IOException {
     Upload upload =
         Upload.of(file, "/srv/deep/er/it's a db").mode("0640").owner("core:systemd-journal");
     RemoteFile there = host.upload(upload, progress::add);
-    String digest = LocalFiles.sha256(file, new Failures("here"));
+    String digest = Sha256.hex(Files.readAllBytes(file));
     assertThat(there).isEqualTo(new RemoteFile("/srv/deep/er/it's a db", SIZE + 17, digest));
     assertThat(target.inside("sha256sum </srv/deep/er/it\\'s\\ a\\ db")).startsWith(digest);
     assertThat(target.inside("cd /srv/deep/er; stat -c '%a %U:%G %s' . *"))
@@ -161,7 +161,7 @@ class TransferIT {
     Path to = dir.resolve("back.db");
     RemoteFile there = host.download("/srv/file", to, progress::add);
     assertThat(to).hasSameBinaryContentAs(file);
-    assertThat(there.sha256()).isEqualTo(LocalFiles.sha256(file, new Failures("here")));
+    assertThat(there.sha256()).isEqualTo(Sha256.hex(Files.readAllBytes(file)));
     assertThat(Files.getPosixFilePermissions(to)).hasSize(2);
     assertThat(progress).last().extracting(TransferProgress::bytes).isEqualTo(SIZE + 17L);
   }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.Upload;
+import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.ssh.Eventually;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
-import io.clusterrecovery.ssh.internal.Failures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,10 +59,10 @@ class UploadCutIT {
       CompletableFuture<Void> cutting = target.cutAfter(RANDOM.nextInt(LONGEST_MILLIS));
       RemoteFile there = host.upload(Upload.of(file, "/srv/cut/file"), progress -> {});
       cutting.join();
-      assertThat(there.sha256()).isEqualTo(LocalFiles.sha256(file, new Failures("here")));
+      assertThat(there.sha256()).isEqualTo(Sha256.hex(Files.readAllBytes(file)));
     }
     assertThat(target.inside("cd /srv/cut; sha256sum <file; stat -c '%a %U' file"))
-        .isEqualTo(LocalFiles.sha256(file, new Failures("here")) + "  -\n600 root");
+        .isEqualTo(Sha256.hex(Files.readAllBytes(file)) + "  -\n600 root");
     Eventually.holds("nothing is left", () -> target.inside("ls -A /srv/cut").equals("file"));
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemainingTasks;
+import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.temporal.ClusterStatus;
 import io.clusterrecovery.temporal.WaitingPlan;
 import java.io.PrintStream;
@@ -74,7 +75,9 @@ public final class Screen {
     }
     String named =
         "  bin/many %s %%s %s"
-            .formatted(quoted(set).replace("%", "%%"), quoted(cluster).replace("%", "%%"));
+            .formatted(
+                Quoting.ifNeeded(set).replace("%", "%%"),
+                Quoting.ifNeeded(cluster).replace("%", "%%"));
     print(
         document,
         Reflow.to(Reflow.SCREEN, plan.details())
@@ -83,15 +86,11 @@ public final class Screen {
             + " --as NAME \\\n    "
             + plan.fingerprint()
             + plan.vouched().stream()
-                .map(claim -> " \\\n    --confirm " + quoted(claim))
+                .map(claim -> " \\\n    --confirm " + Quoting.ifNeeded(claim))
                 .collect(Collectors.joining())
             + "\nTo decline it:\n"
             + named.formatted("decline")
             + " --as NAME");
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   /** Prints that an action is done. People get only the warnings. */

@@ -3,6 +3,7 @@ package io.clusterrecovery.temporal.internal.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.internal.shared.Causes;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -183,10 +184,7 @@ public final class ServerOptions {
   /** {@return why a call has failed, and which options to check} */
   public String explain(Throwable failure) {
     Status status = Status.fromThrowable(failure);
-    Throwable cause = failure;
-    while (cause.getCause() != null) {
-      cause = cause.getCause();
-    }
+    Throwable cause = Causes.root(failure);
     String advice =
         switch (status.getCode()) {
           case UNAUTHENTICATED, PERMISSION_DENIED ->

@@ -9,6 +9,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.internal.shared.Quoting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -109,7 +110,7 @@ public record OpenShift41Proxy(ClusterProxy proxy, String source, String unasked
   private static void assign(StringBuilder text, String name, Optional<Secret> value) {
     value.ifPresent(
         secret -> {
-          String quoted = "'" + new String(secret.reveal(), UTF_8).replace("'", "'\\''") + "'";
+          String quoted = Quoting.quoted(new String(secret.reveal(), UTF_8));
           text.append("export ").append(name.toUpperCase(Locale.ROOT));
           text.append('=').append(quoted).append('\n');
           text.append("export ").append(name).append('=').append(quoted).append('\n');

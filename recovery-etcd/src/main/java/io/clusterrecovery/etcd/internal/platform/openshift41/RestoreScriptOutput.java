@@ -2,7 +2,6 @@ package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,10 +56,6 @@ final class RestoreScriptOutput {
   private static final Pattern PLAIN_COMPACT = Pattern.compile("restore compact to (\\d+)");
   private static final Pattern JSON_COMPACT =
       Pattern.compile("\"restored-compact-revision\":(\\d+)");
-  private static final Pattern PLAIN_ADDED =
-      Pattern.compile("added member ([0-9a-f]+) \\[.*] to cluster ([0-9a-f]+)");
-  private static final Pattern JSON_ADDED =
-      Pattern.compile("\"cluster-id\":\"([0-9a-f]+)\".*\"added-peer-id\":\"([0-9a-f]+)\"");
   private static final int KEPT_LINES = 8;
 
   private final List<String> stopped = new ArrayList<>();
@@ -69,8 +64,6 @@ final class RestoreScriptOutput {
   private Stage stage = Stage.BEGUN;
   private Copy copy = Copy.UNTOLD;
   private OptionalLong compacted = OptionalLong.empty();
-  private String cluster = "";
-  private String member = "";
   private int waits;
 
   static RestoreScriptOutput of(String text) {
@@ -88,7 +81,7 @@ final class RestoreScriptOutput {
     }
     readCopy(line);
     readManifest(line);
-    readEtcd(line);
+    readCompaction(line);
     if (line.startsWith("Waiting for etcd-")) {
       waits++;
     }
@@ -119,22 +112,13 @@ final class RestoreScriptOutput {
     }
   }
 
-  private void readEtcd(String line) {
+  private void readCompaction(String line) {
     Matcher compact = PLAIN_COMPACT.matcher(line);
     Matcher json = JSON_COMPACT.matcher(line);
     if (compact.find()) {
       compacted = OptionalLong.of(Long.parseLong(compact.group(1)));
     } else if (json.find()) {
       compacted = OptionalLong.of(Long.parseLong(json.group(1)));
-    }
-    Matcher added = PLAIN_ADDED.matcher(line);
-    Matcher addedJson = JSON_ADDED.matcher(line);
-    if (added.find()) {
-      member = added.group(1);
-      cluster = added.group(2);
-    } else if (addedJson.find()) {
-      cluster = addedJson.group(1);
-      member = addedJson.group(2);
     }
   }
 
@@ -163,16 +147,6 @@ final class RestoreScriptOutput {
   /** Up to which revision the snapshot was compacted, where etcd's tool tells. */
   OptionalLong compacted() {
     return compacted;
-  }
-
-  /** The restored cluster's id, in hexadecimal without leading zeros. */
-  Optional<String> clusterId() {
-    return Optional.of(cluster).filter(id -> !id.isEmpty());
-  }
-
-  /** The restored member's id, likewise. */
-  Optional<String> memberId() {
-    return Optional.of(member).filter(id -> !id.isEmpty());
   }
 
   /** How often it has said that it waits for etcd's pod to stop; ten seconds lie between two. */

@@ -67,8 +67,6 @@ class RestoreScriptOutputTest {
     assertThat(output.copy()).isEqualTo(Copy.MADE);
     assertThat(output.waits()).isEqualTo(2);
     assertThat(output.compacted()).hasValue(361491);
-    assertThat(output.memberId()).contains("cbe982c74cbb42f");
-    assertThat(output.clusterId()).contains("807ae3bffc8d69ca");
     assertThat(output.stopped()).isEqualTo(List.of("kube-scheduler-pod.yaml", "etcd-member.yaml"));
     assertThat(output.started()).isEqualTo(output.stopped());
   }
@@ -79,8 +77,6 @@ class RestoreScriptOutputTest {
     assertThat(output.stage()).isEqualTo(Stage.STARTING_KUBELET);
     assertThat(output.copy()).isEqualTo(Copy.EARLIER_KEPT);
     assertThat(output.compacted()).hasValue(42);
-    assertThat(output.memberId()).contains("f0bc581cfcc04f68");
-    assertThat(output.clusterId()).contains("2f58832b649e523f");
     assertThat(output.started()).contains("left-over.yaml");
   }
 

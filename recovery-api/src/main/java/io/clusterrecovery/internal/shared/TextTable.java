@@ -1,4 +1,4 @@
-package io.clusterrecovery.internal.text;
+package io.clusterrecovery.internal.shared;
 
 import io.clusterrecovery.Printable;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.clusterrecovery.k8s.internal.csr;
+package io.clusterrecovery.internal.shared;
 
 import java.util.Locale;
 
