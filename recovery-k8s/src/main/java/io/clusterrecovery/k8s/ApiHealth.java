@@ -6,9 +6,6 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.cleaning.UnservedWebhooks;
-import io.clusterrecovery.k8s.internal.endpoint.EndpointObserver;
-import io.clusterrecovery.k8s.internal.endpoint.EndpointProbe;
-import io.clusterrecovery.k8s.internal.endpoint.EndpointRules;
 import io.clusterrecovery.k8s.internal.endpoint.EndpointRun;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
@@ -50,12 +47,7 @@ public record ApiHealth(
     if (notReady.isPresent()) {
       return new ApiHealth(notReady, List.of(), List.of());
     }
-    EndpointRun endpoints =
-        new EndpointRun(
-            new EndpointObserver(host, api),
-            new EndpointProbe(client.getHttpClient()),
-            new EndpointRules(master, List.of()),
-            List.of(host));
+    EndpointRun endpoints = EndpointCheck.on(client, master, List.of(host), List.of()).tries();
     return new ApiHealth(Optional.empty(), endpoints.silent(), webhooks(api));
   }
 

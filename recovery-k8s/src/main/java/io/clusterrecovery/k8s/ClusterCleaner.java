@@ -92,7 +92,7 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
   @Override
   public Prepared<CleanReport> prepare(RunContext run) {
     ApiCalls calls = new ApiCalls(api, run);
-    ServerTime time = calls.read("compare clocks", () -> ServerTime.ask(api, run.clock()));
+    ServerTime time = calls.askTime();
     ClusterChecks clusterChecks =
         new ClusterChecks(api, settings.ahead(time.ahead(run.clock())), checks);
     Map<ClusterCheck<?>, Diagnosis> seen = calls.read("check the cluster", clusterChecks::all);

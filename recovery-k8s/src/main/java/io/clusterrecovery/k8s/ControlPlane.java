@@ -86,8 +86,7 @@ public final class ControlPlane implements RecoveryStep<Readiness> {
   public static boolean hasReadyMaster(ApiClient client, Master master) {
     KubeApi api = KubeApi.of(requireNonNull(client, "client"));
     return new ApiCalls(api, RunContext.standalone())
-        .read("read the node " + master.name(), () -> api.find("/api/v1/nodes/" + master.name()))
-        .map(reply -> NodeState.of(reply.body()))
+        .read("read the node " + master.name(), () -> NodeState.find(api, master.name()))
         .filter(
             node ->
                 node.role()

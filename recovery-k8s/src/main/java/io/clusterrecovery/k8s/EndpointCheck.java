@@ -87,7 +87,7 @@ public final class EndpointCheck implements RecoveryStep<List<String>> {
     return tries().isDead();
   }
 
-  private EndpointRun tries() {
+  EndpointRun tries() {
     return new EndpointRun(
         new EndpointObserver(hosts.get(0), KubeApi.of(client)),
         new EndpointProbe(client.getHttpClient()),

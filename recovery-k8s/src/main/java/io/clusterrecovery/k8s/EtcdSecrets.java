@@ -9,11 +9,9 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
-import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.ApiWrite;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.ServerTime;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -66,11 +64,8 @@ public final class EtcdSecrets implements RecoveryStep<List<Change>> {
   @Override
   public Prepared<List<Change>> prepare(RunContext run) {
     ApiCalls calls = new ApiCalls(api, run);
-    Instant failed =
-        calls
-            .read("compare clocks", () -> ServerTime.ask(api, run.clock()))
-            .earliest(failedAt, run.clock());
-    Map<Change, ApiWrite> deletions =
+    Instant failed = calls.earliestOnServer(failedAt);
+    Map<Change, ApiWrite.Delete> deletions =
         calls.read("read the secrets of etcd", () -> deletions(failed));
     Plan.Builder plan = Plan.of(OPERATION, node);
     deletions.keySet().forEach(plan::change);
@@ -83,8 +78,8 @@ public final class EtcdSecrets implements RecoveryStep<List<Change>> {
         });
   }
 
-  private Map<Change, ApiWrite> deletions(Instant failed) {
-    Map<Change, ApiWrite> deletions = new LinkedHashMap<>();
+  private Map<Change, ApiWrite.Delete> deletions(Instant failed) {
+    Map<Change, ApiWrite.Delete> deletions = new LinkedHashMap<>();
     for (String kind : KINDS) {
       String name = kind + node;
       api.find(SECRETS + name)
@@ -108,21 +103,8 @@ public final class EtcdSecrets implements RecoveryStep<List<Change>> {
   }
 
   /** One that has changed meanwhile is the operator's new one. */
-  private void carryOut(ApiWrite write, RunContext run) {
-    new ApiCalls(api, run)
-        .read(
-            "delete a secret",
-            () -> {
-              try {
-                write.on(api);
-                return true;
-              } catch (ApiFailure e) {
-                if (e.changedMeanwhile()) {
-                  return false;
-                }
-                throw e;
-              }
-            });
+  private void carryOut(ApiWrite.Delete write, RunContext run) {
+    new ApiCalls(api, run).delete("delete a secret", write.path(), write.options());
   }
 
   @Override

@@ -94,21 +94,9 @@ public final class KubeSignerPods implements SignerPods {
   /** Its state changes all the time, so only what it is has to be as it was seen. */
   @Override
   public void delete(Pod pod, RunContext run) {
-    new ApiCalls(api, run).read("delete the pod etcd-signer", () -> delete(pod.uid()));
-  }
-
-  private boolean delete(String uid) {
-    JsonObject options = JsonDocument.deleteOnly(uid);
+    JsonObject options = JsonDocument.deleteOnly(pod.uid());
     options.addProperty("gracePeriodSeconds", GRACE_SECONDS);
-    try {
-      api.delete(SignerPod.PATH, options);
-      return true;
-    } catch (ApiFailure e) {
-      if (e.changedMeanwhile()) {
-        return false;
-      }
-      throw e;
-    }
+    new ApiCalls(api, run).delete("delete the pod etcd-signer", SignerPod.PATH, options);
   }
 
   @Override

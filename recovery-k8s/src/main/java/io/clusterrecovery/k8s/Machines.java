@@ -16,7 +16,6 @@ import io.clusterrecovery.k8s.internal.api.KnownObjects;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Listening;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
-import io.clusterrecovery.k8s.internal.api.ServerTime;
 import io.clusterrecovery.k8s.internal.api.WatchedObjects;
 import io.clusterrecovery.k8s.internal.machines.MachineMasters;
 import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
@@ -115,9 +114,7 @@ public final class Machines implements RecoveryStep<OnCluster<List<Machine>>> {
   }
 
   private List<Machine> newMachines(RunContext run) {
-    ServerTime time =
-        new ApiCalls(api, run).read("compare clocks", () -> ServerTime.ask(api, run.clock()));
-    Instant after = time.earliest(settings.createdAfter(), run.clock());
+    Instant after = new ApiCalls(api, run).earliestOnServer(settings.createdAfter());
     KnownObjects<Machine> known = new KnownObjects<>(MachineDocuments::ofControlPlane);
     String path = ApiResource.MACHINES.path();
     try (ObjectFeed feed = new WatchedObjects(api, run.clock(), path, known)) {

@@ -93,8 +93,7 @@ public final class NodeRemover implements RecoveryStep<List<String>> {
     if (restoredAt.equals(Instant.MAX)) {
       return restoredAt;
     }
-    ServerTime time =
-        new ApiCalls(api, run).read("compare clocks", () -> ServerTime.ask(api, run.clock()));
+    ServerTime time = new ApiCalls(api, run).askTime();
     return restoredAt.plus(time.ahead(run.clock()));
   }
 

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Makes OpenShift's operators redeploy the pods of the control plane on every host. This is needed
@@ -47,8 +46,6 @@ public final class OperatorRedeployer implements RecoveryStep<OnCluster<List<Red
   private static final String OPERATION = "redeploy the control plane's operators";
   private static final Duration LIMIT = Duration.ofMinutes(30);
   static final String GROUP = "operator.openshift.io";
-  static final List<ApiResource> OPERATORS =
-      Stream.of(ControlPlaneOperator.values()).map(ControlPlaneOperator::resource).toList();
 
   private final KubeApi api;
   private final String reason;
@@ -142,9 +139,7 @@ public final class OperatorRedeployer implements RecoveryStep<OnCluster<List<Red
   private Map<ApiResource, Operator> read() {
     Map<ApiResource, Operator> there = new LinkedHashMap<>();
     for (ApiResource kind : operators) {
-      if (kind.isOn(api)) {
-        api.find(kind.path() + "/cluster").ifPresent(o -> there.put(kind, Operator.read(o.body())));
-      }
+      kind.find(api, "cluster").ifPresent(found -> there.put(kind, Operator.read(found)));
     }
     return there;
   }

@@ -7,9 +7,13 @@ import io.clusterrecovery.k8s.internal.api.OpenShiftApis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Plays the operators of OpenShift's control plane: each makes a new revision when it is told. */
 final class PlayedOperators implements EventListener {
+  private static final List<ApiResource> OPERATORS =
+      Stream.of(ControlPlaneOperator.values()).map(ControlPlaneOperator::resource).toList();
+
   private static final String BEFORE = status(3, 3, "False");
   private static final String MADE = status(4, 3, "True");
   private static final String DONE = status(4, 4, "False");
@@ -26,7 +30,7 @@ final class PlayedOperators implements EventListener {
   }
 
   static void define(OpenShiftApis openShift) {
-    for (ApiResource kind : OperatorRedeployer.OPERATORS) {
+    for (ApiResource kind : OPERATORS) {
       openShift.define(kind, kind.plural().toUpperCase(Locale.ROOT), "Cluster");
       openShift.make(
           kind,
@@ -54,7 +58,7 @@ final class PlayedOperators implements EventListener {
   }
 
   private static ApiResource kind(String text) {
-    return OperatorRedeployer.OPERATORS.stream()
+    return OPERATORS.stream()
         .filter(kind -> text.startsWith(kind.plural()))
         .findFirst()
         .orElseThrow();

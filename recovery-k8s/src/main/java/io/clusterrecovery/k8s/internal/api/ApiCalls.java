@@ -1,10 +1,12 @@
 package io.clusterrecovery.k8s.internal.api;
 
+import com.google.gson.JsonObject;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.function.Supplier;
 
 /** Calls to the API on behalf of a run: passing failures repeated, others translated. */
@@ -28,6 +30,22 @@ public final class ApiCalls {
       run.stopIfInterrupted();
       throw translated(e);
     }
+  }
+
+  /** Deletes an object, unless it is gone or no longer meets the options' preconditions. */
+  public void delete(String what, String path, JsonObject options) {
+    read(
+        what,
+        () -> ApiFailure.unless(ApiFailure::changedMeanwhile, () -> api.delete(path, options)));
+  }
+
+  public ServerTime askTime() {
+    return read("compare clocks", () -> ServerTime.ask(api, run.clock()));
+  }
+
+  /** {@return the earliest that a time of the run may be by the server's clock} */
+  public Instant earliestOnServer(Instant ofThisRun) {
+    return askTime().earliest(ofThisRun, run.clock());
   }
 
   private <T> T patiently(String what, Supplier<T> calls) {

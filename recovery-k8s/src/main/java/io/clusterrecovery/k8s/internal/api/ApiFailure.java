@@ -3,6 +3,7 @@ package io.clusterrecovery.k8s.internal.api;
 import io.clusterrecovery.FailureText;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -92,10 +93,20 @@ public final class ApiFailure extends RuntimeException {
    * can do without.
    */
   public static <T> Optional<T> ifAllowed(Supplier<T> read) {
+    return unless(403, read);
+  }
+
+  /** {@return the result of a call; empty if the server answers it with that status} */
+  public static <T> Optional<T> unless(int status, Supplier<T> call) {
+    return unless(failure -> failure.status() == status, call);
+  }
+
+  /** {@return the result of a call; empty if it fails in the expected way} */
+  public static <T> Optional<T> unless(Predicate<ApiFailure> expected, Supplier<T> call) {
     try {
-      return Optional.of(read.get());
+      return Optional.of(call.get());
     } catch (ApiFailure e) {
-      if (e.status() != 403) {
+      if (!expected.test(e)) {
         throw e;
       }
       return Optional.empty();

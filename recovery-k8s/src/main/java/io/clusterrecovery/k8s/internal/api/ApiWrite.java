@@ -19,9 +19,13 @@ public sealed interface ApiWrite {
 
     @Override
     public void on(KubeApi api) {
+      api.delete(path, options());
+    }
+
+    public JsonObject options() {
       JsonObject options = JsonDocument.deleteOnly(uid);
       options.getAsJsonObject("preconditions").addProperty("resourceVersion", version);
-      api.delete(path, options);
+      return options;
     }
   }
 

@@ -3,6 +3,8 @@ package io.clusterrecovery.k8s.internal.api;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,12 @@ public final class Denials {
 
   public Denials(Clock clock) {
     this.clock = clock;
+  }
+
+  /** Waits until a look at the API is done, also through a server's restart. */
+  public static <T> T await(RunContext run, Wait wait, Supplier<Poll<T>> look) {
+    Denials denials = new Denials(run.clock());
+    return run.await(wait, () -> denials.around(look));
   }
 
   /** {@return what a look at the API gives, or what its failure means for whoever waits} */

@@ -26,13 +26,28 @@ public final class JsonDocument {
     return text(object, "metadata", "uid");
   }
 
+  /** {@return when the object was created; the epoch if it does not say} */
+  public static Instant created(JsonElement object) {
+    return time(object, "metadata", "creationTimestamp").orElse(Instant.EPOCH);
+  }
+
   /** {@return the {@code DeleteOptions} that delete an object only if it still has this uid} */
   public static JsonObject deleteOnly(String uid) {
-    JsonObject preconditions = new JsonObject();
-    preconditions.addProperty("uid", uid);
     JsonObject options = new JsonObject();
-    options.add("preconditions", preconditions);
+    makeObject(options, "preconditions").addProperty("uid", uid);
     return options;
+  }
+
+  /** {@return the object at the path, which is made if there is none} */
+  public static JsonObject makeObject(JsonObject in, String... path) {
+    JsonObject here = in;
+    for (String name : path) {
+      if (!(here.get(name) instanceof JsonObject)) {
+        here.add(name, new JsonObject());
+      }
+      here = here.getAsJsonObject(name);
+    }
+    return here;
   }
 
   /** {@return the text at the path, or "" if there is none} */
@@ -49,6 +64,11 @@ public final class JsonDocument {
         .filter(condition -> text(condition, "type").equals(type))
         .findFirst()
         .orElseGet(JsonObject::new);
+  }
+
+  /** {@return the status of the object's condition of that type, or ""} */
+  public static String status(JsonObject object, String type) {
+    return text(condition(object, type), "status");
   }
 
   /** {@return the object's addresses of that type} */

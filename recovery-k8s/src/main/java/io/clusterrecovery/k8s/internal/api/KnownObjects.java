@@ -1,23 +1,33 @@
 package io.clusterrecovery.k8s.internal.api;
 
 import com.google.gson.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * What is wanted of the objects of one kind, by namespace and name. Of others nothing is kept.
+ * What is wanted of the objects of one kind, by namespace and name. Of others nothing is kept. Used
+ * by one thread.
  *
  * @param <T> what is made of an object
  */
-public final class KnownObjects<T> implements ObjectStore {
-  private final Function<JsonObject, Optional<T>> reader;
-  private Map<String, T> known = new TreeMap<>();
+public class KnownObjects<T> {
+  private final Map<String, T> known;
+  private final BiFunction<JsonObject, Optional<T>, Optional<T>> reader;
 
   /** Takes how an object is read; empty is one that is not wanted, or not any more. */
   public KnownObjects(Function<JsonObject, Optional<T>> reader) {
+    this(new TreeMap<>(), (object, before) -> reader.apply(object));
+  }
+
+  /** Takes an empty map, which sets the order, and a reader that also gets its last result. */
+  protected KnownObjects(
+      Map<String, T> known, BiFunction<JsonObject, Optional<T>, Optional<T>> reader) {
+    this.known = known;
     this.reader = reader;
   }
 
@@ -25,42 +35,37 @@ public final class KnownObjects<T> implements ObjectStore {
     return List.copyOf(known.values());
   }
 
-  @Override
-  public void add(JsonObject object) {
-    put(known, object);
+  /** Takes note of an object that is new, or has changed. Returns what is kept of it. */
+  public Optional<T> add(JsonObject object) {
+    return put(known, object);
   }
 
-  @Override
+  /** Takes note that an object is gone. */
   public void drop(JsonObject object) {
-    known.remove(key(object));
+    drop(JsonDocument.namespace(object), JsonDocument.name(object));
   }
 
-  @Override
-  public Renewal renew() {
-    Map<String, T> fresh = new TreeMap<>();
-    return new Renewal() {
-      @Override
-      public void add(JsonObject object) {
-        put(fresh, object);
-      }
-
-      @Override
-      public void done() {
-        known = fresh;
-      }
-    };
+  public void drop(String namespace, String name) {
+    known.remove(key(namespace, name));
   }
 
-  private void put(Map<String, T> objects, JsonObject object) {
-    Optional<T> read = reader.apply(object);
-    if (read.isPresent()) {
-      objects.put(key(object), read.get());
-    } else {
-      objects.remove(key(object));
-    }
+  /** Reads all objects anew, and returns the list's version. After a failure, the old ones stay. */
+  String renew(KubeApi api, String path) {
+    Map<String, T> fresh = new LinkedHashMap<>();
+    String version = Pages.each(api, path, object -> put(fresh, object));
+    known.clear();
+    known.putAll(fresh);
+    return version;
   }
 
-  private static String key(JsonObject object) {
-    return JsonDocument.namespace(object) + "/" + JsonDocument.name(object);
+  private Optional<T> put(Map<String, T> objects, JsonObject object) {
+    String key = key(JsonDocument.namespace(object), JsonDocument.name(object));
+    Optional<T> read = reader.apply(object, Optional.ofNullable(known.get(key)));
+    read.ifPresentOrElse(value -> objects.put(key, value), () -> objects.remove(key));
+    return read;
+  }
+
+  private static String key(String namespace, String name) {
+    return namespace + "/" + name;
   }
 }

@@ -90,14 +90,7 @@ public final class KubeApi {
 
   /** {@return the object, or empty if there is none of that name} */
   public Optional<Reply> find(String path) {
-    try {
-      return Optional.of(get(path));
-    } catch (ApiFailure e) {
-      if (e.status() == 404) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+    return ApiFailure.unless(404, () -> get(path));
   }
 
   public Reply put(String path, JsonObject document) {

@@ -13,7 +13,7 @@ public interface ObjectFeed extends AutoCloseable {
      *
      * @param path where the objects are
      */
-    ObjectFeed open(KubeApi api, Clock clock, String path, ObjectStore store);
+    ObjectFeed open(KubeApi api, Clock clock, String path, KnownObjects<?> store);
   }
 
   /**

@@ -14,12 +14,12 @@ public final class WatchedObjects implements ObjectFeed {
   private final KubeApi api;
   private final Clock clock;
   private final String path;
-  private final ObjectStore store;
+  private final KnownObjects<?> store;
   private @Nullable Watch watch;
   private String version = "";
   private boolean failed;
 
-  public WatchedObjects(KubeApi api, Clock clock, String path, ObjectStore store) {
+  public WatchedObjects(KubeApi api, Clock clock, String path, KnownObjects<?> store) {
     this.api = api;
     this.clock = clock;
     this.path = path;
@@ -30,10 +30,7 @@ public final class WatchedObjects implements ObjectFeed {
   public void list() {
     close();
     version = "";
-    ObjectStore.Renewal renewal = store.renew();
-    String read = Pages.each(api, path, renewal::add);
-    renewal.done();
-    version = read;
+    version = store.renew(api, path);
   }
 
   @Override

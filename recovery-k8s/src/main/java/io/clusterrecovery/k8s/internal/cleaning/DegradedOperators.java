@@ -45,16 +45,12 @@ final class DegradedOperators implements ClusterCheck<OnCluster<List<JsonObject>
 
   private static Optional<String> trouble(JsonObject operator) {
     String name = JsonDocument.name(operator);
-    boolean available = isTrue(operator, "Available");
-    boolean degraded = isTrue(operator, "Degraded");
+    boolean available = JsonDocument.status(operator, "Available").equals("True");
+    boolean degraded = JsonDocument.status(operator, "Degraded").equals("True");
     if (available && !degraded) {
       return Optional.empty();
     }
     String what = available ? " is degraded" : " is not available";
     return Optional.of(name + what + (name.equals(OAUTH) ? ", so nobody can log in" : ""));
-  }
-
-  private static boolean isTrue(JsonObject operator, String condition) {
-    return JsonDocument.text(JsonDocument.condition(operator, condition), "status").equals("True");
   }
 }

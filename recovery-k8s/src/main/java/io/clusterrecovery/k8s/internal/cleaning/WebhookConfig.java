@@ -83,10 +83,7 @@ record WebhookConfig(String kind, String folder, JsonObject document) {
   }
 
   private static void remember(JsonObject metadata, List<String> names) {
-    if (!metadata.has("annotations")) {
-      metadata.add("annotations", new JsonObject());
-    }
-    JsonObject annotations = metadata.getAsJsonObject("annotations");
+    JsonObject annotations = JsonDocument.makeObject(metadata, "annotations");
     if (names.isEmpty()) {
       annotations.remove(SUSPENDED);
     } else {

@@ -33,7 +33,7 @@ final class CsrDocuments {
     return new CertificateRequest(
         JsonDocument.name(document),
         JsonDocument.uid(document),
-        JsonDocument.time(document, "metadata", "creationTimestamp").orElse(Instant.EPOCH),
+        JsonDocument.created(document),
         signer.isEmpty() ? KubeletSigners.kindOf(usages, content) : KubeletSigners.kindOf(signer),
         signer,
         JsonDocument.text(document, "spec", "username"),
@@ -59,10 +59,7 @@ final class CsrDocuments {
     JsonObject document = judged.deepCopy();
     document.addProperty("apiVersion", api.apiVersion());
     document.addProperty("kind", "CertificateSigningRequest");
-    if (!document.has("status") || !document.get("status").isJsonObject()) {
-      document.add("status", new JsonObject());
-    }
-    JsonObject status = document.getAsJsonObject("status");
+    JsonObject status = JsonDocument.makeObject(document, "status");
     if (!status.has("conditions") || !status.get("conditions").isJsonArray()) {
       status.add("conditions", new JsonArray());
     }
@@ -84,8 +81,6 @@ final class CsrDocuments {
    * usages from a kubelet ({@code ValidateKubeletClientCSR}).
    */
   static JsonObject clientRequest(CsrApi api, String name, String pem) {
-    JsonObject metadata = new JsonObject();
-    metadata.addProperty("name", name);
     JsonObject spec = new JsonObject();
     byte[] bytes = pem.getBytes(StandardCharsets.US_ASCII);
     spec.addProperty("request", Base64.getEncoder().encodeToString(bytes));
@@ -98,7 +93,7 @@ final class CsrDocuments {
     JsonObject document = new JsonObject();
     document.addProperty("apiVersion", api.apiVersion());
     document.addProperty("kind", "CertificateSigningRequest");
-    document.add("metadata", metadata);
+    JsonDocument.makeObject(document, "metadata").addProperty("name", name);
     document.add("spec", spec);
     return document;
   }

@@ -59,7 +59,7 @@ public final class CsrObserver implements AutoCloseable {
     this.csrs = csrs;
     this.clock = clock;
     this.nodes = Set.copyOf(nodes);
-    this.known = new KnownCsrs(nodes);
+    this.known = new KnownCsrs(this.nodes);
     this.feed = feeds.open(api, clock, csrs.path(), known);
     this.hosts = hosts;
     this.kubelets = new KubeletSettings(api);
@@ -78,7 +78,7 @@ public final class CsrObserver implements AutoCloseable {
     feed.list();
     objectsRead = null;
     hosts.forget();
-    return observation(List.copyOf(known.all()), false);
+    return observation(known.all(), false);
   }
 
   /** {@return the requests that name an expected node, as soon as any request has changed} */
@@ -91,7 +91,7 @@ public final class CsrObserver implements AutoCloseable {
   Optional<CertificateRequest> find(String name) {
     Optional<Reply> reply = api.find(csrs.path(name));
     if (reply.isEmpty()) {
-      known.remove(name);
+      known.drop("", name);
     }
     return reply.map(r -> seen(r.body()));
   }

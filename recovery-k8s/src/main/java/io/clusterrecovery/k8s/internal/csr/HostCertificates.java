@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import com.google.gson.JsonObject;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -104,14 +105,10 @@ final class HostCertificates {
     String pem = out.substring(begin, end) + END + "\n";
     if (Pkcs10Reader.read(pem, cn -> false) instanceof Content.Pkcs10 content) {
       String name = "cluster-recovery-" + content.key().digest();
-      try {
-        observer.seen(api.post(csrs.path(), CsrDocuments.clientRequest(csrs, name, pem)).body());
-      } catch (ApiFailure e) {
-        // An answer that got lost was followed by the same request again.
-        if (!e.changedMeanwhile()) {
-          throw e;
-        }
-      }
+      JsonObject request = CsrDocuments.clientRequest(csrs, name, pem);
+      // An answer that got lost was followed by the same request again.
+      ApiFailure.unless(ApiFailure::changedMeanwhile, () -> api.post(csrs.path(), request))
+          .ifPresent(reply -> observer.seen(reply.body()));
     }
   }
 

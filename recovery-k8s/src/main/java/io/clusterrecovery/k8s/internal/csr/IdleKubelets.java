@@ -128,7 +128,7 @@ final class IdleKubelets {
 
   private boolean isBack(String node, Away away) {
     return run.clock().elapsed().compareTo(away.until()) > 0
-        || state(node)
+        || NodeState.find(api, node)
             .filter(NodeState::isReady)
             .flatMap(NodeState::heartbeat)
             .filter(heartbeat -> !heartbeat.isBefore(away.since()))
@@ -138,7 +138,7 @@ final class IdleKubelets {
   /** The new kubelet has not said anything yet. */
   private boolean mayBeReady(String node) {
     try {
-      return state(node).filter(NodeState::isReady).isPresent();
+      return NodeState.find(api, node).filter(NodeState::isReady).isPresent();
     } catch (ApiFailure e) {
       return true;
     }
@@ -149,10 +149,6 @@ final class IdleKubelets {
         .filter(line -> line.matches("started [0-9]{1,12}"))
         .map(line -> Instant.ofEpochSecond(Long.parseLong(line.substring("started ".length()))))
         .findFirst();
-  }
-
-  private Optional<NodeState> state(String node) {
-    return api.find("/api/v1/nodes/" + node).map(reply -> NodeState.of(reply.body()));
   }
 
   private static boolean pauses(RemoteHost host) {

@@ -42,11 +42,10 @@ record LivingNode(
    */
   static Optional<LivingNode> read(KubeApi api, JsonObject node, Instant now) {
     NodeState state = NodeState.of(node);
-    Instant created =
-        JsonDocument.time(node, "metadata", "creationTimestamp").orElse(Instant.EPOCH);
+    Instant created = JsonDocument.created(node);
     Optional<Instant> renewed =
-        ApiFailure.ifAllowed(() -> LeaderLock.lease(api, "kube-node-lease", state.name()))
-            .flatMap(lease -> lease.flatMap(LeaderLock::renewed));
+        ApiFailure.ifAllowed(() -> LeaderLock.renewedByNode(api, state.name()))
+            .flatMap(time -> time);
     Optional<Instant> readySince =
         JsonDocument.time(JsonDocument.condition(node, "Ready"), "lastTransitionTime")
             .filter(any -> state.isReady());

@@ -44,11 +44,13 @@ final class OldObjects {
                       found,
                       node,
                       new OldObject(
-                          OldObject.NODE, created(r.body()), LivingNode.read(api, r.body(), now))));
+                          OldObject.NODE,
+                          JsonDocument.created(r.body()),
+                          LivingNode.read(api, r.body(), now))));
     }
     for (JsonObject machine : machines()) {
       String name = "Machine " + PrintableText.text(JsonDocument.name(machine));
-      OldObject object = new OldObject(name, created(machine));
+      OldObject object = new OldObject(name, JsonDocument.created(machine));
       nodes.stream().filter(n -> isOf(machine, n)).forEach(n -> add(found, n, object));
     }
     return found;
@@ -63,17 +65,11 @@ final class OldObjects {
 
   private static boolean isOf(JsonObject machine, String node) {
     Stream<String> names =
-        JsonDocument.objects(machine, "status", "addresses").stream()
-            .filter(a -> NAME_TYPES.contains(JsonDocument.text(a, "type")))
-            .map(a -> JsonDocument.text(a, "address"));
+        NAME_TYPES.stream().flatMap(type -> JsonDocument.addresses(machine, type).stream());
     Stream<String> own =
         Stream.of(
             JsonDocument.name(machine), JsonDocument.text(machine, "status", "nodeRef", "name"));
     return Stream.concat(own, names).anyMatch(name -> DnsName.normalized(name).equals(node));
-  }
-
-  private static Instant created(JsonObject object) {
-    return JsonDocument.time(object, "metadata", "creationTimestamp").orElse(Instant.EPOCH);
   }
 
   private static void add(Map<String, List<OldObject>> found, String node, OldObject object) {

@@ -57,12 +57,10 @@ public record Permissions(KubeApi api) {
   }
 
   private static JsonObject review(JsonObject what) {
-    JsonObject spec = new JsonObject();
-    spec.add("resourceAttributes", what);
     JsonObject review = new JsonObject();
     review.addProperty("apiVersion", "authorization.k8s.io/v1");
     review.addProperty("kind", "SelfSubjectAccessReview");
-    review.add("spec", spec);
+    JsonDocument.makeObject(review, "spec").add("resourceAttributes", what);
     return review;
   }
 }

@@ -74,15 +74,9 @@ public record EndpointObserver(RemoteHost survivor, KubeApi api) {
 
   /** Only kubeadm makes this ConfigMap, and the client may not be allowed to read it. */
   private Optional<String> clusterInfo() {
-    try {
-      return api.find("/api/v1/namespaces/kube-public/configmaps/cluster-info")
-          .map(reply -> JsonDocument.text(reply.body(), "data", "kubeconfig"));
-    } catch (ApiFailure e) {
-      if (e.passing()) {
-        throw e;
-      }
-      return Optional.empty();
-    }
+    String path = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
+    return ApiFailure.unless(failure -> !failure.passing(), () -> api.get(path))
+        .map(reply -> JsonDocument.text(reply.body(), "data", "kubeconfig"));
   }
 
   /** The cluster of the current context; {@code cluster-info} has one cluster and no context. */

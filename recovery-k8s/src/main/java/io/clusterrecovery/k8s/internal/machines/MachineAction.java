@@ -22,8 +22,8 @@ record MachineAction(Master master, Optional<JsonObject> old, Optional<JsonObjec
             machine ->
                 Change.of(
                         "delete-machine/" + master.name(),
-                        "delete the lost master's Machine " + name(machine),
-                        name(machine),
+                        "delete the lost master's Machine " + JsonDocument.name(machine),
+                        JsonDocument.name(machine),
                         master.toString(),
                         fresh.isPresent() ? "gone" : "replaced by the ControlPlaneMachineSet")
                     .withoutUndo());
@@ -34,13 +34,9 @@ record MachineAction(Master master, Optional<JsonObject> old, Optional<JsonObjec
         machine ->
             Change.of(
                 "create-machine/" + master.name(),
-                "create the new Machine " + name(machine),
-                name(machine),
+                "create the new Machine " + JsonDocument.name(machine),
+                JsonDocument.name(machine),
                 "missing",
-                "like " + old.map(MachineAction::name).orElse("that of " + master.name())));
-  }
-
-  static String name(JsonObject machine) {
-    return JsonDocument.name(machine);
+                "like " + old.map(JsonDocument::name).orElse("that of " + master.name())));
   }
 }

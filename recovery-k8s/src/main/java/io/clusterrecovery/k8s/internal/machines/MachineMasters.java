@@ -15,8 +15,8 @@ import io.clusterrecovery.k8s.internal.api.Denials;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
-import io.clusterrecovery.k8s.internal.api.ServerTime;
 import io.clusterrecovery.k8s.internal.csr.AskingNodes;
+import io.clusterrecovery.k8s.internal.nodes.NodeState;
 import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
 import io.clusterrecovery.k8s.internal.openshift.MachineSettings;
 import java.time.Duration;
@@ -54,17 +54,12 @@ public record MachineMasters(KubeApi api, MachineSettings settings)
   }
 
   private List<Master> await(RunContext run) {
-    Instant after =
-        new ApiCalls(api, run)
-            .read("compare clocks", () -> ServerTime.ask(api, run.clock()))
-            .earliest(settings.createdAfter(), run.clock());
-    Denials denials = new Denials(run.clock());
+    Instant after = new ApiCalls(api, run).earliestOnServer(settings.createdAfter());
     String name =
         "%s new Machines have %s"
             .formatted(
                 settings.count(), settings.registered() ? "their nodes" : "names for their nodes");
-    return run.await(
-        Wait.named(name, settings.limit()).every(PACE), () -> denials.around(() -> look(after)));
+    return Denials.await(run, Wait.named(name, settings.limit()).every(PACE), () -> look(after));
   }
 
   private Poll<List<Master>> look(Instant after) {
@@ -134,9 +129,7 @@ public record MachineMasters(KubeApi api, MachineSettings settings)
    * first.
    */
   private List<String> addressesOfNode(String name) {
-    return api.find("/api/v1/nodes/" + name)
-        .map(node -> JsonDocument.addresses(node.body(), "InternalIP"))
-        .orElse(List.of());
+    return NodeState.find(api, name).map(NodeState::internalIps).orElse(List.of());
   }
 
   /**

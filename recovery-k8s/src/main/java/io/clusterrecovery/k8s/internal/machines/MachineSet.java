@@ -4,9 +4,7 @@ import com.google.gson.JsonObject;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.Pages;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,8 +17,7 @@ record MachineSet(JsonObject document) {
       new ApiResource("machine.openshift.io", "v1", "controlplanemachinesets");
 
   static Optional<MachineSet> active(KubeApi api) {
-    List<JsonObject> sets = SETS.isOn(api) ? Pages.all(api, SETS.path()) : List.of();
-    return sets.stream()
+    return SETS.list(api).stream()
         .filter(set -> JsonDocument.text(set, "spec", "state").equals("Active"))
         .findFirst()
         .map(MachineSet::new);

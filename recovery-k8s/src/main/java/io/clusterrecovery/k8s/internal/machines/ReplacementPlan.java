@@ -9,7 +9,6 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.ServerTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +19,7 @@ public record ReplacementPlan(KubeApi api, ReplacementSettings settings) {
 
   public Prepared<List<Machine>> prepared(RunContext run) {
     ApiCalls calls = new ApiCalls(api, run);
-    Instant restoredAt =
-        calls
-            .read("compare clocks", () -> ServerTime.ask(api, run.clock()))
-            .earliest(settings.restoredAt(), run.clock());
+    Instant restoredAt = calls.earliestOnServer(settings.restoredAt());
     MachineObservation observation =
         calls.read("read the Machines", () -> MachineObservation.of(api, settings, restoredAt));
     ReplacementRules rules =

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.nodes.LostNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ record ReplacementRules(
       action(master, taken)
           .ifPresent(
               action -> {
-                action.fresh().map(MachineAction::name).ifPresent(taken::add);
+                action.fresh().map(JsonDocument::name).ifPresent(taken::add);
                 actions.add(action);
               });
     }
@@ -51,7 +52,7 @@ record ReplacementRules(
                         machine ->
                             MachineTemplate.of(machine, MachineTemplate.nextName(machine, taken))));
     return fresh
-        .filter(machine -> !observation.names().contains(MachineAction.name(machine)))
+        .filter(machine -> !observation.names().contains(JsonDocument.name(machine)))
         .map(machine -> new MachineAction(master, old, fresh));
   }
 
@@ -81,7 +82,7 @@ record ReplacementRules(
 
   private Optional<Refusal> blocking(List<MachineAction> actions) {
     List<String> others = new ArrayList<>(observation.orphans());
-    actions.forEach(action -> action.old().map(MachineAction::name).ifPresent(others::remove));
+    actions.forEach(action -> action.old().map(JsonDocument::name).ifPresent(others::remove));
     return actions.isEmpty() || others.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -102,7 +103,7 @@ record ReplacementRules(
                 new Refusal(
                     Code.MEMBER_MISMATCH,
                     "The Machine %s belongs to the survivor %s."
-                        .formatted(MachineAction.name(machine), master),
+                        .formatted(JsonDocument.name(machine), master),
                     "Check the names and addresses of the lost masters."));
   }
 }

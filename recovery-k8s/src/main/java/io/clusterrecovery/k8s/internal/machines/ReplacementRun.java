@@ -12,11 +12,13 @@ import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.Denials;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.api.Reply;
 import io.clusterrecovery.k8s.internal.nodes.LostNode;
 import io.clusterrecovery.k8s.internal.openshift.MachineSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Replaces the Machines of lost masters. */
 final class ReplacementRun {
@@ -94,40 +96,27 @@ final class ReplacementRun {
     }
   }
 
-  private boolean delete(JsonObject machine) {
+  private Optional<Reply> delete(JsonObject machine) {
     JsonObject options = JsonDocument.deleteOnly(JsonDocument.uid(machine));
-    return unless(404, () -> api.delete(path(machine), options));
+    return ApiFailure.unless(404, () -> api.delete(path(machine), options));
   }
 
   /** A repeated call may find what the first one, whose answer was lost, has made. */
-  private boolean create(JsonObject machine) {
+  private Optional<Reply> create(JsonObject machine) {
     String path = path(machine);
-    return unless(409, () -> api.post(path.substring(0, path.lastIndexOf('/')), machine));
-  }
-
-  private static boolean unless(int status, Runnable call) {
-    try {
-      call.run();
-      return true;
-    } catch (ApiFailure e) {
-      if (e.status() == status) {
-        return false;
-      }
-      throw e;
-    }
+    return ApiFailure.unless(
+        409, () -> api.post(path.substring(0, path.lastIndexOf('/')), machine));
   }
 
   private void awaitGone(JsonObject machine) {
-    Denials denials = new Denials(run.clock());
-    run.await(
-        Wait.named("the old Machine " + MachineAction.name(machine) + " is gone", settings.limit())
+    Denials.await(
+        run,
+        Wait.named("the old Machine " + JsonDocument.name(machine) + " is gone", settings.limit())
             .every(PACE),
         () ->
-            denials.around(
-                () ->
-                    api.find(path(machine))
-                        .map(reply -> Poll.<Boolean>notYet(ReplacementWait.state(reply.body())))
-                        .orElseGet(() -> Poll.done(true))));
+            api.find(path(machine))
+                .map(reply -> Poll.<Boolean>notYet(ReplacementWait.state(reply.body())))
+                .orElseGet(() -> Poll.done(true)));
   }
 
   private List<Machine> await(int count, boolean managed) {
@@ -142,6 +131,6 @@ final class ReplacementRun {
             ApiResource.MACHINES.version(),
             JsonDocument.namespace(machine),
             ApiResource.MACHINES.plural(),
-            MachineAction.name(machine));
+            JsonDocument.name(machine));
   }
 }

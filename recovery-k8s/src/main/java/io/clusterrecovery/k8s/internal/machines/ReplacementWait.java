@@ -53,9 +53,7 @@ final class ReplacementWait {
   }
 
   List<Machine> await() {
-    Denials denials = new Denials(run.clock());
-    return run.await(
-        Wait.named(wanted.shown(), wanted.limit()).every(PACE), () -> denials.around(this::look));
+    return Denials.await(run, Wait.named(wanted.shown(), wanted.limit()).every(PACE), this::look);
   }
 
   private Poll<List<Machine>> look() {

@@ -3,9 +3,9 @@ package io.clusterrecovery.k8s.internal.nodes;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
+import io.clusterrecovery.k8s.internal.api.KnownObjects;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
-import io.clusterrecovery.k8s.internal.api.ObjectStore;
 import io.clusterrecovery.k8s.internal.api.Reply;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,13 +45,13 @@ public final class ClusterLooks {
   }
 
   /** {@return what tells of nodes} */
-  ObjectFeed nodes(ObjectFeed.Source feeds, ObjectStore store) {
+  ObjectFeed nodes(ObjectFeed.Source feeds, KnownObjects<?> store) {
     return feeds.open(api, clock, "/api/v1/nodes", store);
   }
 
   /** {@return when the kubelet of that node renewed its lease last, by the host's clock} */
   Optional<Instant> leaseRenewed(String node) {
-    return LeaderLock.lease(api, "kube-node-lease", node).flatMap(LeaderLock::renewed);
+    return LeaderLock.renewedByNode(api, node);
   }
 
   /**

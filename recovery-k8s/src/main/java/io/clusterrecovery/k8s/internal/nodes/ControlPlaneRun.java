@@ -26,7 +26,6 @@ public final class ControlPlaneRun {
   private final ControlPlaneSettings settings;
   private final ClusterLooks looks;
   private final RunContext run;
-  private final Denials denials;
   private final Duration start;
   private final Heartbeats heartbeats = new Heartbeats();
   private final KnownObjects<NodeState> nodes;
@@ -40,7 +39,6 @@ public final class ControlPlaneRun {
     this.settings = settings;
     this.looks = looks;
     this.run = run;
-    this.denials = new Denials(run.clock());
     this.start = run.clock().elapsed();
     this.nodes = new KnownObjects<>(settings::wanted);
     this.machines = machines;
@@ -66,7 +64,7 @@ public final class ControlPlaneRun {
   }
 
   private <T> T await(String name, Supplier<Poll<T>> look) {
-    return run.await(Wait.named(name, left()), () -> denials.around(look));
+    return Denials.await(run, Wait.named(name, left()), look);
   }
 
   private Poll<String> controllers(Instant after) {

@@ -25,6 +25,11 @@ public record LeaderLock(String holder, Optional<Instant> renewed) {
     return api.find(LEASES + namespace + "/leases/" + name).map(reply -> ofLease(reply.body()));
   }
 
+  /** {@return when the kubelet of that node renewed its lease last, by the host's clock} */
+  public static Optional<Instant> renewedByNode(KubeApi api, String node) {
+    return lease(api, "kube-node-lease", node).flatMap(LeaderLock::renewed);
+  }
+
   /** {@return what that lease says} */
   public static LeaderLock ofLease(JsonObject lease) {
     return new LeaderLock(

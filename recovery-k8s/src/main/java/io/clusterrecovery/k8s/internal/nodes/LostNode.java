@@ -36,18 +36,14 @@ public record LostNode(String name, Optional<JsonObject> node, Optional<Instant>
 
   /** Reads the node's lease and the Node. */
   public static LostNode read(KubeApi api, String name) {
-    Optional<Instant> renewed = renewed(api, name);
+    Optional<Instant> renewed = LeaderLock.renewedByNode(api, name);
     return new LostNode(name, api.find(NODES + name).map(Reply::body), renewed);
   }
 
   /** Does the same for a client that need not have the right to read nodes. */
   public static LostNode readAsAllowed(KubeApi api, String name) {
     return ApiFailure.ifAllowed(() -> read(api, name))
-        .orElseGet(() -> new LostNode(name, Optional.empty(), renewed(api, name)));
-  }
-
-  private static Optional<Instant> renewed(KubeApi api, String name) {
-    return LeaderLock.lease(api, "kube-node-lease", name).flatMap(LeaderLock::renewed);
+        .orElseGet(() -> new LostNode(name, Optional.empty(), LeaderLock.renewedByNode(api, name)));
   }
 
   /**
@@ -59,9 +55,7 @@ public record LostNode(String name, Optional<JsonObject> node, Optional<Instant>
     if (node.isEmpty()) {
       return State.GONE;
     }
-    if (JsonDocument.time(node.get(), "metadata", "creationTimestamp")
-        .filter(restoredAt::isBefore)
-        .isPresent()) {
+    if (JsonDocument.created(node.get()).isAfter(restoredAt)) {
       return State.NEW;
     }
     return isAlive(restoredAt) ? State.ALIVE : State.STALE;

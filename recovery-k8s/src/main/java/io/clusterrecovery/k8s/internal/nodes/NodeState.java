@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.nodes;
 
 import com.google.gson.JsonObject;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
+import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.time.Instant;
 import java.util.List;
@@ -41,6 +42,11 @@ public record NodeState(
         JsonDocument.text(node, "status", "nodeInfo", "machineID"),
         JsonDocument.addresses(node, "InternalIP"),
         JsonDocument.text(node, "status", "nodeInfo", "kubeletVersion"));
+  }
+
+  /** {@return the node of that name, if there is one} */
+  public static Optional<NodeState> find(KubeApi api, String name) {
+    return api.find("/api/v1/nodes/" + name).map(reply -> of(reply.body()));
   }
 
   /** {@return whether its kubelet says that it is Ready} */

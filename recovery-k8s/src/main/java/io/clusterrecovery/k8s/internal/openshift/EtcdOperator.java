@@ -14,6 +14,6 @@ public final class EtcdOperator {
 
   /** {@return it, unless the cluster has no such operator} */
   static Optional<JsonObject> find(KubeApi api) {
-    return ETCDS.isOn(api) ? api.find(PATH).map(reply -> reply.body()) : Optional.empty();
+    return ETCDS.find(api, "cluster");
   }
 }

@@ -24,7 +24,6 @@ public final class GrowthRun {
   private final MemberList members;
   private final List<Master> masters;
   private final RunContext run;
-  private final Denials denials;
   private final StallDetector stallDetector;
 
   public GrowthRun(
@@ -33,7 +32,6 @@ public final class GrowthRun {
     this.members = members;
     this.masters = masters;
     this.run = run;
-    this.denials = new Denials(run.clock());
     this.stallDetector = new StallDetector(run.clock(), stallLimit);
   }
 
@@ -55,9 +53,10 @@ public final class GrowthRun {
   }
 
   private void await(Duration limit) {
-    run.await(
+    Denials.await(
+        run,
         Wait.named("etcd's operator has made voters of all masters", limit).every(PACE),
-        () -> denials.around(this::look));
+        this::look);
   }
 
   private Poll<Boolean> look() {

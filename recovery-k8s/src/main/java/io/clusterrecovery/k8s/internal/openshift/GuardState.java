@@ -50,10 +50,8 @@ public record GuardState(JsonObject etcd) {
 
   /** {@return the command by which a person turns it on} */
   String command() {
-    JsonObject spec = new JsonObject();
-    spec.add(OVERRIDES, overridesAfter());
     JsonObject patch = new JsonObject();
-    patch.add("spec", spec);
+    JsonDocument.makeObject(patch, "spec").add(OVERRIDES, overridesAfter());
     return "oc patch etcd/cluster --type=merge -p '" + patch + "'";
   }
 
@@ -95,15 +93,9 @@ public record GuardState(JsonObject etcd) {
   }
 
   private static JsonObject fields(JsonElement overrides, JsonElement before) {
-    JsonObject annotations = new JsonObject();
-    annotations.add(BEFORE, before);
-    JsonObject metadata = new JsonObject();
-    metadata.add("annotations", annotations);
-    JsonObject spec = new JsonObject();
-    spec.add(OVERRIDES, overrides);
     JsonObject patch = new JsonObject();
-    patch.add("metadata", metadata);
-    patch.add("spec", spec);
+    JsonDocument.makeObject(patch, "metadata", "annotations").add(BEFORE, before);
+    JsonDocument.makeObject(patch, "spec").add(OVERRIDES, overrides);
     return patch;
   }
 }

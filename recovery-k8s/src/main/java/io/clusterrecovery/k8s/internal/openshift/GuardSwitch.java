@@ -84,10 +84,10 @@ final class GuardSwitch {
   }
 
   private void turn(boolean off) {
-    Denials denials = new Denials(run.clock());
-    run.await(
+    Denials.await(
+        run,
         Wait.named("the quorum guard is " + (off ? "off" : "on"), limit).every(PACE),
-        () -> denials.around(() -> turned(off)));
+        () -> turned(off));
   }
 
   /** The object is read anew, so that what others have changed meanwhile stays. */

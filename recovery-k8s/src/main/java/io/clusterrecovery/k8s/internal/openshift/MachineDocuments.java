@@ -8,7 +8,6 @@ import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.Pages;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +27,7 @@ public final class MachineDocuments {
     return new Machine(
         JsonDocument.namespace(machine),
         JsonDocument.name(machine),
-        JsonDocument.time(machine, "metadata", "creationTimestamp").orElse(Instant.EPOCH),
+        JsonDocument.created(machine),
         JsonDocument.text(machine, "status", "phase"),
         registered.isEmpty() ? told : registered,
         !registered.isEmpty(),
@@ -57,8 +56,7 @@ public final class MachineDocuments {
    * {@return the documents of the control plane's Machines; none if the cluster has no such API}
    */
   public static List<JsonObject> list(KubeApi api) {
-    List<JsonObject> all =
-        ApiResource.MACHINES.isOn(api) ? Pages.all(api, ApiResource.MACHINES.path()) : List.of();
+    List<JsonObject> all = ApiResource.MACHINES.list(api);
     return all.stream().filter(machine -> ofControlPlane(machine).isPresent()).toList();
   }
 

@@ -8,6 +8,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.Redeployed;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiResource;
+import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KnownObjects;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Listening;
@@ -67,10 +68,8 @@ public final class RedeployRun {
 
   /** The same again does no harm, so it is repeated where its answer was lost. */
   private Reply tell(ApiResource kind) {
-    JsonObject spec = new JsonObject();
-    spec.addProperty("forceRedeploymentReason", reason);
     JsonObject patch = new JsonObject();
-    patch.add("spec", spec);
+    JsonDocument.makeObject(patch, "spec").addProperty("forceRedeploymentReason", reason);
     return api.patch(kind.path() + "/cluster", patch);
   }
 

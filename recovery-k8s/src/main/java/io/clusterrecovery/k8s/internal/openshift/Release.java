@@ -20,10 +20,7 @@ public record Release(String version, int major, int minor) {
 
   /** {@return it, unless this is not OpenShift 4 or later} */
   public static Optional<Release> of(KubeApi api) {
-    return ApiResource.CLUSTER_VERSIONS.isOn(api)
-        ? api.find(ApiResource.CLUSTER_VERSIONS.path() + "/version")
-            .flatMap(reply -> read(reply.body()))
-        : Optional.empty();
+    return ApiResource.CLUSTER_VERSIONS.find(api, "version").flatMap(Release::read);
   }
 
   /** A restored object may name no release to update to. */

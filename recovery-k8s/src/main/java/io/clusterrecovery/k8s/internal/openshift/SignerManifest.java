@@ -25,11 +25,7 @@ public sealed interface SignerManifest {
     /** {@return it, as it is created by a run} */
     public JsonObject marked(RunId run, Duration life) {
       JsonObject marked = pod.deepCopy();
-      JsonObject metadata = marked.getAsJsonObject("metadata");
-      if (!metadata.has("annotations")) {
-        metadata.add("annotations", new JsonObject());
-      }
-      metadata.getAsJsonObject("annotations").addProperty(RUN, run.value());
+      JsonDocument.makeObject(marked, "metadata", "annotations").addProperty(RUN, run.value());
       marked
           .getAsJsonObject("spec")
           .addProperty("activeDeadlineSeconds", Math.max(1, life.toSeconds()));

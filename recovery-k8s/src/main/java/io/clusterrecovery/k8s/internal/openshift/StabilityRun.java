@@ -44,7 +44,6 @@ public final class StabilityRun {
   private final KubeApi api;
   private final Settings settings;
   private final RunContext run;
-  private final Denials denials;
   private final StallDetector stallDetector;
   private @Nullable Duration stableSince;
 
@@ -52,7 +51,6 @@ public final class StabilityRun {
     this.api = api;
     this.settings = settings;
     this.run = run;
-    this.denials = new Denials(run.clock());
     this.stallDetector = new StallDetector(run.clock(), settings.stallLimit());
     this.stableSince =
         run.remembered(STABLE)
@@ -71,9 +69,10 @@ public final class StabilityRun {
 
   /** {@return the names of the operators} */
   public List<String> await() {
-    return run.await(
+    return Denials.await(
+        run,
         Wait.named("the operators are stable", settings.limit()).every(PACE),
-        () -> denials.around(() -> judge(look(api).of(settings.awaited()))));
+        () -> judge(look(api).of(settings.awaited())));
   }
 
   private static StabilityView look(KubeApi api) {

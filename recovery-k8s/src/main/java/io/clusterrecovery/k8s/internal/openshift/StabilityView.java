@@ -50,7 +50,8 @@ record StabilityView(List<JsonObject> operators) {
   private static Optional<String> words(JsonObject operator) {
     String wrong =
         STABLE.entrySet().stream()
-            .filter(wanted -> !status(operator, wanted.getKey()).equals(wanted.getValue()))
+            .filter(
+                wanted -> !JsonDocument.status(operator, wanted.getKey()).equals(wanted.getValue()))
             .map(Map.Entry::getKey)
             .sorted()
             .map(type -> said(operator, type))
@@ -69,12 +70,8 @@ record StabilityView(List<JsonObject> operators) {
           case "Progressing" -> "is progressing";
           default -> "is degraded";
         };
-    return status(operator, type).isEmpty()
+    return JsonDocument.status(operator, type).isEmpty()
         ? "has not told whether it " + state.replace("is not ", "is ")
         : state + (message.isEmpty() ? "" : " (" + message + ")");
-  }
-
-  private static String status(JsonObject operator, String type) {
-    return JsonDocument.text(JsonDocument.condition(operator, type), "status");
   }
 }

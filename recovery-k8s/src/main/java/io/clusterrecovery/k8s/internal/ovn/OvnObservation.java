@@ -72,10 +72,10 @@ record OvnObservation(
   }
 
   private static boolean usesOvn(KubeApi api) {
-    return NETWORKS.isOn(api)
-        && api.find(NETWORKS.path() + "/cluster")
-            .map(reply -> JsonDocument.text(reply.body(), "status", "networkType"))
-            .filter("OVNKubernetes"::equals)
-            .isPresent();
+    return NETWORKS
+        .find(api, "cluster")
+        .map(network -> JsonDocument.text(network, "status", "networkType"))
+        .filter("OVNKubernetes"::equals)
+        .isPresent();
   }
 }

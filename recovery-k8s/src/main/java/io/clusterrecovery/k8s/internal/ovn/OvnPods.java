@@ -5,7 +5,6 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
-import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.Denials;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -54,41 +53,27 @@ record OvnPods(KubeApi api) {
     List<JsonObject> old = there.stream().filter(pod -> nodes.contains(node(pod))).toList();
     Set<String> before = there.stream().map(JsonDocument::uid).collect(Collectors.toSet());
     for (JsonObject pod : old) {
-      new ApiCalls(api, run).read("delete a pod " + app, () -> delete(pod));
+      JsonObject options = JsonDocument.deleteOnly(JsonDocument.uid(pod));
+      new ApiCalls(api, run)
+          .delete("delete a pod " + app, PODS + "/" + JsonDocument.name(pod), options);
     }
-    Denials denials = new Denials(run.clock());
     String name =
         "new pods %s are ready on %s%s"
             .formatted(
                 app,
                 String.join(", ", nodes),
                 nodes.stream().anyMatch(mayBeDead) ? ", or the node is down" : "");
-    return run.await(
+    return Denials.await(
+        run,
         Wait.named(name, limit).every(PACE),
-        () ->
-            denials.around(
-                () -> {
-                  Set<String> dead =
-                      nodes.stream()
-                          .filter(mayBeDead.and(node -> OvnNodes.of(api, node).isDead(node)))
-                          .collect(Collectors.toSet());
-                  long count = old.stream().filter(pod -> !dead.contains(node(pod))).count();
-                  return judge(
-                      app.equals(OvnFacts.NODE) ? of(app, nodes) : all(app), before, count, dead);
-                }));
-  }
-
-  private boolean delete(JsonObject pod) {
-    JsonObject options = JsonDocument.deleteOnly(JsonDocument.uid(pod));
-    try {
-      api.delete(PODS + "/" + JsonDocument.name(pod), options);
-      return true;
-    } catch (ApiFailure e) {
-      if (e.changedMeanwhile()) {
-        return false;
-      }
-      throw e;
-    }
+        () -> {
+          Set<String> dead =
+              nodes.stream()
+                  .filter(mayBeDead.and(node -> OvnNodes.of(api, node).isDead(node)))
+                  .collect(Collectors.toSet());
+          long count = old.stream().filter(pod -> !dead.contains(node(pod))).count();
+          return judge(app.equals(OvnFacts.NODE) ? of(app, nodes) : all(app), before, count, dead);
+        });
   }
 
   private static Poll<Set<String>> judge(
@@ -96,12 +81,7 @@ record OvnPods(KubeApi api) {
     List<JsonObject> fresh =
         now.stream().filter(pod -> !before.contains(JsonDocument.uid(pod))).toList();
     long ready =
-        fresh.stream()
-            .filter(
-                pod ->
-                    JsonDocument.text(JsonDocument.condition(pod, "Ready"), "status")
-                        .equals("True"))
-            .count();
+        fresh.stream().filter(pod -> JsonDocument.status(pod, "Ready").equals("True")).count();
     String reasons =
         fresh.stream()
             .flatMap(OvnPods::reasons)

@@ -6,7 +6,7 @@ import java.time.Duration;
 /** Reads all objects again and again, so that a test's own clock decides when. */
 public record ListedObjects(WatchedObjects objects, Clock clock) implements ObjectFeed {
 
-  public ListedObjects(KubeApi api, Clock clock, String path, ObjectStore store) {
+  public ListedObjects(KubeApi api, Clock clock, String path, KnownObjects<?> store) {
     this(new WatchedObjects(api, clock, path, store), clock);
   }
 
