@@ -49,19 +49,6 @@ final class ClusterDiscovery {
   private final List<PlatformType> platforms;
   private final Optional<Path> snapshot;
 
-  /**
-   * A host for the site file.
-   *
-   * @param address empty if it was not found
-   */
-  record Found(
-      String name,
-      String address,
-      String member,
-      Set<Role> roles,
-      String ssh,
-      Optional<URI> peerUrl) {}
-
   /** What a host with etcd says. */
   private record Told(
       PlatformType platform, EtcdSetup setup, List<EtcdMember> members, List<String> unitLines) {}
@@ -92,9 +79,9 @@ final class ClusterDiscovery {
     Told own = told(seed, platform.get());
     boolean stacked =
         own.setup().apiServer().isPresent()
-            || !(own.platform() instanceof SystemdType || own.platform() instanceof KubeadmType)
+            || !own.platform().allowsExternalEtcd()
             || HostTest.holds(seed, "[ -e /etc/kubernetes/admin.conf ]");
-    List<Found> hosts =
+    List<ClusterHost> hosts =
         hosts(own, members(own), stacked ? EnumSet.allOf(Role.class) : EnumSet.of(Role.ETCD), true);
     return new NewSiteFile(
             user,
@@ -127,7 +114,7 @@ final class ClusterDiscovery {
                     new IllegalArgumentException(
                         "%s has no etcd, and the SDK cannot log in to a host of its etcd: %s"
                             .formatted(target, String.join(", ", targets))));
-    List<Found> hosts =
+    List<ClusterHost> hosts =
         new ArrayList<>(
             hosts(
                 etcd,
@@ -141,8 +128,13 @@ final class ClusterDiscovery {
             .or(() -> node.stream().skip(1).findFirst())
             .orElse("");
     hosts.add(
-        new Found(
-            node.get(0), address, node.get(0), EnumSet.of(Role.API), target, Optional.empty()));
+        new ClusterHost(
+            new Master(node.get(0), address),
+            node.get(0),
+            EnumSet.of(Role.API),
+            target,
+            Optional.empty(),
+            Optional.empty()));
     return new NewSiteFile(
             user,
             etcd.platform(),
@@ -283,7 +275,8 @@ final class ClusterDiscovery {
    *
    * @param withSeed whether the first host is one of them
    */
-  private List<Found> hosts(Told own, List<EtcdMember> members, Set<Role> roles, boolean withSeed) {
+  private List<ClusterHost> hosts(
+      Told own, List<EtcdMember> members, Set<Role> roles, boolean withSeed) {
     List<String> node = withSeed ? node(seed) : List.of("");
     Map<EtcdMember, String> targets = new LinkedHashMap<>();
     Map<EtcdMember, String> addresses = new HashMap<>();
@@ -300,10 +293,9 @@ final class ClusterDiscovery {
               ? target
               : access.target(own.platform().masterName(member.name()), address));
     }
-    // Only under systemd can a member have another name than its node, as kubespray's etcd1 has.
     boolean apart =
         roles.contains(Role.API)
-            && own.platform() instanceof SystemdType
+            && own.platform().namesMembersFreely()
             && own.setup().member().filter(node.get(0)::equals).isEmpty();
     List<String> unnamed =
         members.stream()
@@ -319,7 +311,7 @@ final class ClusterDiscovery {
                     List.of(
                         node(host).get(0),
                         EtcdSetup.on(host, own.platform().method()).member().orElse(""))));
-    List<Found> hosts = new ArrayList<>();
+    List<ClusterHost> hosts = new ArrayList<>();
     targets.forEach(
         (member, ssh) -> {
           String address = addresses.getOrDefault(member, "");
@@ -336,15 +328,15 @@ final class ClusterDiscovery {
                   ? own.platform().masterName(member.name())
                   : asked.map(both -> both.get(1)).filter(text -> !text.isEmpty()).orElse(name);
           hosts.add(
-              new Found(
-                  name,
-                  address,
+              new ClusterHost(
+                  new Master(name, address),
                   called,
                   roles,
                   ssh.equals(address) ? access.target(name, address) : ssh,
-                  member.peerUrls().stream().findFirst()));
+                  member.peerUrls().stream().findFirst(),
+                  Optional.empty()));
         });
-    hosts.sort(Comparator.comparing(Found::name));
+    hosts.sort(Comparator.comparing(ClusterHost::name));
     return hosts;
   }
 

@@ -60,6 +60,16 @@ final class KubeadmType implements PlatformType {
   }
 
   @Override
+  public boolean allowsExternalEtcd() {
+    return true;
+  }
+
+  @Override
+  public boolean hasKubeadmCertificates() {
+    return true;
+  }
+
+  @Override
   public String toString() {
     return name();
   }

@@ -43,7 +43,7 @@ final class NewSiteFile {
 
   private final String user;
   private final PlatformType platform;
-  private final List<ClusterDiscovery.Found> hosts;
+  private final List<ClusterHost> hosts;
   private final EtcdSetup etcd;
   private final MasterLook look;
   private final List<String> lines = new ArrayList<>();
@@ -60,7 +60,7 @@ final class NewSiteFile {
       String user,
       PlatformType platform,
       List<String> settings,
-      List<ClusterDiscovery.Found> hosts,
+      List<ClusterHost> hosts,
       EtcdSetup etcd,
       MasterLook look) {
     this.user = user;
@@ -85,7 +85,7 @@ final class NewSiteFile {
     lines.add("masters:");
     hosts.forEach(this::addMaster);
     addEtcd();
-    if (hosts.stream().anyMatch(host -> host.roles().contains(Role.API))) {
+    if (hosts.stream().anyMatch(host -> host.runs(Role.API))) {
       addKubernetes();
     }
     String nl = System.lineSeparator();
@@ -105,8 +105,9 @@ final class NewSiteFile {
     return etcd.clientUrl().filter(url -> "http".equals(url.getScheme())).isPresent();
   }
 
-  private void addMaster(ClusterDiscovery.Found host) {
-    if (host.address().isEmpty()) {
+  private void addMaster(ClusterHost host) {
+    String address = host.master().address();
+    if (address.isEmpty()) {
       lines.add("  # Its IP address was not found.");
     }
     List<String> more = new ArrayList<>();
@@ -116,19 +117,19 @@ final class NewSiteFile {
     if (host.roles().size() == 1) {
       more.add("roles: " + host.roles().toString().toLowerCase(Locale.ROOT));
     }
-    if (!host.ssh().equals(host.address())) {
+    if (!host.ssh().equals(address)) {
       more.add("ssh: " + plain(host.ssh()));
     }
-    String usual = "https://%s:2380".formatted(IpAddresses.bracketed(host.address()));
+    String usual = "https://%s:2380".formatted(IpAddresses.bracketed(address));
     host.peerUrl()
         .map(URI::toString)
         .filter(url -> isPlain() || !url.equals(usual))
         .ifPresent(url -> more.add("peerUrl: " + quoted(url)));
     lines.add(
         more.isEmpty()
-            ? "  %s: %s".formatted(plain(host.name()), quoted(host.address()))
+            ? "  %s: %s".formatted(plain(host.name()), quoted(address))
             : "  %s: {address: %s, %s}"
-                .formatted(plain(host.name()), quoted(host.address()), String.join(", ", more)));
+                .formatted(plain(host.name()), quoted(address), String.join(", ", more)));
   }
 
   /** A host's words stay text. */

@@ -78,6 +78,29 @@ public interface PlatformType {
     return false;
   }
 
+  /** {@return whether etcd can run on hosts that have no API server} */
+  default boolean allowsExternalEtcd() {
+    return false;
+  }
+
+  /**
+   * {@return whether a site file without roles means that each host has an API server} If not, the
+   * hosts are asked.
+   */
+  default boolean impliesApiServer(SiteSection settings) {
+    return true;
+  }
+
+  /** {@return whether a member's name can be unrelated to its node's, as kubespray's etcd1 is} */
+  default boolean namesMembersFreely() {
+    return false;
+  }
+
+  /** {@return whether kubeadm has made the certificates, so that it can renew them} */
+  default boolean hasKubeadmCertificates() {
+    return false;
+  }
+
   /** {@return the name of the master that runs that member of etcd} */
   default String masterName(String member) {
     return member;

@@ -49,7 +49,7 @@ public final class Remedy {
    * @throws RefusedException if kubeadm has not made the cluster
    */
   public static Remedy renewing(ClusterDescription cluster, String... names) {
-    if (!(cluster.platform() instanceof KubeadmType)) {
+    if (!cluster.platform().hasKubeadmCertificates()) {
       throw refused(
           Code.PLATFORM_UNSUPPORTED,
           "The SDK renews only certificates that kubeadm has made.",

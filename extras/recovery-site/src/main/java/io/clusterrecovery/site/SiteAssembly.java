@@ -84,9 +84,7 @@ record SiteAssembly(
   static boolean isStacked(ClusterDescription cluster, ClusterHost host) {
     SiteDocument site = cluster.site();
     boolean unsure =
-        !site.rolesGiven()
-            && site.platform() instanceof SystemdType
-            && site.platformSettings().texts("restarting").isEmpty();
+        !site.rolesGiven() && !site.platform().impliesApiServer(site.platformSettings());
     return unsure
         ? cluster.connections().setup(host.master()).apiServer().isPresent()
         : host.runs(Role.API);

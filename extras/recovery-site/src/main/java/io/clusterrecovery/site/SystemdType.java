@@ -59,6 +59,21 @@ final class SystemdType implements PlatformType {
   }
 
   @Override
+  public boolean allowsExternalEtcd() {
+    return true;
+  }
+
+  @Override
+  public boolean impliesApiServer(SiteSection settings) {
+    return !settings.texts("restarting").isEmpty();
+  }
+
+  @Override
+  public boolean namesMembersFreely() {
+    return true;
+  }
+
+  @Override
   public String toString() {
     return name();
   }
