@@ -27,9 +27,7 @@ final class Participants {
         .map(Participants::text)
         .sorted()
         .forEachOrdered(master -> facts.add(new Fact(LOST, master)));
-    if (recovery.masters() instanceof RecoverySettings.Given<?> given) {
-      given.masters().forEach(master -> facts.add(new Fact(NEW, text(master))));
-    }
+    recovery.given().forEach(master -> facts.add(new Fact(NEW, text(master))));
     return facts;
   }
 

@@ -219,12 +219,7 @@ final class RecipeWriter<R> {
 
   private Recovered<R> recovered(Results results) {
     StepRef<List<Master>> told = masters;
-    List<Master> found = List.of();
-    if (recovery.masters() instanceof Given<R> given) {
-      found = given.masters();
-    } else if (told != null && results.has(told)) {
-      found = results.get(told);
-    }
+    List<Master> found = told != null && results.has(told) ? results.get(told) : recovery.given();
     return new Recovered<>(results.get(restored), found);
   }
 

@@ -2,7 +2,6 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.RecoverySettings.Given;
 import io.clusterrecovery.RecoverySettings.Made;
-import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Plans;
 import java.util.ArrayList;
@@ -20,6 +19,23 @@ record RecoveryLooks<R>(RecoverySettings<R> recovery) {
     @Override
     public Prepared<Plan> prepare(RunContext run) {
       Plan plan = run.plan(step.get());
+      return new Prepared<>(plan, acting -> plan);
+    }
+  }
+
+  /** The plan of a step without its tasks. */
+  private record WithoutTasks(RecoveryStep<?> step) implements RecoveryStep<Plan> {
+    @Override
+    public String operation() {
+      return step.operation();
+    }
+
+    @Override
+    public Prepared<Plan> prepare(RunContext run) {
+      Plan seen = step.prepare(run).plan();
+      List<Fact> facts =
+          seen.facts().stream().filter(fact -> !fact.name().equals(Plan.REMAINS)).toList();
+      Plan plan = Plans.with(seen, facts, OpenTasks.notesForPeople(seen));
       return new Prepared<>(plan, acting -> plan);
     }
   }
@@ -51,16 +67,7 @@ record RecoveryLooks<R>(RecoverySettings<R> recovery) {
    * correct. The step itself lists those that are left.
    */
   private Optional<RecoveryStep<?>> pointingSome(List<Master> known) {
-    return recovery
-        .pointing(known)
-        .map(step -> new ForwardingStep<>(step, run -> withoutTasks(step.prepare(run).plan())));
-  }
-
-  private static Prepared<Plan> withoutTasks(Plan seen) {
-    List<Fact> facts =
-        seen.facts().stream().filter(fact -> !fact.name().equals(Plan.REMAINS)).toList();
-    Plan plan = Plans.with(seen, facts, OpenTasks.notesForPeople(seen));
-    return new Prepared<>(plan, acting -> plan);
+    return recovery.pointing(known).map(WithoutTasks::new);
   }
 
   /** A run that is taken up again finds hosts that were made already. */

@@ -1,6 +1,5 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.RecoverySettings.Given;
 import io.clusterrecovery.RecoverySettings.Told;
 import java.util.HashSet;
 import java.util.List;
@@ -29,9 +28,7 @@ final class RecoveryRules {
 
   /** The steps that use new masters are built after the restore, and would refuse only then. */
   private static void requireUsable(RecoverySettings<?> recovery) {
-    if (recovery.masters() instanceof Given<?> given) {
-      given.masters().forEach(Master::requireAddress);
-    }
+    recovery.given().forEach(Master::requireAddress);
     boolean nodes =
         recovery.parts().containsKey(RecoveryPart.APPROVAL)
             || recovery.parts().containsKey(RecoveryPart.NODES);
@@ -66,8 +63,7 @@ final class RecoveryRules {
   }
 
   private static void requireDistinct(RecoverySettings<?> recovery) {
-    List<Master> given = recovery.masters() instanceof Given<?> g ? g.masters() : List.of();
-    Stream<Master> known = Stream.of(recovery.survivors(), given).flatMap(List::stream);
+    Stream<Master> known = Stream.of(recovery.survivors(), recovery.given()).flatMap(List::stream);
     Set<String> addresses = new HashSet<>();
     known
         .filter(master -> !addresses.add(master.address()))

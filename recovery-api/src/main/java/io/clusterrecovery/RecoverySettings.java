@@ -70,6 +70,11 @@ record RecoverySettings<R>(
     }
   }
 
+  /** {@return the new masters, if they are there before the run} */
+  List<Master> given() {
+    return masters instanceof Given<R> given ? given.masters() : List.of();
+  }
+
   /** The step that gives all masters their names, if DNS is corrected. */
   Optional<RecoveryStep<?>> naming(List<Master> masters) {
     if (dns.isPresent() && names.size() > survivors.size() + masters.size()) {
@@ -116,7 +121,7 @@ record RecoverySettings<R>(
 
   /** Whether a task's subject is an address or a DNS name that a master has after the recovery. */
   boolean takesOver(String subject) {
-    List<Master> known = all(masters instanceof Given<R> given ? given.masters() : List.of());
+    List<Master> known = all(given());
     return TaskSubject.joinedAt(addresses(known)).contains(subject)
         || names.stream()
             .map(TaskSubject::address)

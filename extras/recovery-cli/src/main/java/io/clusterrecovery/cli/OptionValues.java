@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads paths and times as people type them. */
@@ -24,6 +25,13 @@ public final class OptionValues {
   private static final Pattern PART = Pattern.compile("\\G(\\d{1,9}(?:\\.\\d{1,9})?)([a-z]+)");
 
   private OptionValues() {}
+
+  /** Lets a command line read its values in this way, and its paths relative to a folder. */
+  static void register(CommandLine line, Path folder) {
+    line.registerConverter(Path.class, text -> folder.resolve(path(text)));
+    line.registerConverter(Duration.class, OptionValues::duration);
+    line.setCaseInsensitiveEnumValuesAllowed(true);
+  }
 
   /** {@return the path, with the home for a leading {@code ~}} A shell leaves that in --a=~/b. */
   public static Path path(String text) {

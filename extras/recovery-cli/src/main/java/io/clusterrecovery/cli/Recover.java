@@ -12,7 +12,6 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.Refusals;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -90,12 +89,11 @@ public final class Recover {
    */
   static CommandLine commandLine(Path folder) {
     CommandLine command = new CommandLine(new Recover());
-    command.registerConverter(Path.class, text -> folder.resolve(OptionValues.path(text)));
+    OptionValues.register(command, folder);
     command.registerConverter(
         SiteArgument.class,
         text -> new SiteArgument(text, folder.resolve(OptionValues.path(text))));
-    command.registerConverter(Duration.class, OptionValues::duration);
-    command.setCaseInsensitiveEnumValuesAllowed(true);
+
     command.setUsageHelpWidth(WIDTH);
     command.setParameterExceptionHandler((e, arguments) -> usage(e, List.of(arguments)));
     command.setExecutionExceptionHandler((e, failed, parsed) -> failed(e, failed));

@@ -4,7 +4,6 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -28,10 +27,8 @@ public final class RunArguments {
    */
   public static RunArguments parse(List<String> options, Path folder) {
     RunArguments parsed = new RunArguments();
-    CommandLine line =
-        new CommandLine(parsed).setExpandAtFiles(false).setCaseInsensitiveEnumValuesAllowed(true);
-    line.registerConverter(Path.class, text -> folder.resolve(OptionValues.path(text)));
-    line.registerConverter(Duration.class, OptionValues::duration);
+    CommandLine line = new CommandLine(parsed).setExpandAtFiles(false);
+    OptionValues.register(line, folder);
     try {
       line.parseArgs(options.toArray(String[]::new));
     } catch (CommandLine.ParameterException e) {

@@ -33,17 +33,16 @@ final class TimelineCollector implements EventListener {
   public synchronized void on(Event event) {
     if (event instanceof Event.ChangeFinished e) {
       String what = e.change().toString();
-      moments.add(ended(e, e.step(), Moment.Kind.CHANGE, what, e.outcome(), e.took(), null));
+      moments.add(ended(e, Moment.Kind.CHANGE, what, e.outcome(), e.took(), null));
     } else if (event instanceof Event.WaitFinished e) {
-      moments.add(
-          ended(e, e.step(), Moment.Kind.WAIT, e.awaited(), e.outcome(), e.took(), e.limit()));
+      moments.add(ended(e, Moment.Kind.WAIT, e.awaited(), e.outcome(), e.took(), e.limit()));
     } else if (event instanceof Event.Transfer e) {
       transferred(e);
     } else if (event instanceof Event.Retried e) {
       String what = "%s, attempt %s failed: %s".formatted(e.call(), e.attempt(), e.failure());
-      moments.add(point(e, e.step(), Moment.Kind.RETRY, what));
+      moments.add(point(e, Moment.Kind.RETRY, what));
     } else if (event instanceof Event.Decided e) {
-      moments.add(point(e, e.step(), Moment.Kind.DECISION, DecisionText.of(e.decision())));
+      moments.add(point(e, Moment.Kind.DECISION, DecisionText.of(e.decision())));
     } else if (event instanceof Event.Line e) {
       line(e);
     }
@@ -70,22 +69,21 @@ final class TimelineCollector implements EventListener {
     if (p.bytes() >= p.total()) {
       transfers.remove(e.step() + what);
       Duration took = Duration.between(began, e.at());
-      moments.add(ended(e, e.step(), Moment.Kind.TRANSFER, what, Outcome.DONE, took, null));
+      moments.add(ended(e, Moment.Kind.TRANSFER, what, Outcome.DONE, took, null));
     }
   }
 
   private void line(Event.Line e) {
     int count = lines.merge(e.step(), 1, Integer::sum);
     if (count <= LINES_KEPT) {
-      moments.add(point(e, e.step(), Moment.Kind.LINE, e.text()));
+      moments.add(point(e, Moment.Kind.LINE, e.text()));
     } else if (count == LINES_KEPT + 1) {
-      moments.add(point(e, e.step(), Moment.Kind.LINE, "(more lines were not kept)"));
+      moments.add(point(e, Moment.Kind.LINE, "(more lines were not kept)"));
     }
   }
 
   private static Moment ended(
       Event event,
-      String step,
       Moment.Kind kind,
       String what,
       Outcome outcome,
@@ -93,10 +91,10 @@ final class TimelineCollector implements EventListener {
       @Nullable Duration limit) {
     long limitMillis = limit == null ? 0 : limit.toMillis();
     return new Moment(
-        event.at().minus(took), took.toMillis(), step, kind, what, outcome, limitMillis);
+        event.at().minus(took), took.toMillis(), event.step(), kind, what, outcome, limitMillis);
   }
 
-  private static Moment point(Event event, String step, Moment.Kind kind, String what) {
-    return new Moment(event.at(), 0, step, kind, what, null, 0);
+  private static Moment point(Event event, Moment.Kind kind, String what) {
+    return new Moment(event.at(), 0, event.step(), kind, what, null, 0);
   }
 }

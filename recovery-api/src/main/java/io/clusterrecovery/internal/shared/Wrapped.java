@@ -23,7 +23,7 @@ public final class Wrapped {
         "\n", lines(Printable.line(before), words, " ".repeat(before.length()), WIDTH));
   }
 
-  /** {@return the text after a label, with all its blanks} Later lines begin with the indent. */
+  /** {@return the text after a label, broken only at blanks} Later lines begin with the indent. */
   public static String hanging(String label, String text, String indent) {
     return String.join("\n", lines(label, List.of(text.split(" ", -1)), indent, WIDTH));
   }

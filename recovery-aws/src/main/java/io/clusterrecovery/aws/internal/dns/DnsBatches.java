@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -49,17 +50,12 @@ public final class DnsBatches {
 
   /** Every batch so far, the first one first. */
   List<Batch> all() {
-    return IntStream.iterate(1, n -> n + 1)
-        .mapToObj(n -> run.remembered(key(n)))
-        .takeWhile(Optional::isPresent)
-        .flatMap(Optional::stream)
-        .map(Batch::of)
-        .toList();
+    return numbered(this::key).stream().map(Batch::of).toList();
   }
 
   /** Keeps what is about to be handed in, so that it can be undone however the run goes on. */
   void intend(List<DnsEdit> edits) {
-    String unused = run.once(intent(intents().size() + 1), () -> RecordText.of(edits));
+    String unused = run.once(intent(numbered(this::intent).size() + 1), () -> RecordText.of(edits));
   }
 
   /**
@@ -68,7 +64,8 @@ public final class DnsBatches {
    */
   List<DnsEdit> edits() {
     Map<RecordId, DnsEdit> last = new LinkedHashMap<>();
-    intents().forEach(text -> RecordText.parse(text).forEach(edit -> last.put(edit.id(), edit)));
+    numbered(this::intent)
+        .forEach(text -> RecordText.parse(text).forEach(edit -> last.put(edit.id(), edit)));
     return List.copyOf(last.values());
   }
 
@@ -88,9 +85,9 @@ public final class DnsBatches {
     return List.copyOf(whole.values());
   }
 
-  private List<String> intents() {
+  private List<String> numbered(IntFunction<String> key) {
     return IntStream.iterate(1, n -> n + 1)
-        .mapToObj(n -> run.remembered(intent(n)))
+        .mapToObj(n -> run.remembered(key.apply(n)))
         .takeWhile(Optional::isPresent)
         .flatMap(Optional::stream)
         .toList();

@@ -23,21 +23,14 @@ public final class DnsRollback {
     for (DnsEdit edit : done) {
       Optional<RecordSeen> now = zone.find(edit.id());
       held.add(new DnsDecision.Held(edit.id(), edit.before()));
-      if (same(now, edit.after())) {
+      if (RecordSeen.same(now, edit.after())) {
         edits.add(edit.inverse());
-      } else if (!same(now, edit.before())) {
+      } else if (!RecordSeen.same(now, edit.before())) {
         refusals.add(edited(edit, now));
       }
     }
     return new DnsDecision(
         refusals, edits, held, List.of(), edits.isEmpty() ? List.of() : List.of(CUTS_OFF));
-  }
-
-  private static boolean same(Optional<RecordSeen> one, Optional<RecordSeen> other) {
-    if (one.isEmpty() || other.isEmpty()) {
-      return one.isEmpty() == other.isEmpty();
-    }
-    return one.get().same(other.get());
   }
 
   private static Refusal edited(DnsEdit edit, Optional<RecordSeen> now) {

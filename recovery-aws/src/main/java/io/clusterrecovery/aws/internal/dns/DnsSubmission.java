@@ -103,11 +103,11 @@ final class DnsSubmission {
         calls.await(
             Wait.named("the current records after an unclear answer", READ_BACK_LIMIT),
             () -> Poll.done(records()));
-    if (edits.stream().allMatch(edit -> isNow(now, edit.id(), edit.after()))) {
+    if (edits.stream().allMatch(edit -> RecordSeen.same(now.find(edit.id()), edit.after()))) {
       return true;
     }
     if (why instanceof InvalidChangeBatchException
-        || !edits.stream().allMatch(edit -> isNow(now, edit.id(), edit.before()))) {
+        || !edits.stream().allMatch(edit -> RecordSeen.same(now.find(edit.id()), edit.before()))) {
       throw concurrent(now, why);
     }
     return false;
@@ -118,17 +118,10 @@ final class DnsSubmission {
     return new ZoneSeen(zoneId, "", true, new ZoneReader(route53, zoneId).read(names, calls::look));
   }
 
-  private static boolean isNow(ZoneSeen zone, RecordId id, Optional<RecordSeen> expected) {
-    Optional<RecordSeen> now = zone.find(id);
-    return now.isEmpty()
-        ? expected.isEmpty()
-        : expected.isPresent() && now.get().same(expected.get());
-  }
-
   private RecoveryException concurrent(ZoneSeen now, SdkException why) {
     List<DnsConflictException.Conflict> conflicts =
         edits.stream()
-            .filter(edit -> !isNow(now, edit.id(), edit.before()))
+            .filter(edit -> !RecordSeen.same(now.find(edit.id()), edit.before()))
             .map(edit -> conflict(edit, now))
             .toList();
     DnsConflictException typed = new DnsConflictException(conflicts, why);

@@ -66,6 +66,11 @@ record RecordSeen(ResourceRecordSet set) {
     return bare().equals(other.bare()) && id().equals(other.id()) && holds(other.values());
   }
 
+  /** Whether both records are absent, or the same. */
+  static boolean same(Optional<RecordSeen> one, Optional<RecordSeen> other) {
+    return one.isEmpty() ? other.isEmpty() : other.filter(one.get()::same).isPresent();
+  }
+
   /** How it is more than a plain record, such as "alias"; empty for a plain one. */
   Optional<String> kind() {
     if (set.aliasTarget() != null) {

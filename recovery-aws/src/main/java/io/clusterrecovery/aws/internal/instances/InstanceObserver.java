@@ -3,6 +3,7 @@ package io.clusterrecovery.aws.internal.instances;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
+import io.clusterrecovery.aws.internal.calls.AwsFailures;
 import io.clusterrecovery.aws.internal.calls.AwsTestimony;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,8 +45,7 @@ final class InstanceObserver {
   }
 
   private static boolean isAbsent(AwsServiceException answer) {
-    return answer.awsErrorDetails() != null
-        && "InvalidInstanceID.NotFound".equals(answer.awsErrorDetails().errorCode());
+    return AwsFailures.errorCode(answer).equals("InvalidInstanceID.NotFound");
   }
 
   /**

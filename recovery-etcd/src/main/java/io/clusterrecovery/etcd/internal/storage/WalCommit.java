@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.storage;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** How far a member knew its log to be committed when it last wrote to it. */
@@ -15,19 +14,8 @@ public final class WalCommit {
    * acknowledged.
    */
   public static long of(ByteBuffer file) {
-    WalRecords records = new WalRecords(file);
-    long commit = 0;
-    try {
-      while (records.next()) {
-        ProtobufFields state = records.data();
-        if (records.type() == WalRecords.STATE && state != null) {
-          commit = Math.max(commit, commit(state));
-        }
-      }
-    } catch (IOException | ProtobufFormatException e) {
-      return commit;
-    }
-    return commit;
+    return WalRecords.fold(
+        file, WalRecords.STATE, 0L, (most, state) -> Math.max(most, commit(state)));
   }
 
   private static long commit(ProtobufFields state) {

@@ -4,6 +4,7 @@ import io.clusterrecovery.FailureText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,23 @@ public final class WalRecords {
 
   public WalRecords(ByteBuffer file) {
     this.file = file.duplicate().order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  /** Folds the data of all records of a type, up to the first one that is torn or damaged. */
+  static <T> T fold(ByteBuffer file, int type, T first, BiFunction<T, ProtobufFields, T> next) {
+    WalRecords records = new WalRecords(file);
+    T found = first;
+    try {
+      while (records.next()) {
+        ProtobufFields data = records.data();
+        if (records.type() == type && data != null) {
+          found = next.apply(found, data);
+        }
+      }
+    } catch (IOException | ProtobufFormatException torn) {
+      return found;
+    }
+    return found;
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.storage;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
@@ -24,19 +23,11 @@ public record WalRequests(long writes, long endedLeases) {
 
   /** Counts those after a raft index in one file. A torn last record was never acknowledged. */
   public static WalRequests after(long index, ByteBuffer file) {
-    WalRecords records = new WalRecords(file);
-    WalRequests found = new WalRequests(0, 0);
-    try {
-      while (records.next()) {
-        ProtobufFields entry = records.data();
-        if (records.type() == WalRecords.ENTRY && entry != null) {
-          found = found.withEntry(entry, index);
-        }
-      }
-    } catch (IOException | ProtobufFormatException torn) {
-      return found;
-    }
-    return found;
+    return WalRecords.fold(
+        file,
+        WalRecords.ENTRY,
+        new WalRequests(0, 0),
+        (found, entry) -> found.withEntry(entry, index));
   }
 
   private WalRequests withEntry(ProtobufFields entry, long after) {

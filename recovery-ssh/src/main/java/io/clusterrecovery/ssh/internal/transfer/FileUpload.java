@@ -1,7 +1,6 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RemoteFile;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
@@ -100,8 +99,7 @@ final class FileUpload {
       try {
         taken = PackSample.of(Compression.best(found.unpackers()), file.path(), found.kept());
       } catch (IOException e) {
-        throw LocalFiles.unreadable(
-            file.path(), "cannot be read: " + FailureText.of(e, file.path()), failures);
+        throw LocalFile.unreadable(file.path(), e, failures);
       }
       sample = taken;
     }

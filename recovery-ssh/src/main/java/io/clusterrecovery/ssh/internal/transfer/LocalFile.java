@@ -1,6 +1,8 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.ssh.internal.Failures;
@@ -41,8 +43,25 @@ final class LocalFile {
 
   /** Looks at a file; refuses one that cannot be read. */
   static LocalFile at(Path file, KnownDigests known, Failures failures) {
-    long size = LocalFiles.size(file, failures);
-    return new LocalFile(file, size, identity(file), known);
+    if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+      throw refused(file, "does not exist, is not a regular file, or may not be read", failures);
+    }
+    try {
+      return new LocalFile(file, Files.size(file), identity(file), known);
+    } catch (IOException e) {
+      throw unreadable(file, e, failures);
+    }
+  }
+
+  static RefusedException unreadable(Path file, IOException why, Failures failures) {
+    return refused(file, "cannot be read: " + FailureText.of(why, file), failures);
+  }
+
+  private static RefusedException refused(Path file, String found, Failures failures) {
+    return failures.refused(
+        Code.FILE_UNREADABLE,
+        "the local file " + file + " " + found + ".",
+        "Use a file on this machine that this user may read.");
   }
 
   Path path() {
@@ -73,8 +92,7 @@ final class LocalFile {
     } catch (InterruptedException e) {
       throw failures.interrupted("reading " + path, "nothing", e);
     } catch (ExecutionException e) {
-      throw LocalFiles.unreadable(
-          path, "cannot be read: " + FailureText.of(e.getCause()), failures);
+      throw refused(path, "cannot be read: " + FailureText.of(e.getCause()), failures);
     }
   }
 

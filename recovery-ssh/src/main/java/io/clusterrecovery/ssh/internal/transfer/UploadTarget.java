@@ -1,7 +1,6 @@
 package io.clusterrecovery.ssh.internal.transfer;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Upload;
@@ -37,8 +36,7 @@ final class UploadTarget {
     try {
       this.key = file.key();
     } catch (IOException e) {
-      throw LocalFiles.unreadable(
-          file.path(), "cannot be read: " + FailureText.of(e, file.path()), failures);
+      throw LocalFile.unreadable(file.path(), e, failures);
     }
   }
 

@@ -3,6 +3,8 @@ package io.clusterrecovery.etcd.internal.platform.openshift41;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.CopyLock;
+import java.util.List;
 
 /** What is done to a master of OpenShift 4.1 around its restore script, each safe to repeat. */
 public final class OpenShift41HostScripts {
@@ -194,5 +196,22 @@ public final class OpenShift41HostScripts {
 
   public static String whereDataIs(RemoteHost host) {
     return runScript(host, "the search for etcd's data", WHERE_DATA_IS).text();
+  }
+
+  /** Moves the script's copy of the old data to the run's folder. */
+  static void takeCopyIn(RemoteHost host, String runFolder) {
+    CopyLock.run(
+        host,
+        "keeping the script's copy of etcd's old data",
+        TAKE_COPY_IN,
+        runFolder + "/etcd-data-1");
+  }
+
+  static void archiveAssets(RemoteHost host, String to) {
+    CopyLock.run(host, "archiving the script's assets", ARCHIVE, to);
+  }
+
+  static void putBack(RemoteHost host, List<String> manifests) {
+    runScript(host, "moving manifests back", PUT_BACK, manifests.toArray(String[]::new));
   }
 }

@@ -11,7 +11,6 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
-import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
@@ -150,19 +149,11 @@ public final class OpenShift41Restore implements Restoration {
 
   private void act(OpenShift41Action action) {
     switch (action) {
-      case PUT_MANIFESTS_BACK -> putBack(OpenShift41Action.toPutBack(facts));
-      case TAKE_COPY_IN ->
-          CopyLock.run(
-              host,
-              "keeping the script's copy of etcd's old data",
-              OpenShift41HostScripts.TAKE_COPY_IN,
-              runFolder + "/etcd-data-1");
+      case PUT_MANIFESTS_BACK ->
+          OpenShift41HostScripts.putBack(host, OpenShift41Action.toPutBack(facts));
+      case TAKE_COPY_IN -> OpenShift41HostScripts.takeCopyIn(host, runFolder);
       case ARCHIVE_ASSETS ->
-          CopyLock.run(
-              host,
-              "archiving the script's assets",
-              OpenShift41HostScripts.ARCHIVE,
-              runFolder + "/assets-before");
+          OpenShift41HostScripts.archiveAssets(host, runFolder + "/assets-before");
       case END_ETCD ->
           HostCommands.runScript(host, "stopping etcd", OpenShift41HostScripts.END_ETCD);
       case PUT_RIGHT -> putRight();
@@ -205,22 +196,13 @@ public final class OpenShift41Restore implements Restoration {
   }
 
   private void help(RunContext run) {
-    run.change(
-        changes.help(),
-        () -> HostCommands.runScript(host, "stopping etcd", OpenShift41HostScripts.END_ETCD));
+    run.change(changes.help(), () -> act(OpenShift41Action.END_ETCD));
   }
 
   private void putRight() {
-    putBack(facts.leftovers().keySet().stream().filter(facts.lacking()::contains).toList());
+    OpenShift41HostScripts.putBack(
+        host, facts.leftovers().keySet().stream().filter(facts.lacking()::contains).toList());
     HostCommands.runScript(host, "starting the kubelet", OpenShift41HostScripts.START_KUBELET);
-  }
-
-  private void putBack(List<String> names) {
-    HostCommands.runScript(
-        host,
-        "moving manifests back",
-        OpenShift41HostScripts.PUT_BACK,
-        names.toArray(String[]::new));
   }
 
   /** Also of a script that has ended while nobody looked. */
@@ -230,21 +212,13 @@ public final class OpenShift41Restore implements Restoration {
   }
 
   private void keep() {
-    CopyLock.run(
-        host,
-        "keeping the script's copy of etcd's old data",
-        OpenShift41HostScripts.TAKE_COPY_IN,
-        runFolder + "/etcd-data-1");
+    OpenShift41HostScripts.takeCopyIn(host, runFolder);
     HostCommands.runScript(
         host,
         "recording that etcd had no data",
         OpenShift41HostScripts.NOTE_NONE,
         runFolder + "/etcd-data-1");
-    CopyLock.run(
-        host,
-        "archiving the script's assets",
-        OpenShift41HostScripts.ARCHIVE,
-        runFolder + "/assets");
+    OpenShift41HostScripts.archiveAssets(host, runFolder + "/assets");
     HostCommands.runScript(
         host,
         "recording the script's end",

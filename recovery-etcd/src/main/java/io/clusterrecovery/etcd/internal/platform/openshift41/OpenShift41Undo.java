@@ -70,11 +70,7 @@ public final class OpenShift41Undo {
     }
     requireAsBefore(run);
     RestoreCommand.end(host, undone);
-    CopyLock.run(
-        host,
-        "archiving the script's assets",
-        OpenShift41HostScripts.ARCHIVE,
-        runFolder + "/assets");
+    OpenShift41HostScripts.archiveAssets(host, runFolder + "/assets");
     runScript(host, "removing the script's records", OpenShift41HostScripts.FORGET, runFolder);
     data.dropAside();
   }
@@ -92,11 +88,7 @@ public final class OpenShift41Undo {
       }
       case MOVE_OUT -> data.moveRestoredOut();
       case MOVE_BACK -> {
-        CopyLock.run(
-            host,
-            "keeping the script's copy of etcd's old data",
-            OpenShift41HostScripts.TAKE_COPY_IN,
-            runFolder + "/etcd-data-1");
+        OpenShift41HostScripts.takeCopyIn(host, runFolder);
         CopyLock.run(
             host,
             "moving etcd's old data back",
@@ -114,11 +106,7 @@ public final class OpenShift41Undo {
         "moving manifests back",
         OpenShift41HostScripts.MANIFESTS_BACK,
         runFolder + "/manifests");
-    runScript(
-        host,
-        "moving manifests back",
-        OpenShift41HostScripts.PUT_BACK,
-        OpenShift41UndoAction.toPutBack(now).toArray(String[]::new));
+    OpenShift41HostScripts.putBack(host, OpenShift41UndoAction.toPutBack(now));
     if (ranBefore) {
       runScript(host, "starting the kubelet", OpenShift41HostScripts.START_KUBELET);
     }
