@@ -2,13 +2,24 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Outcome;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.site.ClusterRestore;
 import io.clusterrecovery.testkit.memory.internal.etcd.TypedCommand.Verb;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -58,6 +69,26 @@ class EveryCommandTest {
   })
   void command_thatWouldDoHarm_isRefused(Verb verb, String states, String reason) {
     assertEnds(reason, verb, states);
+  }
+
+  @Test
+  void restore_afterTheTakenPortIsFreed_isDone(@TempDir Path folder) throws IOException {
+    World world = new World(new Random(0), 100, Set.of());
+    Outage outage = new Outage(world, List.of(MemberState.PORT_TAKEN, MemberState.GONE), folder);
+    Runbook restore =
+        ClusterRestore.of(new ModelSite(world).describe(outage.machines, folder))
+            .lost("b")
+            .restoring(QuorumRestorerBuilder::fromOwnData)
+            .build()
+            .runbook()
+            .clock(world.scheduler())
+            .build();
+
+    assertThat(world.scheduler().runAtOnce(restore::plan).refusals())
+        .extracting(Refusal::code)
+        .containsExactly(Code.ETCD_CONFIG_UNSUPPORTED);
+    outage.cure();
+    assertThat(world.scheduler().runAtOnce(restore::run).outcome()).isEqualTo(Outcome.DONE);
   }
 
   private static void assertEnds(String how, Verb verb, String states) {

@@ -115,7 +115,7 @@ record TypedCommand(List<MemberState> states, Verb verb, int target) {
               .build();
       case RESTORE_OWN_DATA -> restore.restoring(QuorumRestorerBuilder::fromOwnData).build();
       case RESTORE_DATABASE_COPY ->
-          restore.restoring(QuorumRestorerBuilder::fromDatabaseCopy).build();
+          restore.restoring(restorer -> restorer.fromDatabaseCopy()).build();
       case REWIND ->
           restore.restoring(restorer -> restorer.fromSnapshot(outage.snapshot).rewind()).build();
       case REPLACE -> MasterChange.of(cluster).replace(name).build();
