@@ -6,6 +6,7 @@ import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.SnapshotSender;
@@ -68,8 +69,12 @@ record Senders(SenderRules rules, Map<String, SnapshotSender> byHost) {
    */
   private static List<String> kept(ClusterDescription cluster) {
     RunContext run = RunContext.builder().listener(EventListener.NONE).build();
-    Prepared<List<String>> compared =
-        ClusterOperations.of(cluster).historyCheck().build().prepare(run);
+    Prepared<List<String>> compared;
+    try {
+      compared = ClusterOperations.of(cluster).historyCheck().build().prepare(run);
+    } catch (RefusedException noConnection) {
+      return List.of();
+    }
     if (!compared.plan().refusals().isEmpty() || compared.plan().warnings().isEmpty()) {
       return List.of();
     }

@@ -8,11 +8,13 @@ import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The nightly commands go on after etcd has lost its data. They must not hide that loss. */
-// Takes about 110 s: two labs, and the command runs 14 times, once for a rewind.
+// Takes about 110 s: two labs, and the command runs 15 times, once for a rewind.
 class EmptiedEtcdBackupIT {
 
   private static final String UID = "24bbb7a8-49f9-4a51-954a-4e80e8524c60";
@@ -78,7 +80,40 @@ class EmptiedEtcdBackupIT {
       recover.take("from master-1", "data on master-0, which belongs to a second cluster");
       lab.stop(2);
       recover.expect(4, "backup take site.yaml", "master-0, master-1 belong to different clusters");
+
+      lab.start(2);
+      lab.await("the old cluster", () -> lab.etcdctl("master-2").run("get", "invoice"));
+      recordRestore(lab);
+      List.of("sent", "due", "paid")
+          .forEach(state -> lab.etcdctl("master-0").run("put", "invoice", state));
+      recover.take(
+          "from master-0", "data on master-1, master-2, which belongs to a second cluster");
     }
+  }
+
+  /** Leaves the record on master-0 that a restore by the SDK would have left. */
+  private static void recordRestore(OutageLab lab) {
+    String ids =
+        lab.etcdctl("master-1")
+            .run("member", "list")
+            .lines()
+            .map(line -> line.split(",", 2)[0])
+            .collect(Collectors.joining(" "));
+    String cluster =
+        lab.etcdctl("master-0")
+            .run("get", "invoice", "--write-out=json")
+            .replaceFirst("(?s).*\"cluster_id\":(\\d+).*", "$1");
+    lab.on(
+        """
+        set -eu
+        mkdir -p /var/lib/cluster-recovery/20260101-000000-abcdef
+        cd /var/lib/cluster-recovery/20260101-000000-abcdef
+        printf '%%s\\n' %s > superseded-members
+        echo '{"run":"20260101-000000-abcdef","member":"master-0","snapshotSha256":"",' \\
+          '"clusterId":"%x","verifiedAt":"2026-01-01T00:00:00Z","revision":2}' > restore.json
+        """
+            .formatted(ids, Long.parseUnsignedLong(cluster)),
+        0);
   }
 
   private static OutageLab boot(Path reports) throws IOException {

@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Event;
@@ -9,6 +10,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.StepRef;
+import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
@@ -210,6 +212,22 @@ class RewindTest {
     journal = "second";
 
     assertOldMajorityStaysFenced(rollBack(attempt(host -> true).orThrow()));
+  }
+
+  @Test
+  void checkRestartOf_oldMembersAreNoLongerFenced_refusesUntilTheirDataIsAside() {
+    attempt(host -> true).orThrow();
+    b.fenced = false;
+    HistoryCheck.Builder hosts = HistoryCheck.by(new ModelPlatform(world));
+    List.of("a", "b", "c")
+        .forEach(name -> hosts.staying(name, world.host(name), () -> Operator.etcd(world, name)));
+    HistoryCheck check = hosts.build();
+
+    check.checkRestartOf(List.of("a", "c"));
+    assertThatThrownBy(() -> check.checkRestartOf(List.of("a", "b")))
+        .hasMessageContaining("A restart of b");
+    b.replace(null);
+    check.checkRestartOf(List.of("a", "b"));
   }
 
   private void assertOldMajorityStaysFenced(Report rollback) {
