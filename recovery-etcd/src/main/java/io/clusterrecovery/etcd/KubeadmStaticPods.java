@@ -14,7 +14,7 @@ import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.StandardMethod;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletPod;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodCaches;
-import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRestart;
+import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRules;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRuntime;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodService;
@@ -134,7 +134,7 @@ public final class KubeadmStaticPods extends SupervisedEtcd
             ? nothing -> {}
             : new StaticPodCaches(host, files).prepareRestart(plan);
     StaticPodFiles back = order.controllersWait() ? files.withoutControllers() : files;
-    return others.andThen(new StaticPodRestart(host, back).prepare(plan));
+    return others.andThen(new StaticPodHost(host, back).usersBack().addTo(plan));
   }
 
   @Override

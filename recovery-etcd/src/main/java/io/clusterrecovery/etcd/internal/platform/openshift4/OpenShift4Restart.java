@@ -5,6 +5,8 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.etcd.internal.platform.Actions;
+import io.clusterrecovery.etcd.internal.platform.staticpod.PodGroup;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -19,16 +21,8 @@ public final class OpenShift4Restart {
   public static Consumer<RunContext> prepare(RemoteHost host, RunContext run, Plan.Builder plan) {
     OpenShift4Restart restart =
         new OpenShift4Restart(new OpenShift4Host(host, RunFolder.of(run.runId())));
-    Change change =
-        Change.of(
-                "restart/manifests-back@" + host.name(),
-                "move the other manifests back",
-                host.name(),
-                "aside",
-                OpenShift4Files.MANIFESTS + ": " + String.join(", ", OpenShift4Files.USERS))
-            .withoutUndo();
-    plan.change(change);
-    return acting -> acting.change(change, () -> restart.bringBack(acting));
+    Change change = PodGroup.usersBack(host, OpenShift4Files.MANIFESTS, OpenShift4Files.USERS);
+    return Actions.of(change, restart::bringBack).addTo(plan);
   }
 
   /** What the script has put there belongs to the restored data; the old ones are for an undo. */

@@ -15,7 +15,7 @@ import io.clusterrecovery.etcd.internal.platform.SnapshotStaging;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.Seen;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Order.Backup;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
-import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodScripts;
+import io.clusterrecovery.etcd.internal.platform.staticpod.PodGroup;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
@@ -214,15 +214,7 @@ final class OpenShift4Work {
 
   List<String> logged(List<String> phrases) {
     String container = pods.container(OpenShift4Files.ETCD, "etcd");
-    if (container.isEmpty()) {
-      return List.of();
-    }
-    String lines = String.join("\n", phrases);
-    return HostCommands.runScript(
-            host, "reading etcd's log", StaticPodScripts.LOGGED, container, lines)
-        .out()
-        .lines()
-        .toList();
+    return container.isEmpty() ? List.of() : PodGroup.logged(host, container, phrases);
   }
 
   private String backupFolder() {

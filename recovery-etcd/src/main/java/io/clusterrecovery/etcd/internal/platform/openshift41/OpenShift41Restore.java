@@ -18,9 +18,9 @@ import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.platform.SnapshotStaging;
+import io.clusterrecovery.etcd.internal.platform.staticpod.PodGroup;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses.PodProcess;
-import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodScripts;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
@@ -229,12 +229,11 @@ public final class OpenShift41Restore implements Restoration {
 
   @Override
   public List<String> logged(List<String> phrases) {
-    String lines = String.join("\n", phrases);
+
     return StaticPodProcesses.on(host).all().stream()
         .filter(OpenShift41Restore::isEtcd)
         .findFirst()
-        .map(etcd -> HostScripts.sh(StaticPodScripts.LOGGED, etcd.container(), lines).asRoot())
-        .map(command -> runChecked(host, "reading etcd's log", command).out().lines().toList())
+        .map(etcd -> PodGroup.logged(host, etcd.container(), phrases))
         .orElse(List.of());
   }
 

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
@@ -78,6 +79,30 @@ public record PodGroup(ManifestMoves moves, List<String> manifests, Consumer<Run
         host(),
         "removing the record of the fence",
         Command.of("rm", "-f", "--", record()).asRoot());
+  }
+
+  /** {@return the change that starts etcd's clients again after a restore} */
+  public static Change usersBack(RemoteHost host, String folder, List<String> users) {
+    return Change.of(
+            "restart/manifests-back@" + host.name(),
+            "move the other manifests back",
+            host.name(),
+            "aside",
+            folder + ": " + String.join(", ", users))
+        .withoutUndo();
+  }
+
+  /** {@return the lines with one of these phrases that a container has logged} */
+  public static List<String> logged(RemoteHost host, String container, List<String> phrases) {
+    return runScript(
+            host,
+            "reading etcd's log",
+            StaticPodScripts.LOGGED,
+            container,
+            String.join("\n", phrases))
+        .out()
+        .lines()
+        .toList();
   }
 
   /**

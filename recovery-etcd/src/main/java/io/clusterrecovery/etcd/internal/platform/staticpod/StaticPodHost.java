@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.host.ManifestMoves;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses.PodProcess;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
@@ -107,6 +108,18 @@ public final class StaticPodHost {
     awaitNew(files.etcd().orElseThrow(), run);
   }
 
+  /** {@return the start of etcd's clients, after the restored etcd was verified} */
+  public Actions usersBack() {
+    List<String> users = files.users();
+    return Actions.of(
+            PodGroup.usersBack(host, files.folder(), users),
+            run -> {
+              moveBack(users);
+              users.forEach(name -> awaitNew(requireNonNull(files.manifests().get(name)), run));
+            })
+        .onlyIf(!users.isEmpty());
+  }
+
   /** {@return how manifests and kubelet are, as the end of a sentence} */
   String state() {
     String kubelet = "kubelet is " + SystemdUnit.of(host, "kubelet").activeState();
@@ -122,12 +135,7 @@ public final class StaticPodHost {
 
   /** What the container that runs a manifest now has logged, as the kubelet keeps it. */
   List<String> logged(PodManifest manifest, List<String> phrases) {
-    String lines = String.join("\n", phrases);
-    return runScript(
-            host, "reading etcd's log", StaticPodScripts.LOGGED, container(manifest), lines)
-        .out()
-        .lines()
-        .toList();
+    return PodGroup.logged(host, container(manifest), phrases);
   }
 
   private void end() {

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
 /** What is done to manifests and containers on a host, each safe to repeat. */
-public final class StaticPodScripts {
+final class StaticPodScripts {
   /** Writes a manifest from standard input, by one rename. Arguments: their folder, file name. */
   static final String PLACE =
       """
@@ -35,7 +35,7 @@ public final class StaticPodScripts {
    * Prints what a container has logged, from where the kubelet links each container's log to, be
    * its runtime which it may. Arguments: container id, phrases by line.
    */
-  public static final String LOGGED =
+  static final String LOGGED =
       """
       grep -hF -- "$2" /var/log/containers/*-"$1".log 2>/dev/null | tail -n 50
       true
