@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ record LostHostObserver(RestoreMethod method, RemoteHost survivor, List<EtcdMemb
   }
 
   private LostHostRules.Owner owner(RemoteHost host, String directory, EtcdMember member) {
-    HostData data = HostData.on(host, directory);
+    HostData data = EtcdInstance.dataIn(host, directory);
     if (data instanceof HostData.None) {
       return LostHostRules.Owner.NOBODY;
     }
@@ -80,7 +81,7 @@ record LostHostObserver(RestoreMethod method, RemoteHost survivor, List<EtcdMemb
   private boolean isOfOtherCluster(WalHead data) {
     return method
         .dataDirectory(survivor)
-        .map(directory -> HostData.on(survivor, directory))
+        .map(directory -> EtcdInstance.dataIn(survivor, directory))
         .filter(
             own ->
                 own instanceof HostData.Of of && !of.owner().clusterId().equals(data.clusterId()))

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.setup;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.FileContent;
+import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.HostPath;
 import java.util.List;
@@ -43,6 +44,22 @@ public record EtcdInstance(Invocation invocation, EtcdSettings settings) {
                     .value("wal-dir")
                     .map(etcd.invocation.onHost())
                     .orElse(dataDirectory + DataFiles.USUAL_LOG));
+  }
+
+  /** {@return the folder of the log, or the usual one if no settings tell} */
+  public static String logDirectoryOrUsual(RemoteHost host, String dataDirectory) {
+    return logDirectory(host, dataDirectory).orElse(dataDirectory + DataFiles.USUAL_LOG);
+  }
+
+  /**
+   * {@return whose data a directory has} Only data without a readable log needs a look at the
+   * settings.
+   */
+  public static HostData dataIn(RemoteHost host, String dataDirectory) {
+    HostData usual = HostData.on(host, dataDirectory);
+    return usual instanceof HostData.Unreadable
+        ? DataFiles.on(host, dataDirectory, logDirectoryOrUsual(host, dataDirectory)).data()
+        : usual;
   }
 
   private static EtcdInstance of(RemoteHost host, Invocation etcd) {

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.status.StatusObservation.Reply;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
@@ -68,7 +69,8 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
   public StatusObservation identify(
       RemoteHost host, Optional<Supplier<EtcdCluster>> etcd, LocalClient local) {
     Optional<String> directory = directory(host);
-    HostData data = directory.map(path -> HostData.on(host, path)).orElseGet(HostData.None::new);
+    HostData data =
+        directory.map(path -> EtcdInstance.dataIn(host, path)).orElseGet(HostData.None::new);
     Optional<WalHead> owner =
         data instanceof HostData.Of of ? Optional.of(of.owner()) : Optional.empty();
     Optional<Reply> reply =

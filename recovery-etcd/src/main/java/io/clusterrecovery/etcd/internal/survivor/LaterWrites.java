@@ -35,10 +35,7 @@ public final class LaterWrites {
               .dataDirectory(host)
               .orElseThrow(() -> new IOException("the data directory is unknown"));
       DataFiles files =
-          DataFiles.on(
-              host,
-              directory,
-              EtcdInstance.logDirectory(host, directory).orElse(directory + DataFiles.USUAL_LOG));
+          DataFiles.on(host, directory, EtcdInstance.logDirectoryOrUsual(host, directory));
       if (!files.hasDatabase() && files.log().isEmpty()) {
         return Optional.empty();
       }

@@ -8,6 +8,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
@@ -29,8 +30,9 @@ final class PublishedMembers {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * Argument: data directory. Prints what was published, the newest last. In the log the JSON comes
-   * after its length, in a raft snapshot after other fields, and with escaped quotes there.
+   * Arguments: data directory, the log's folder. Prints what was published, the newest last. In the
+   * log the JSON comes after its length, in a raft snapshot after other fields, and with escaped
+   * quotes there.
    */
   private static final String SCRIPT =
       HostScripts.load(PublishedMembers.class, "published-members.sh");
@@ -46,7 +48,10 @@ final class PublishedMembers {
       return stored;
     }
     try {
-      Command looking = HostScripts.sh(SCRIPT, dataDirectory).asRoot();
+      Command looking =
+          HostScripts.sh(
+                  SCRIPT, dataDirectory, EtcdInstance.logDirectoryOrUsual(host, dataDirectory))
+              .asRoot();
       Map<String, JsonNode> published = new HashMap<>();
       for (String line :
           runChecked(host, "reading the members from etcd's data", looking)

@@ -7,6 +7,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.storage.BoltFormatException;
 import io.clusterrecovery.etcd.internal.voters.ConfState;
 import io.clusterrecovery.etcd.internal.voters.LoggedChanges;
@@ -33,7 +34,10 @@ import java.util.regex.Pattern;
 record RemoteWal(RemoteHost host, String dataDirectory) {
   private static final long MOST_BYTES = 512L << 20;
 
-  /** Argument: data directory. Prints size and path of each file, in the order of their names. */
+  /**
+   * Arguments: data directory, the log's folder. Prints size and path of each file, in the order of
+   * their names.
+   */
   private static final String FILES = HostScripts.load(RemoteWal.class, "log-files.sh");
 
   /** The name of a file of the log ends with the index of its first entry. */
@@ -123,7 +127,9 @@ record RemoteWal(RemoteHost host, String dataDirectory) {
   }
 
   private List<LogFile> files() {
-    Command listing = HostScripts.sh(FILES, dataDirectory).asRoot();
+    Command listing =
+        HostScripts.sh(FILES, dataDirectory, EtcdInstance.logDirectoryOrUsual(host, dataDirectory))
+            .asRoot();
     List<LogFile> files = new ArrayList<>();
     for (String line :
         runChecked(host, "listing etcd's write-ahead log", listing).text().lines().toList()) {

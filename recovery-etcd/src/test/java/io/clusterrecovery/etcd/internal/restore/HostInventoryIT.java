@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
@@ -206,6 +207,7 @@ class HostInventoryIT {
 
     host.script("systemctl stop pretended-server").orThrow();
     assertThat(checked().data()).isEqualTo(MemberHealth.Data.SOUND);
+    assertThat(EtcdInstance.dataIn(ssh, "/srv/data")).isInstanceOf(HostData.Of.class);
 
     host.script("rm -r /srv/log").orThrow();
     assertThat(checked().data()).isEqualTo(MemberHealth.Data.LOG_DAMAGED);
