@@ -57,7 +57,7 @@ record StandardJoin(
     if (member.stage() == Stage.NEW || member.stage() == Stage.UNSTARTED) {
       String dataDir = checked.get().paths().dataDir();
       clearing =
-          dataRules(member, join, dataDir)
+          dataRules(member, join, dataDir, plan)
               .oldData(fenced, plan)
               .map(
                   whose ->
@@ -88,12 +88,12 @@ record StandardJoin(
         .flatMap(certificate -> PeerCertificateRules.against(certificate, member.peerUrl(), whose));
   }
 
-  private static HostDataRules dataRules(JoiningMember member, Join join, String dataDir) {
+  private static HostDataRules dataRules(JoiningMember member, Join join, String dataDir, Plan.Builder plan) {
     HostData data = HostData.on(member.host(), dataDir);
     if (member.stage() == Stage.NEW) {
-      boolean running =
-          join.isRunning()
-              || EtcdProcesses.at(member.host(), Optional.of(dataDir)).mayUse(member.peerUrl());
+      EtcdProcesses seen = EtcdProcesses.at(member.host(), Optional.of(dataDir));
+boolean running = join.isRunning() || seen.mayHaveDataOpen() || seen.showsOtherDirectory(member.peerUrl());
+if (!running && seen.mayUse(member.peerUrl())) { plan.refuse(HostDataRules.portTaken(member)); }
       return new HostDataRules(member, data, running);
     }
     // The member that an interrupted run has started may just be writing its first log.
