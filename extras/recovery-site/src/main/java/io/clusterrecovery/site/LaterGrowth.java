@@ -23,12 +23,13 @@ record LaterGrowth(
     List<Master> rejoining,
     List<Master> fresh) {
 
-  /** A step in between corrects the names of new masters. */
+  /** If the site has a zone, a step in between corrects the names of new masters. */
   List<Refusal> refusals(RunContext run) {
+    boolean corrects = site.parts().settings().dns().isPresent();
     return Stream.concat(
             refusals(rejoining, platform.rejoining(), run),
             refusals(fresh, site.parts().newStarter(), run)
-                .filter(refusal -> refusal.code() != Code.NAME_RESOLUTION))
+                .filter(refusal -> !corrects || refusal.code() != Code.NAME_RESOLUTION))
         .distinct()
         .toList();
   }

@@ -158,6 +158,11 @@ public final class InMemoryCluster {
     change(hosts, world::startEtcd);
   }
 
+  /** Ends a run's fence, as an operator would by hand. etcd stays stopped. Two minutes pass. */
+  public void liftFence(String... hosts) {
+    change(hosts, world::liftFence);
+  }
+
   /**
    * Overwrites pages of etcd's database, so that etcd crashes at each start. Two minutes pass.
    *

@@ -1,17 +1,22 @@
 package io.clusterrecovery.testkit.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.site.ClusterDiagnoser;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.ClusterRestore;
 import io.clusterrecovery.site.Diagnosis;
 import io.clusterrecovery.site.MasterChange;
+import io.clusterrecovery.site.Remedy;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +93,70 @@ class DiagnosisInMemoryTest {
         .orThrow();
 
     assertThat(diagnose(cluster, "m0", "m1", "m3").isHealthy()).isTrue();
+  }
+
+  @Test
+  void diagnose_afterAForcedRestore_advisesNeitherItsOldSnapshotNorItsLostHost(
+      @TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.stopEtcd("m0");
+    IntStream.range(0, 20).forEach(i -> cluster.write("/given-up-" + i));
+    Path snapshot = cluster.saveSnapshot();
+    cluster.lose("m1");
+    cluster.damageDatabase("m2");
+    cluster.run(fromOwnData(cluster, "m0", "m1").build()).orThrow();
+    cluster.write("/new");
+    cluster.lose("m0");
+
+    List<Advice> advice =
+        ClusterDiagnoser.on(cluster.description()).snapshot(snapshot).build().diagnose().advice();
+
+    assertThat(advice)
+        .extracting(Advice::action)
+        .containsExactly(Advice.Action.SWITCH_ON, Advice.Action.RESTORE_OWN_DATA);
+    assertThat(advice.get(0).text()).contains("switch m0 on");
+  }
+
+  @Test
+  void replace_nameThatNoStepCorrects_isRefusedBeforeTheRemoval(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.create("m3");
+    Remedy replace =
+        MasterChange.of(cluster.description())
+            .replace("m2", new Master("m3", cluster.address("m3")))
+            .build();
+
+    assertThatThrownBy(() -> cluster.run(replace).orThrow())
+        .hasMessageContaining("NAME_RESOLUTION");
+    assertThat(cluster.voters()).containsExactly("m0", "m1", "m2");
+
+    cluster.carryOut(cluster.dnsUpdater().record("etcd-2", cluster.address("m3")).build());
+    cluster.run(replace).orThrow();
+    assertThat(cluster.voters()).containsExactly("m0", "m1", "m3");
+  }
+
+  @Test
+  void diagnose_onlyAFencedMasterIsLeft_leadsToARestore(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2", "m3");
+    cluster.lose("m2", "m3");
+    cluster.run(fromOwnData(cluster, "m0", "m2", "m3").withoutRejoin().build()).orThrow();
+    cluster.lose("m0");
+    Remedy restore = fromOwnData(cluster, "m1", "m0", "m2", "m3").build();
+
+    assertThat(diagnose(cluster).advice().get(0).text()).contains("plan a restore");
+    assertThatThrownBy(() -> cluster.run(restore).orThrow()).hasMessageContaining("liftFence");
+    cluster.liftFence("m1");
+    cluster.run(restore).orThrow();
+
+    assertThat(cluster.voters()).containsExactly("m1");
+  }
+
+  private static ClusterRestore fromOwnData(
+      InMemoryCluster cluster, String survivor, String... lost) {
+    return ClusterRestore.of(cluster.description())
+        .survivor(survivor)
+        .lost(lost)
+        .restoring(QuorumRestorerBuilder::fromOwnData);
   }
 
   @Test

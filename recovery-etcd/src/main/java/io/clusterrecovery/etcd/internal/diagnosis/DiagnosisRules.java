@@ -44,6 +44,9 @@ import java.util.stream.Stream;
 public final class DiagnosisRules {
   static final String FINISH = "Resume that run, or roll it back. 'recover report' lists the runs.";
 
+  private static final String FENCED_SURVIVOR =
+      " If that run's survivor is lost, plan a restore on a fenced host: the plan says how to lift the fence.";
+
   /** These do not keep a member from working, and may only follow from a broken one. */
   private static final Set<Kind> MINOR =
       EnumSet.of(Kind.SLOW_DISK, Kind.API_DOWN, Kind.DEAD_ENDPOINT, Kind.BLOCKING_WEBHOOK);
@@ -241,7 +244,7 @@ public final class DiagnosisRules {
               Kind.UNFINISHED_RUN,
               look.name(),
               "A run of this SDK keeps etcd from starting.",
-              FINISH,
+              FINISH + (roster.hasQuorum() ? "" : FENCED_SURVIVOR),
               List.of()));
     } else if (look.host() == Host.ANSWERS && look.data() == Data.UNKNOWN && causes.isEmpty()) {
       causes.add(
@@ -495,8 +498,11 @@ public final class DiagnosisRules {
               Need.NOTHING));
     }
     List<MemberLook> silent = roster.those(look -> look.host() == Host.SILENT);
-    List<Advice> advice = new ArrayList<>(Advices.switchOn(silent, seen.off()));
-    advice.addAll(new RestoreAdviceRules(seen, roster, advice.isEmpty()).advice());
+    // A host that is not listed adds nothing to quorum, and may have a superseded cluster's data.
+    List<MemberLook> listed = silent.stream().filter(roster::isListed).toList();
+    List<Advice> advice = new ArrayList<>(Advices.switchOn(listed, seen.off()));
+    boolean vouched = seen.off().containsAll(Roster.names(silent));
+    advice.addAll(new RestoreAdviceRules(seen, roster, vouched).advice());
     return advice;
   }
 }

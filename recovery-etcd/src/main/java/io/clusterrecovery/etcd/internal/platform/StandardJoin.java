@@ -88,12 +88,16 @@ record StandardJoin(
         .flatMap(certificate -> PeerCertificateRules.against(certificate, member.peerUrl(), whose));
   }
 
-  private static HostDataRules dataRules(JoiningMember member, Join join, String dataDir, Plan.Builder plan) {
+  private static HostDataRules dataRules(
+      JoiningMember member, Join join, String dataDir, Plan.Builder plan) {
     HostData data = HostData.on(member.host(), dataDir);
     if (member.stage() == Stage.NEW) {
       EtcdProcesses seen = EtcdProcesses.at(member.host(), Optional.of(dataDir));
-boolean running = join.isRunning() || seen.mayHaveDataOpen() || seen.showsOtherDirectory(member.peerUrl());
-if (!running && seen.mayUse(member.peerUrl())) { plan.refuse(HostDataRules.portTaken(member)); }
+      boolean running =
+          join.isRunning() || seen.mayHaveDataOpen() || seen.showsOtherDirectory(member.peerUrl());
+      if (!running && seen.mayUse(member.peerUrl())) {
+        plan.refuse(HostDataRules.portTaken(member));
+      }
       return new HostDataRules(member, data, running);
     }
     // The member that an interrupted run has started may just be writing its first log.

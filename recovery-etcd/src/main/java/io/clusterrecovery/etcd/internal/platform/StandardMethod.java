@@ -52,8 +52,8 @@ public record StandardMethod(EtcdRuntime.Reader runtimes, Optional<Path> tool) {
     if (cure.isPresent()) {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
-          "A restore on another host keeps etcd from starting on %s.".formatted(host.name()),
-          "Roll that restore back. If its host is lost too, %s, and plan again."
+          "An earlier run keeps etcd from starting on %s.".formatted(host.name()),
+          "Roll that run back. If the cluster that it has left is lost too, %s, and plan again."
               .formatted(cure.get()));
       etcd = etcd.behindFence();
     }

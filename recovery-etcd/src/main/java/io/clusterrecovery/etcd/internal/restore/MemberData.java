@@ -187,12 +187,11 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
                   || (!snapshot && check.database().isEmpty() && check.index() > index);
           if (ahead && !name.equals(settings.memberName())) {
             plan.warn(
-                "%s is ahead of %s%s. The restore loses what only %s has; its data is moved aside."
+                "%1$s%3$s is ahead of %2$s. The restore loses what only %1$s has; its data is moved aside."
                     .formatted(
                         name,
                         snapshot ? "the snapshot" : settings.memberName(),
-                        check.data() == Data.SOUND ? "" : " (" + check.data().phrase() + ")",
-                        name));
+                        check.data() == Data.SOUND ? "" : " (" + check.data().phrase() + ")"));
           }
         });
     if (snapshot

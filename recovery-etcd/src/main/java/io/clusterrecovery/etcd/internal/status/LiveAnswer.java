@@ -75,14 +75,15 @@ public record LiveAnswer(
   }
 
   /**
-   * {@return the ids of removed members, which only the database has} They are read only for a lone
-   * member without Kubernetes, because nothing else shows that such a member was founded anew.
+   * {@return the ids of removed members, which only the database has} They are read only where
+   * nothing else tells: whether a lone member without Kubernetes was founded anew, and whether a
+   * cluster without quorum was forced after a snapshot that seems newer.
    */
   public Optional<Set<String>> removed(Supplier<Optional<HostDatabase>> database) {
-    return members.size() == 1 && identity.isEmpty()
+    return !quorum || (members.size() == 1 && identity.isEmpty())
         ? database
             .get()
-            .filter(read -> read.current().size() == 1)
+            .filter(read -> read.current().size() == members.size())
             .map(read -> read.stored().removed())
         : Optional.empty();
   }

@@ -80,12 +80,16 @@ class StaticPodChecksIT {
   }
 
   @Test
-@Order(2)
-void prepareStart_peerPortOfAnotherProgram_isRefused() {
-assertThat(joinRefusals(URI.create("https://" + master.host().address() + ":22"))).singleElement().asString().contains("a program listens on its peer port 22");
-}
+  @Order(2)
+  void prepareStart_peerPortOfAnotherProgram_isRefused() {
+    assertThat(joinRefusals(URI.create("https://" + master.host().address() + ":22")))
+        .singleElement()
+        .asString()
+        .contains("a program listens on its peer port 22");
+  }
 
-@Test @Order(3)
+  @Test
+  @Order(3)
   void plan_survivorThatAnotherRunHasFenced_namesACureThatWorks() {
     QuorumRestorer restorer = master.ownDataRestorer(master.ssh()).build();
     assertThat(restorer.plan().refusals())

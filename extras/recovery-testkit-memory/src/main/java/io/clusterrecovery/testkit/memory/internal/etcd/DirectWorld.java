@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,6 +88,10 @@ public final class DirectWorld extends ModelWorld {
 
   public void startEtcd(String name) {
     change(name, etcd()::start);
+  }
+
+  public void liftFence(String name) {
+    change(name, machine -> machine.fenced = false);
   }
 
   public void damage(String name, MemberHealth.Data damage) {

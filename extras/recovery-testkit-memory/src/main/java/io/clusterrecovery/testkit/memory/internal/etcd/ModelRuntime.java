@@ -155,7 +155,7 @@ record ModelRuntime(ModelHost host, String runFolder, URI peerUrl) implements Et
   public Optional<String> foreignFence() {
     boolean foreign =
         host.does("who has fenced it", at -> at.fenced && !at.fencedBy.equals(runFolder));
-    return foreign ? Optional.of("lift the fence") : Optional.empty();
+    return foreign ? Optional.of("call InMemoryCluster.liftFence") : Optional.empty();
   }
 
   @Override
