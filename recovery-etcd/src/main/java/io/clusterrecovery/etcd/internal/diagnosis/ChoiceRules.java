@@ -66,7 +66,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
                     identity.isPresent()
                         ? ClusterLook.identity(file).isPresent()
                             && !ClusterLook.identity(file).equals(identity)
-                        : cluster.seemsFoundedAlone()
+                        : side.get(0).quorum() && cluster.seemsFoundedAlone()
                             && file.contents().revision() > cluster.revision())
             .filter(
                 file ->

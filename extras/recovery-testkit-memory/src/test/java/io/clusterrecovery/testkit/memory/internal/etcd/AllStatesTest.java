@@ -26,7 +26,15 @@ class AllStatesTest {
     assertLeadsOut(size, ALL || size < 3 ? 1 : 7);
   }
 
-  /** Takes every so-manyth case. Each cluster is two cases: without a snapshot, and with one. */
+  @Test
+void advice_stoppedClusterOfItsOwnBesideHostsThatAreOff_doesNotStartIt() {
+World world = OutageHistory.calm(List.of(MemberState.OFF, MemberState.OFF, MemberState.FOREIGN), false);
+
+assertThat(world.violations()).isEmpty();
+assertThat(world.machine("c").runs).isFalse();
+}
+
+/** Takes every so-manyth case. Each cluster is two cases: without a snapshot, and with one. */
   static void assertLeadsOut(int size, int every) {
     List<List<MemberState>> clusters = MemberState.clusters(size);
     long cases = 2L * clusters.size() / every;
