@@ -10,6 +10,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.KubeadmCertificates;
 import io.clusterrecovery.etcd.QuorumRestorer;
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +69,7 @@ public final class Remedy {
               : KubeadmCertificates.on(host);
       steps.put(
           "renew certificates: " + each.name(),
-          steps.isEmpty() ? new FirstRenewal(renewal, cluster, hosts) : renewal);
+          steps.isEmpty() ? afterHistoryCheck(renewal, cluster, hosts) : renewal);
     }
     return new Remedy(
         "renew certificates",
@@ -79,6 +80,18 @@ public final class Remedy {
         },
         cluster.connect(hosts.get(0).name()),
         Optional.empty());
+  }
+
+  /** The first step of a renewal compares the data of all members that will restart. */
+  private static RecoveryStep<Boolean> afterHistoryCheck(
+      RecoveryStep<Boolean> renewal, ClusterDescription cluster, List<ClusterHost> restarted) {
+    List<String> members = restarted.stream().map(ClusterHost::member).toList();
+    return new ForwardingStep<>(
+        renewal,
+        run -> {
+          ClusterOperations.of(cluster).historyCheck().build().checkRestartOf(members);
+          return renewal.prepare(run);
+        });
   }
 
   /** {@return a new builder of the runbook} Journal, listener and confirmation are set there. */

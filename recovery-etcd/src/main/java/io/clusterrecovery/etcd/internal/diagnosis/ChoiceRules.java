@@ -66,7 +66,8 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
                     identity.isPresent()
                         ? ClusterLook.identity(file).isPresent()
                             && !ClusterLook.identity(file).equals(identity)
-                        : side.get(0).quorum() && cluster.seemsFoundedAlone()
+                        : side.get(0).quorum()
+                            && cluster.seemsFoundedAlone()
                             && file.contents().revision() > cluster.revision())
             .filter(
                 file ->

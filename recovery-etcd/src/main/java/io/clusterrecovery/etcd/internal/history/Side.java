@@ -60,7 +60,8 @@ public record Side(List<MemberHistory> members) {
         members.stream()
             .anyMatch(
                 one ->
-                    one.isCurrent() && one.members().size() == 1
+                    one.isCurrent()
+                        && one.members().size() == 1
                         && one.removed().filter(Set::isEmpty).isPresent());
     return (isBare() || alwaysAlone) && revision() < RestoreRecord.BUMP && restore().isEmpty();
   }

@@ -38,7 +38,7 @@ final class RollbackRules {
       refusals.add(
           new Refusal(
               Code.ROLLBACK_WOULD_LOSE,
-              "Other members have joined the restored cluster: %s."
+              "Other members have joined the restored cluster, which now has %s."
                   .formatted(MemberName.labels(seen.members())),
               "Keep the restored cluster. The old data stays on the host."));
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Follows the advice of the diagnosis on simulated clusters. Each must end healthy and at its full
  * size with all promises kept, or stop for something that only a person can give.
  */
-// Takes about 90 s: with all rounds, it follows the advice for 880 clusters and 300 histories.
+// Takes about 200 s: with all rounds, it follows the advice for 880 clusters and 300 histories.
 @Tag("core")
 @Tag("rounds")
 class AllStatesTest {
@@ -27,14 +27,15 @@ class AllStatesTest {
   }
 
   @Test
-void advice_stoppedClusterOfItsOwnBesideHostsThatAreOff_doesNotStartIt() {
-World world = OutageHistory.calm(List.of(MemberState.OFF, MemberState.OFF, MemberState.FOREIGN), false);
+  void advice_stoppedClusterOfItsOwnBesideHostsThatAreOff_doesNotStartIt() {
+    World world =
+        OutageHistory.calm(List.of(MemberState.OFF, MemberState.OFF, MemberState.FOREIGN), false);
 
-assertThat(world.violations()).isEmpty();
-assertThat(world.machine("c").runs).isFalse();
-}
+    assertThat(world.violations()).isEmpty();
+    assertThat(world.machine("c").runs).isFalse();
+  }
 
-/** Takes every so-manyth case. Each cluster is two cases: without a snapshot, and with one. */
+  /** Takes every so-manyth case. Each cluster is two cases: without a snapshot, and with one. */
   static void assertLeadsOut(int size, int every) {
     List<List<MemberState>> clusters = MemberState.clusters(size);
     long cases = 2L * clusters.size() / every;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * what they do. A seed that fails is shown, and fails again in the same way with {@code
  * -Dhistory=SEED}.
  */
-// Takes about 90 s: with all rounds, it makes 1,500 histories.
+// Takes about 200 s: with all rounds, it makes 1,500 histories.
 @Tag("core")
 @Tag("rounds")
 class SimulatedRecoveryTest {
