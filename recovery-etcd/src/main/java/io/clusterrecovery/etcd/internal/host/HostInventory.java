@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -34,6 +35,13 @@ public final class HostInventory {
     public static final Part SERVICES = new Part("services", "");
 
     public static final Part PODS = new Part("pods", USUAL_MANIFESTS);
+
+    public static final Part CLOCK = new Part("clock", "");
+
+    /** {@return the same as {@link #SERVICES}, with the units that have or mention these names} */
+    public static Part servicesWith(List<String> names) {
+      return new Part("services", String.join("|", names));
+    }
 
     public static Part unit(String name) {
       return new Part("unit", name);
@@ -121,6 +129,16 @@ public final class HostInventory {
   /** {@return the time of this reading, on the scale of {@link HostProcess#started}} */
   public long now() {
     return table().now();
+  }
+
+  /** {@return the time of this reading, by the host's clock} */
+  public Instant clock() {
+    return Instant.ofEpochSecond(Long.parseLong(required("clock").name()));
+  }
+
+  /** {@return the properties of a unit, as {@code systemctl show} prints them} */
+  public HostAnswers properties(String unit) {
+    return new HostAnswers(find("unit", unit).map(Section::text).orElse(""));
   }
 
   private ProcessTable table() {

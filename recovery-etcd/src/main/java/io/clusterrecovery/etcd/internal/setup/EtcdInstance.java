@@ -100,7 +100,7 @@ public record EtcdInstance(Invocation invocation, EtcdSettings settings) {
   }
 
   /** OpenShift runs the same program as a proxy for metrics. */
-  private static boolean isEtcd(Invocation one) {
+  public static boolean isEtcd(Invocation one) {
     List<String> words = one.words();
     boolean started =
         !one.runs()

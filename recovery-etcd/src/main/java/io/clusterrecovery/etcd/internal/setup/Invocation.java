@@ -47,7 +47,7 @@ public record Invocation(
    * {@return those of one program, running processes first} A manifest that a run has moved aside
    * counts only while the kubelet has none in its place.
    */
-  static List<Invocation> find(HostInventory inventory, Predicate<Invocation> program) {
+  public static List<Invocation> find(HostInventory inventory, Predicate<Invocation> program) {
     List<Invocation> pods = ofPods(inventory.manifests()).filter(program).toList();
     return Stream.of(
             inventory.processes().stream().filter(HostProcess::inHostNetwork).map(Invocation::of),
@@ -59,7 +59,7 @@ public record Invocation(
         .toList();
   }
 
-  private static Invocation of(HostProcess process) {
+  public static Invocation of(HostProcess process) {
     return new Invocation(
         Origin.PROCESS,
         process.program(),
@@ -70,7 +70,7 @@ public record Invocation(
         Optional.empty());
   }
 
-  private static Invocation of(HostInventory inventory, SystemdUnit unit) {
+  public static Invocation of(HostInventory inventory, SystemdUnit unit) {
     return new Invocation(
         Origin.UNIT,
         unit.name(),
@@ -81,7 +81,7 @@ public record Invocation(
         failureAmong(inventory.environmentFiles(unit.name())));
   }
 
-  private static Invocation of(PodManifest pod) {
+  public static Invocation of(PodManifest pod) {
     return new Invocation(
         Origin.POD,
         pod.containerName(),

@@ -22,7 +22,8 @@ print_file() {
 
 print_unit() {
   shown=$(systemctl show "$1" \
-    --property=LoadState,ActiveState,ExecStart,Environment,EnvironmentFiles,BindPaths,BindReadOnlyPaths,WorkingDirectory) || exit
+    --property=LoadState,ActiveState,ExecStart,Environment,EnvironmentFiles,BindPaths,BindReadOnlyPaths,WorkingDirectory \
+    --property=UnitFileState,FragmentPath,DropInPaths,LoadError,NRestarts,Job) || exit
   section unit "$1"
   printf '%s\n' "$shown"
   program=
@@ -51,13 +52,16 @@ print_unit() {
 
 # Lists the loaded services, and prints the units that mention etcd or an API server. systemd unloads
 # a unit that is stopped and disabled, so the unit files are searched too.
+# Argument: the names of further programs, separated by "|".
 print_services() {
   section services
   [ -d /run/systemd/system ] || return 0
   listed=$(systemctl show --type=service --property=Id,ActiveState,ExecStart '*') || exit
   printf '%s\n' "$listed"
   names=$({
-    printf '%s\n' "$listed" | awk -v RS= '/etcd|apiserver|k3s|rke2|kubelite|openshift start/' | sed -n 's/^Id=//p'
+    printf '%s\n' "$listed" | awk -v RS= -v more="$1" '/etcd|apiserver|k3s|rke2|kubelite|openshift start/ || (more && $0 ~ more)' |
+      sed -n 's/^Id=//p'
+    printf '%s\n' "$1" | tr '|' '\n' | sed 's/$/.service/'
     grep -lsE 'etcd|apiserver' /etc/systemd/system/*.service /run/systemd/system/*.service \
       /lib/systemd/system/*.service
     ls -d /etc/systemd/system/etcd.service /etc/systemd/system/kube-apiserver.service 2> /dev/null
@@ -168,7 +172,8 @@ print_log() {
 for part in "$@"; do
   case $part in
     unit=*) print_unit "${part#*=}" ;;
-    services=) print_services ;;
+    services=*) print_services "${part#*=}" ;;
+    clock=) section clock "$(date +%s)" ;;
     pods=*) print_pods "${part#*=}" ;;
     processes=) print_processes ;;
     open-logs=*) print_open_logs "${part#*=}" ;;

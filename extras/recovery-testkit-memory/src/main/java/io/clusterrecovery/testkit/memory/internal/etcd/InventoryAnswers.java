@@ -20,7 +20,7 @@ final class InventoryAnswers {
     String value = part.substring(kind.length() + 1);
     String lines =
         switch (kind) {
-          case "services", "pods" -> "";
+          case "services", "pods", "clock" -> "";
           case "unit" -> "LoadState=not-found\nActiveState=inactive\n";
           case "processes" -> "/proc/1/stat:1 (sh)" + " 0".repeat(20) + "\n/proc/1/cmdline:sh\n";
           case "open-logs" ->
@@ -34,6 +34,7 @@ final class InventoryAnswers {
                       .formatted(value, DataAnswers.logHead(machine));
           default -> throw new IllegalStateException("the model does not know this part: " + part);
         };
-    return "#section %s %s\n%s".formatted(kind, kind.equals("processes") ? "1" : value, lines);
+    return "#section %s %s\n%s"
+        .formatted(kind, kind.matches("processes|clock") ? "1" : value, lines);
   }
 }
