@@ -90,6 +90,10 @@ final class PlanSummary {
       lines.add(Wrapped.of(label, loss));
       label = " ".repeat(label.length());
     }
+    // A loss that grows while a person reads the plan is a note, and so not in the fingerprint.
+    all(plans, Plan::notes).stream()
+        .filter(note -> note.startsWith(LOSS + ": "))
+        .forEach(note -> lines.add(Wrapped.of("  lost     ", note.substring(LOSS.length() + 2))));
     all(plans, plan -> plan.values(Participants.NEW))
         .forEach(master -> lines.add(Wrapped.of("  joins    ", master)));
     List<Change> changes = plans.stream().flatMap(plan -> plan.changes().stream()).toList();

@@ -213,7 +213,14 @@ public final class MasterChange {
                 fresh));
     return new Remedy(
         String.join(", ", words),
-        name -> built.parts().startingWith(first).check(histories).build().runbook(name),
+        name ->
+            built
+                .parts()
+                .startingWith(first)
+                .describe(Rejoin.TITLE, rejoinIntent(working.members()))
+                .check(histories)
+                .build()
+                .runbook(name),
         cluster.connect(working.host().name()),
         Optional.empty());
   }
@@ -223,13 +230,27 @@ public final class MasterChange {
         .map(
             host ->
                 host.name()
-                    + (!leaving.contains(host)
-                            && members.stream()
-                                .anyMatch(
-                                    member -> member.votes() && member.name().equals(host.member()))
-                        ? " is a voter already, so its data stays in place."
-                        : " joins with empty data. Its etcd is stopped, and any old data is moved aside."))
+                    + keptMember(host, members)
+                        .map(
+                            member ->
+                                " is a %s already, so its data stays in place."
+                                    .formatted(member.votes() ? "voter" : "learner"))
+                        .orElse(
+                            " joins with empty data. Its etcd is stopped, and any old data is moved aside."))
         .toList();
+  }
+
+  private String rejoinIntent(List<EtcdMember> members) {
+    return Rejoin.intent(
+        SiteAssembly.masters(
+            rejoining.stream().filter(host -> keptMember(host, members).isEmpty()).toList()));
+  }
+
+  /** {@return the member of a host that is to be added, if that has started already} */
+  private Optional<EtcdMember> keptMember(ClusterHost host, List<EtcdMember> members) {
+    return members.stream()
+        .filter(member -> !leaving.contains(host) && member.name().equals(host.member()))
+        .findFirst();
   }
 
   private Remedy byOperator(

@@ -152,10 +152,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (!layout().rejoining().isEmpty()) {
       recovery
           .after(RecoveryPart.RESTORE, Rejoin.TITLE, found -> rejoin())
-          .describe(
-              Rejoin.TITLE,
-              "move the old data on %s aside, and add each to etcd"
-                  .formatted(names(layout().rejoining())));
+          .describe(Rejoin.TITLE, Rejoin.intent(layout().rejoining()));
     }
     boolean nodes = layout().stacked() && settings.masters().any();
     settings.masters().addTo(recovery, nodes ? Optional.of(this::approver) : Optional.empty());

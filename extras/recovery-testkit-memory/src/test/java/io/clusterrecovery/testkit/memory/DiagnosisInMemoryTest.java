@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.site.ClusterDiagnoser;
@@ -80,19 +81,73 @@ class DiagnosisInMemoryTest {
 
   @Test
   void description_afterCreate_reachesTheNewMaster(@TempDir Path folder) {
+    assertThat(diagnose(withSuccessorOfM2(folder), "m0", "m1", "m3").isHealthy()).isTrue();
+  }
+
+  @Test
+  void diagnose_descriptionLacksASuccessorAtTheSamePeerUrl_namesIt(@TempDir Path folder) {
+    Diagnosis found = diagnose(withSuccessorOfM2(folder));
+
+    assertThat(found.causes())
+        .filteredOn(cause -> cause.kind() == Cause.Kind.UNDESCRIBED_MEMBER)
+        .singleElement()
+        .extracting(Cause::evidence)
+        .asString()
+        .contains("m3");
+    assertThat(found.advice()).extracting(Advice::action).containsExactly(Advice.Action.CURE);
+  }
+
+  @Test
+  void remove_descriptionLacksASuccessorAtTheSamePeerUrl_removesItOnlyByItsName(
+      @TempDir Path folder) {
+    var cluster = withSuccessorOfM2(folder);
+
+    assertThat(cluster.run(MasterChange.of(cluster.description()).remove("m2").build()).failure())
+        .hasMessageContaining("MEMBER_MISMATCH");
+    assertThat(cluster.voters()).containsExactly("m0", "m1", "m3");
+
+    cluster
+        .run(MasterChange.of(cluster.description("m0", "m1", "m3")).remove("m3").build())
+        .orThrow();
+    assertThat(cluster.voters()).containsExactly("m0", "m1");
+  }
+
+  @Test
+  void remove_memberByAnotherNameWithItsOwnHost_isDone(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+
+    cluster.carryOut(
+        MemberRetirer.on(cluster.etcd("m0"), cluster.restoreMethod())
+            .hostOf("m0", cluster.host("m0"))
+            .remove("node-2", cluster.peerUrl("etcd-2"), cluster.host("m2"))
+            .build());
+
+    assertThat(cluster.voters()).containsExactly("m0", "m1");
+  }
+
+  private static InMemoryCluster withSuccessorOfM2(Path folder) {
     var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
     cluster.lose("m2");
     cluster.create("m3");
     cluster.carryOut(cluster.dnsUpdater().record("etcd-2", cluster.address("m3")).build());
-
     cluster
         .run(
             MasterChange.of(cluster.description())
                 .replace("m2", new Master("m3", cluster.address("m3")))
                 .build())
         .orThrow();
+    return cluster;
+  }
 
-    assertThat(diagnose(cluster, "m0", "m1", "m3").isHealthy()).isTrue();
+  @Test
+  void add_voter_announcesNoMoveOfItsData(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+
+    Remedy add = MasterChange.of(cluster.description()).add("m2").build();
+
+    assertThat(add.runbook().clock(cluster.clock()).build().plan().details())
+        .contains("m2 is a voter already")
+        .doesNotContain("aside");
   }
 
   @Test

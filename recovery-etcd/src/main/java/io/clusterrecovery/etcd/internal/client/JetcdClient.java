@@ -256,11 +256,15 @@ public final class JetcdClient implements EtcdClient {
 
   @Override
   public Map<String, Long> keysBelow(String prefix) {
-    GetOption below = GetOption.builder().isPrefix(true).withKeysOnly(true).build();
-    return call("list of keys", () -> client.getKVClient().get(bytes(prefix), below))
-        .getKvs()
-        .stream()
-        .collect(Collectors.toMap(kv -> kv.getKey().toString(UTF_8), KeyValue::getModRevision));
+    // etcd takes no empty key (ErrGRPCEmptyKey).
+    ByteSequence from = prefix.isEmpty() ? FIRST_KEY : bytes(prefix);
+    GetOption.Builder names = GetOption.builder().withKeysOnly(true);
+    GetOption below =
+        (prefix.isEmpty() ? names.withRange(FIRST_KEY) : names.isPrefix(true)).build();
+    return call("list of keys", () -> client.getKVClient().get(from, below)).getKvs().stream()
+        .collect(
+            Collectors.toMap(
+                kv -> kv.getKey().toString(UTF_8), KeyValue::getModRevision, Math::max));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Etcd;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.history.DescriptionRules;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.Side;
@@ -71,7 +72,22 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
         .filter(entry -> look.id().filter(entry.id()::equals).isPresent())
         .findFirst()
         .or(() -> listed.stream().filter(entry -> entry.name().equals(look.member())).findFirst())
-        .or(() -> listed.stream().filter(look::isMeantBy).findFirst());
+        .or(
+            () ->
+                listed.stream()
+                    .filter(entry -> look.isMeantBy(entry) && !hasReplaced(entry, look))
+                    .findFirst());
+  }
+
+  /**
+   * A host that answers without data may be that member's own, and a list without quorum may be
+   * old.
+   */
+  private boolean hasReplaced(EtcdMember entry, MemberLook look) {
+    return hasQuorum()
+        && (look.host() != Host.ANSWERS || look.id().isPresent())
+        && DescriptionRules.isSuccessor(
+            entry, look.member(), looks.stream().map(MemberLook::member).toList(), listed);
   }
 
   boolean isListed(MemberLook look) {

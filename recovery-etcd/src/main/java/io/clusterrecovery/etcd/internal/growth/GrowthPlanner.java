@@ -114,23 +114,28 @@ public final class GrowthPlanner {
         settings
             .guard()
             .ifPresent(
-                any -> check(() -> forecastStart(add, reports, fenced.contains(add.host()))));
+                guard ->
+                    check(() -> forecastStart(guard, add, reports, fenced.contains(add.host()))));
       }
     }
   }
 
   /** An etcd that still runs there is no obstacle if the host will be fenced. */
-  private void forecastStart(MemberToAdd add, List<VoterReport> reports, boolean fenced) {
+  private void forecastStart(
+      HistoryGuard guard, MemberToAdd add, List<VoterReport> reports, boolean fenced) {
     Plan.Builder later = Plan.of("start", add.name());
-    MemberStarter.Start start =
-        settings.starter().prepareStart(add.joining(Stage.NEW, reports), run, later);
+    JoiningMember joining = add.joining(Stage.NEW, reports);
+    MemberStarter.Start start = settings.starter().prepareStart(joining, run, later);
     later.build().refusals().stream()
         .filter(refusal -> !fenced || refusal.code() != Code.MEMBER_ALREADY_THERE)
         .forEach(plan::refuse);
     NewEtcdRules.of(add, reports).refusals(start).forEach(plan::refuse);
     service()
         .filter(any -> fenced)
-        .flatMap(service -> TakenPort.refusal(add.host(), () -> service.state(add.host())))
+        .flatMap(
+            service ->
+                TakenPort.afterFence(
+                    joining, guard.observer().members().directory(add.host()), service))
         .ifPresent(plan::refuse);
   }
 

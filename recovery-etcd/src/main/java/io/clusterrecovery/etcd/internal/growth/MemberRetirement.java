@@ -89,6 +89,11 @@ public record MemberRetirement(
     List<Consumer<RunContext>> fences = new ArrayList<>();
     List<KnownHost> changed = new ArrayList<>();
     for (Leaving each : fenced) {
+      removed.stream()
+          .filter(
+              member ->
+                  each.is(member) && rules.isHealthy(member) && hasReplaced(member, each, members))
+          .forEach(successor -> plan.refuse(DescriptionRules.outdated(each.name(), successor)));
       each.host()
           .flatMap(host -> fence(host, run, plan))
           .ifPresent(
@@ -112,6 +117,19 @@ public record MemberRetirement(
           fences.forEach(fence -> fence.accept(acting));
           return membership(rules, acting);
         });
+  }
+
+  /** A member that runs on the given host is the one that the caller means, whatever its name. */
+  private boolean hasReplaced(EtcdMember member, Leaving named, List<EtcdMember> listed) {
+    List<String> staying =
+        guard.stream()
+            .flatMap(hosts -> hosts.known().stream())
+            .flatMap(host -> host.member().stream())
+            .toList();
+    return DescriptionRules.isSuccessor(member, named.name(), staying, listed)
+        && (named.host().isEmpty()
+            || guard.orElseThrow().observer().observe(List.of(named.known())).stream()
+                .noneMatch(host -> host.found().contains(member.name())));
   }
 
   /** etcd turns a removed member away, so a host that does not answer is no danger. */

@@ -26,7 +26,7 @@ record RetirementRules(List<VoterReport> reports, List<EtcdMember> removed) {
   }
 
   /** A member that has founded a cluster of its own can have the old id, and reads from itself. */
-  private boolean isHealthy(EtcdMember member) {
+  boolean isHealthy(EtcdMember member) {
     List<String> others = staying().stream().map(report -> report.voter().id()).toList();
     return reports.stream()
         .filter(report -> report.isHealthy() && report.voter().id().equals(member.id()))

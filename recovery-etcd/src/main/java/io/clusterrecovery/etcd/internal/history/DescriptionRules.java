@@ -49,6 +49,29 @@ public final class DescriptionRules {
                     .formatted(peerUrl, member, MemberName.given(there.get(0)))));
   }
 
+  /**
+   * {@return whether the entry at a member's peer URL is that of its successor} A description may
+   * call all members by other names than etcd does. So another name counts only if etcd lists the
+   * described name of a further member.
+   *
+   * @param described the names of the members that the caller has given
+   */
+  public static boolean isSuccessor(
+      EtcdMember entry, String member, List<String> described, List<EtcdMember> listed) {
+    List<String> names = listed.stream().map(EtcdMember::name).toList();
+    return entry.started() && !names.contains(member) && !Collections.disjoint(names, described);
+  }
+
+  /** {@return the refusal to remove a working successor under its predecessor's name} */
+  public static Refusal outdated(String member, EtcdMember successor) {
+    return new Refusal(
+        Code.MEMBER_MISMATCH,
+        "etcd has no member %s. Its peer URL belongs to the healthy member %s."
+            .formatted(member, successor.name()),
+        "Describe the cluster as it is now, with %s. To remove that member, give that name."
+            .formatted(successor.name()));
+  }
+
   private static Refusal mismatch(String found) {
     return new Refusal(
         Code.MEMBER_MISMATCH,

@@ -64,15 +64,6 @@ public record HostDataRules(JoiningMember joining, HostData data, boolean runnin
     return verdict instanceof Verdict.Old old ? Optional.of(old.whose()) : Optional.empty();
   }
 
-  /** The program may be an etcd that has not opened its log yet. */
-  static Refusal portTaken(JoiningMember joining) {
-    return new Refusal(
-        Code.MEMBER_ALREADY_THERE,
-        "%s cannot become the new member %s, because a program listens on its peer port %s."
-            .formatted(joining.host().name(), joining.name(), joining.peerUrl().getPort()),
-        "Check that this is the right host. Find the program with 'ss -ltnp', stop it, and plan again.");
-  }
-
   private Optional<EtcdMember> listed(WalHead owner) {
     boolean sameCluster =
         joining.clusterId().isEmpty() || owner.clusterId().equals(joining.clusterId());

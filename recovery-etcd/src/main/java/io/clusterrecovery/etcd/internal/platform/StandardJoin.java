@@ -10,6 +10,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.MemberStarter.Start;
+import io.clusterrecovery.etcd.internal.health.TakenPort;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.PeerCertificate;
@@ -95,8 +96,8 @@ record StandardJoin(
       EtcdProcesses seen = EtcdProcesses.at(member.host(), Optional.of(dataDir));
       boolean running =
           join.isRunning() || seen.mayHaveDataOpen() || seen.showsOtherDirectory(member.peerUrl());
-      if (!running && seen.mayUse(member.peerUrl())) {
-        plan.refuse(HostDataRules.portTaken(member));
+      if (!running) {
+        TakenPort.ofJoin(member, seen).ifPresent(plan::refuse);
       }
       return new HostDataRules(member, data, running);
     }
@@ -116,7 +117,7 @@ record StandardJoin(
     return reader
         .get()
         .settings()
-        .flatMap(settings -> DatabaseQuota.ofFlag(settings.value("quota-backend-bytes")))
+        .flatMap(settings -> DatabaseQuota.ofFlag(settings.value(DatabaseQuota.SETTING)))
         .stream()
         .mapToLong(DatabaseQuota::bytes)
         .findFirst();

@@ -25,7 +25,7 @@ final class RestoreLoss {
   /** The name of the facts that say what would be lost. */
   static final String FACT = "would be lost";
 
-  private static final String UNKNOWN = "The SDK could not count what the restore would lose: ";
+  static final String UNKNOWN = "The SDK could not count what the restore would lose: ";
 
   private final RestoreSettings settings;
   private final InspectedSnapshot inspected;

@@ -1,8 +1,10 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.SnapshotContents;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
@@ -13,10 +15,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Compares a snapshot with a living cluster. The cluster changes all the time, so the plan has no
- * fact that counts its objects.
+ * Compares a snapshot with a living cluster. The cluster changes all the time, so the count of its
+ * keys is a note, which the fingerprint leaves out.
  */
 final class RewindFit {
+  /** So many names fit into gRPC's answer of 4 MiB, and are no burden for a working cluster. */
+  private static final long MOST_LISTED = 20_000;
+
   private RewindFit() {}
 
   static void tell(
@@ -28,7 +33,31 @@ final class RewindFit {
                 snapshot.contents().kubernetes().newest().map(at -> " of " + at).orElse("")));
     SnapshotFit.tooOld(snapshot, now, settings.acceptedAge()).ifPresent(plan::refuse);
     ApiHosts.checkEncryption(settings, snapshot, plan);
-    SnapshotFit.otherCluster(inspected, uid(settings, inspected)).ifPresent(plan::refuse);
+    SnapshotFit.otherCluster(inspected, uid(settings, inspected))
+        .ifPresentOrElse(plan::refuse, () -> plan.note(countLoss(settings, snapshot.contents())));
+  }
+
+  /** A restore in between may have given old revisions anew, so the count is a lower bound. */
+  private static String countLoss(RestoreSettings settings, SnapshotContents snapshot) {
+    EtcdEndpoints etcd = EtcdEndpoints.of(settings.etcd());
+    try (EtcdClient client = etcd.connect(etcd.first())) {
+      EtcdClient.EndpointStatus status = client.status();
+      if (!status.seesLeader() || status.revision() < snapshot.revision()) {
+        return RestoreLoss.UNKNOWN + "the survivor has no leader, or is behind the snapshot.";
+      }
+      long keys = client.keysAt(status.revision());
+      String written =
+          keys > MOST_LISTED
+              ? "an uncounted part"
+              : "at least "
+                  + client.keysBelow("").values().stream()
+                      .filter(at -> at > snapshot.revision())
+                      .count();
+      return "%s: the values of %s of the cluster's %s keys; the snapshot has %s"
+          .formatted(RestoreLoss.FACT, written, keys, snapshot.keys());
+    } catch (EtcdCallException e) {
+      return RestoreLoss.UNKNOWN + FailureText.of(e);
+    }
   }
 
   /** A database that etcd writes to can rarely be read, so etcd is asked first. */

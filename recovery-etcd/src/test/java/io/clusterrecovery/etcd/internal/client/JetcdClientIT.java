@@ -72,6 +72,9 @@ class JetcdClientIT {
         .extracting(ApiServerLease::address)
         .containsExactly("10.0.0.11", "10.0.0.12");
     assertThat(store.alarms()).isEmpty();
+    try (EtcdClient client = connect(etcd.endpoint())) {
+      assertThat(client.keysBelow("")).hasSize(3);
+    }
     ApiServerLease first = store.apiServers().get(0);
     assertThat(store.revision()).isGreaterThan(first.version());
     etcd.etcdctl("put", first.key(), "renewed");

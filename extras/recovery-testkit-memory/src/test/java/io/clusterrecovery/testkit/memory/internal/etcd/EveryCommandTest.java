@@ -8,6 +8,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.site.ClusterRestore;
+import io.clusterrecovery.site.MasterChange;
 import io.clusterrecovery.testkit.memory.internal.etcd.TypedCommand.Verb;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,6 +90,27 @@ class EveryCommandTest {
         .containsExactly(Code.ETCD_CONFIG_UNSUPPORTED);
     outage.cure();
     assertThat(world.scheduler().runAtOnce(restore::run).outcome()).isEqualTo(Outcome.DONE);
+  }
+
+  @Test
+  void replace_stoppedMemberWhosePortIsTaken_isRefusedBeforeTheRemoval(@TempDir Path folder)
+      throws IOException {
+    World world = new World(new Random(0), 100, Set.of());
+    Outage outage =
+        new Outage(
+            world, List.of(MemberState.STOPPED, MemberState.RUNNING, MemberState.RUNNING), folder);
+    world.machine("a").portTaken = true;
+    MasterChange change =
+        MasterChange.of(new ModelSite(world).describe(outage.machines, folder)).replace("a");
+    Runbook replace =
+        world.scheduler().runAtOnce(change::build).runbook().clock(world.scheduler()).build();
+
+    assertThat(world.scheduler().runAtOnce(replace::run).failure())
+        .hasMessageContaining("port 2380");
+    assertThat(world.machine("b").data().agreed().voters()).hasSize(3);
+
+    outage.cure();
+    assertThat(world.scheduler().runAtOnce(replace::run).outcome()).isEqualTo(Outcome.DONE);
   }
 
   private static void assertEnds(String how, Verb verb, String states) {

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Event;
 import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Report;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.StepRef;
@@ -64,6 +66,30 @@ class RewindTest {
             .oldMembersWatch(Duration.ofMillis(1))
             .rewind();
     write();
+  }
+
+  @Test
+  void plan_clusterTakesWrites_countsTheLostKeysOutsideTheFingerprint() {
+    Plan first = plan();
+    write();
+    Plan second = plan();
+
+    assertThat(first.toString()).contains("at least 1 of the cluster's 2 keys");
+    assertThat(second.toString()).contains("at least 2 of the cluster's 3 keys");
+    assertThat(second.fingerprint()).isEqualTo(first.fingerprint());
+  }
+
+  @Test
+  void plan_survivorIsStopped_saysThatItCouldNotCount() {
+    stop(a);
+
+    assertThat(plan().notes()).anyMatch(note -> note.contains("could not count"));
+  }
+
+  private Plan plan() {
+    RunContext run =
+        RunContext.builder().clock(world.scheduler()).listener(EventListener.NONE).build();
+    return world.scheduler().runAtOnce(() -> rewind.build().prepare(run).plan());
   }
 
   @Test
