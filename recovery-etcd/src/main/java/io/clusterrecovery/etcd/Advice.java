@@ -58,7 +58,9 @@ public record Advice(
     /** Restore quorum from a copy of a member's database. */
     RESTORE_DATABASE_COPY,
     /** Restore quorum from a snapshot. */
-    RESTORE_SNAPSHOT
+    RESTORE_SNAPSHOT,
+    /** Finish the run that has locked the hosts. A command is for the machine that began it. */
+    RESUME
   }
 
   /** What the SDK cannot find out or provide. */

@@ -57,7 +57,9 @@ public record Cause(
     /** An admission webhook fails closed, and nothing serves it. */
     BLOCKING_WEBHOOK,
     /** A member and its peers do not accept each other's certificates. */
-    PEER_REJECTED
+    PEER_REJECTED,
+    /** etcd has elected a leader again and again in the last minutes. */
+    UNSTABLE_LEADER
   }
 
   @Override

@@ -39,6 +39,7 @@ public final class EtcdDiagnoser {
   private final List<HostToObserve> hosts;
   private final Set<String> lost;
   private final Optional<Path> snapshot;
+  private final boolean hashLarge;
   private final ToLongFunction<Instant> backup;
 
   private EtcdDiagnoser(Builder settings) {
@@ -47,6 +48,7 @@ public final class EtcdDiagnoser {
     this.lost = Set.copyOf(settings.lost);
     this.backup = Objects.requireNonNullElse(settings.backup, since -> 0);
     this.snapshot = Optional.ofNullable(settings.snapshot);
+    this.hashLarge = settings.hashLarge;
   }
 
   /**
@@ -77,7 +79,9 @@ public final class EtcdDiagnoser {
         snapshot.map(file -> SnapshotInspection.of(file, hashed -> {}));
     inspected.ifPresent(read -> read.snapshot().release());
     return DiagnosisRules.decide(
-        new ClusterObserver(method, service, hosts).observe(lost, inspected).withBackup(backup));
+        new ClusterObserver(method, service, hosts, hashLarge)
+            .observe(lost, inspected)
+            .withBackup(backup));
   }
 
   @Override
@@ -91,6 +95,7 @@ public final class EtcdDiagnoser {
     private final List<HostToObserve> hosts = new ArrayList<>();
     private final Set<String> lost = new HashSet<>();
     private @Nullable Path snapshot;
+    private boolean hashLarge;
     private @Nullable ToLongFunction<Instant> backup;
 
     private Builder(RestoreMethod method) {
@@ -137,6 +142,15 @@ public final class EtcdDiagnoser {
     /** Vouches that these hosts are off for good. A host that answers is judged as it is. */
     public Builder lost(String... names) {
       lost.addAll(List.of(names));
+      return this;
+    }
+
+    /**
+     * Compares the members' keys also if a database has more than 256 MiB. Writes can time out
+     * while a member computes its hash.
+     */
+    public Builder hashLargeDatabases() {
+      hashLarge = true;
       return this;
     }
 

@@ -1,7 +1,5 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
@@ -10,13 +8,10 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterDiagnoser;
 import io.clusterrecovery.site.Diagnosis;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,6 +45,11 @@ final class DiagnoseCommand implements Callable<Integer> {
       description = "A master that is lost for good.")
   List<String> lost = List.of();
 
+  @Option(
+      names = "--hash-large-databases",
+      description = "Compare the members' keys also above 256 MiB. This can hold up writes.")
+  boolean hashLarge;
+
   @Mixin SshOptions ssh = new SshOptions();
   @Mixin Output output = new Output();
 
@@ -64,51 +64,20 @@ final class DiagnoseCommand implements Callable<Integer> {
       ClusterDiagnoser.Builder diagnoser =
           ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new));
       file.ifPresent(diagnoser::snapshot);
+      if (hashLarge) {
+        diagnoser.hashLargeDatabases();
+      }
       Diagnosis found = diagnoser.build().diagnose();
-      List<String> unfinished = found.isHealthy() ? List.of() : unfinished(cluster);
       if (output.json) {
-        output.out().println(Facts.json(json(found, unfinished)));
+        output.out().println(Facts.json(json(found)));
       } else {
-        unfinished.forEach(note -> output.out().println(note + "\n"));
         output.out().println(OptionWords.of(found.toString()));
       }
       return found.isHealthy() ? 0 : FOUND;
     }
   }
 
-  /**
-   * {@return a note, if the newest run on this cluster has broken off} Its locks refuse other
-   * remedies.
-   */
-  private static List<String> unfinished(ClusterDescription cluster) {
-    try {
-      return newestRunOn(cluster)
-          .filter(run -> RunHistory.read(run.journal()).state() == RunHistory.State.NOT_ENDED)
-          .map(
-              run ->
-                  "A run on this cluster has not ended. If it works no more, continue it with\n'recover resume %s' before you follow other advice."
-                      .formatted(run.name()))
-          .stream()
-          .toList();
-    } catch (IOException | RefusedException unreadable) {
-      return List.of(); // Damaged files of an old run must not prevent a diagnosis.
-    }
-  }
-
-  private static Optional<StoredRun> newestRunOn(ClusterDescription cluster) throws IOException {
-    List<String> addresses = cluster.hosts().stream().map(host -> host.master().address()).toList();
-
-    for (StoredRun run : StoredRun.all(StoredRun.home())) {
-      if (Files.exists(run.site())
-          && Stream.of(Files.readString(run.site()).split("[^\\w.:]+", -1))
-              .anyMatch(addresses::contains)) {
-        return Optional.of(run);
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static Json json(Diagnosis found, List<String> unfinished) {
+  private static Json json(Diagnosis found) {
     return new Json(
         found.situation(),
         found.summary(),
@@ -121,7 +90,7 @@ final class DiagnoseCommand implements Callable<Integer> {
                         one.etcd(),
                         one.data(),
                         one.revision().isPresent() ? one.revision().getAsLong() : null,
-                        one.evidence()))
+                        one.evidence().stream().map(OptionWords::of).toList()))
             .toList(),
         found.causes().stream()
             .map(
@@ -144,7 +113,7 @@ final class DiagnoseCommand implements Callable<Integer> {
                         one.lost(),
                         found.commands(one)))
             .toList(),
-        Stream.concat(unfinished.stream(), found.notes().stream()).toList());
+        found.notes());
   }
 
   /** The output of {@code --json}. */

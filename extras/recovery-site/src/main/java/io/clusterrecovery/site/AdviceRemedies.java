@@ -47,7 +47,7 @@ record AdviceRemedies(
           Optional.of(restore(advice, QuorumRestorerBuilder::fromDatabaseCopy));
       case RESTORE_SNAPSHOT ->
           Optional.of(restore(advice, restorer -> fromSnapshot(restorer, accepted(advice, found))));
-      case CURE, START, WAIT, SWITCH_ON, DISCARD -> Optional.empty();
+      case CURE, START, WAIT, SWITCH_ON, DISCARD, RESUME -> Optional.empty();
     };
   }
 
@@ -150,6 +150,10 @@ record AdviceRemedies(
       case ADD ->
           recover("add", same.isEmpty() ? List.of() : List.of(String.join(",", same)), options);
       case REPLACE -> recover("replace", List.of(hosts), options);
+      case RESUME ->
+          advice.commands().stream()
+              .map(command -> command.words().stream().map(Quoting::ifNeeded).toList())
+              .toList();
       case REMOVE -> recover("remove", List.of(hosts), List.of());
       case RESTORE_OWN_DATA -> recover("run", List.of("--own-data"), restoreOptions(advice));
       case RESTORE_DATABASE_COPY ->

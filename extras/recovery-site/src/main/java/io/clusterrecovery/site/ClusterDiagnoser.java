@@ -34,11 +34,13 @@ public final class ClusterDiagnoser {
   private final ClusterDescription cluster;
   private final List<String> lost;
   private final Optional<Path> snapshot;
+  private final boolean hashLarge;
 
   private ClusterDiagnoser(Builder settings) {
     this.cluster = settings.cluster;
     this.lost = List.copyOf(settings.lost);
     this.snapshot = Optional.ofNullable(settings.snapshot);
+    this.hashLarge = settings.hashLarge;
   }
 
   /** {@return a builder} The description stays the caller's. */
@@ -57,6 +59,9 @@ public final class ClusterDiagnoser {
     NewestBackup newest = new NewestBackup(cluster);
     EtcdDiagnoser.Builder etcd = EtcdDiagnoser.on(method()).lost(lost.toArray(String[]::new));
     snapshot.ifPresent(etcd::snapshot);
+    if (hashLarge) {
+      etcd.hashLargeDatabases();
+    }
     etcd.backup(
         since ->
             newest
@@ -122,9 +127,19 @@ public final class ClusterDiagnoser {
     private final ClusterDescription cluster;
     private final List<String> lost = new ArrayList<>();
     private @Nullable Path snapshot;
+    private boolean hashLarge;
 
     private Builder(ClusterDescription cluster) {
       this.cluster = cluster;
+    }
+
+    /**
+     * Compares the members' keys also if a database has more than 256 MiB. Writes can time out
+     * while a member computes its hash.
+     */
+    public Builder hashLargeDatabases() {
+      hashLarge = true;
+      return this;
     }
 
     /** Sets the newest snapshot that you have, so that the advice can compare and use it. */

@@ -66,6 +66,9 @@ final class NewestBackup {
    * is healthy by all other signs.
    */
   EtcdDiagnosis compare(EtcdDiagnosis found, BackupFinder.Found backup, Set<String> notes) {
+    if (isLocked(found)) {
+      return found;
+    }
     try {
       return ask(finder -> finder.loss(cluster, backup))
           .join()
@@ -76,6 +79,11 @@ final class NewestBackup {
           "etcd was not compared with its backups. " + words(e, "The comparison has not ended"));
       return found;
     }
+  }
+
+  /** Then the only advice is to finish the run. */
+  private static boolean isLocked(EtcdDiagnosis found) {
+    return found.advice().stream().anyMatch(advice -> advice.action() == Advice.Action.RESUME);
   }
 
   private static EtcdDiagnosis doubted(EtcdDiagnosis found, Refusal loss) {
@@ -108,7 +116,7 @@ final class NewestBackup {
                 member ->
                     member.host() != MemberHealth.Host.ANSWERS
                         || member.etcd() == MemberHealth.Etcd.NOT_INSTALLED);
-    if (!noneLeft || backup.filter(BackupFinder.Found::onEmptyHosts).isEmpty()) {
+    if (!noneLeft || isLocked(found) || backup.filter(BackupFinder.Found::onEmptyHosts).isEmpty()) {
       return found;
     }
     Advice onEmptyHosts =

@@ -8,6 +8,7 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.LockEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import java.util.Optional;
  * be.
  */
 final class HostLock {
-  static final String FILE = "/var/lib/cluster-recovery/lock";
+  static final String FILE = LockEntry.FILE;
   static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static final int OTHER = 10;

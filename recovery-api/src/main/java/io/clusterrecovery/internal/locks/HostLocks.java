@@ -11,6 +11,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.StillRunning;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.locks;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.internal.shared.LockEntry;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

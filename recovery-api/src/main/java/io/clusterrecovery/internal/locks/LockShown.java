@@ -2,6 +2,7 @@ package io.clusterrecovery.internal.locks;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.internal.shared.LockEntry;
 import java.util.Map;
 import java.util.Optional;
 

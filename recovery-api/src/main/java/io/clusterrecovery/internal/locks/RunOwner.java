@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.locks;
 
+import io.clusterrecovery.internal.shared.LockEntry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

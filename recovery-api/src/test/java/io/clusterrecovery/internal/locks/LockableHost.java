@@ -11,6 +11,7 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.LockEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -21,6 +21,7 @@ import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.TestStep;
 import io.clusterrecovery.World;
 import io.clusterrecovery.internal.journal.JournalFiles;
+import io.clusterrecovery.internal.shared.LockEntry;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

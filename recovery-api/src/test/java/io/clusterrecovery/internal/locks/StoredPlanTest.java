@@ -18,6 +18,7 @@ import io.clusterrecovery.StoredFiles;
 import io.clusterrecovery.TestStep;
 import io.clusterrecovery.World;
 import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.LockEntry;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -25,7 +25,7 @@ final class EtcdAnswers {
     }
     // With authentication on, etcd calls a client without a user an invalid argument
     // (ErrGRPCUserEmpty, api/v3rpc/rpctypes/error.go).
-    if (FailureText.of(cause).contains("etcdserver: user name is empty")) {
+    if (EtcdDenial.isOfUser(FailureText.of(cause))) {
       return EtcdCallException.Kind.ACCESS_DENIED;
     }
     return switch (code(cause)) {

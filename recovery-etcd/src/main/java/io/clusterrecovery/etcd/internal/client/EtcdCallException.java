@@ -38,6 +38,17 @@ public final class EtcdCallException extends RuntimeException {
     return kind;
   }
 
+  /**
+   * {@return whether the call has only come at a bad time} The words are those of etcd's
+   * api/v3rpc/rpctypes/error.go.
+   */
+  public boolean isTransient() {
+    return kind == Kind.NO_ANSWER
+        || says("request timed out")
+        || says("leader changed")
+        || says("too many requests");
+  }
+
   /** Whether etcd's answer holds the given words. */
   public boolean says(String words) {
     return String.valueOf(getMessage()).contains(words);

@@ -17,6 +17,14 @@ public interface EtcdClient extends AutoCloseable {
 
   URI endpoint();
 
+  /**
+   * {@return the same connection, on which a call may take at least so long} Close only one of the
+   * two.
+   */
+  default EtcdClient withLimit(Duration least) {
+    return this;
+  }
+
   /** What this member itself reports; answered without quorum. */
   EndpointStatus status();
 

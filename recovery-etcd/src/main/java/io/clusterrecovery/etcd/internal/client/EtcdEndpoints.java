@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.etcd.EtcdCluster;
 import java.lang.invoke.MethodHandles;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -65,6 +66,11 @@ public record EtcdEndpoints(
   public EtcdEndpoints preferring(List<URI> preferred) {
     return new EtcdEndpoints(
         Stream.concat(preferred.stream(), urls.stream()).distinct().toList(), connector, user);
+  }
+
+  /** {@return the same, where a call may take at least so long} */
+  public EtcdEndpoints withLimit(Duration least) {
+    return new EtcdEndpoints(urls, url -> connect(url).withLimit(least), user);
   }
 
   public EtcdClient connect(URI endpoint) {

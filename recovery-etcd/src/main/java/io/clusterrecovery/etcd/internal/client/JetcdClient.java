@@ -93,6 +93,11 @@ public final class JetcdClient implements EtcdClient {
   }
 
   @Override
+  public EtcdClient withLimit(Duration least) {
+    return least.compareTo(limit) > 0 ? new JetcdClient(way, client, least) : this;
+  }
+
+  @Override
   public EndpointStatus status() {
     StatusResponse answer =
         call("status", () -> client.getMaintenanceClient().statusMember(way.target()));

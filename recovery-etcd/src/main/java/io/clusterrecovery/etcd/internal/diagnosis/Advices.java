@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -41,16 +42,35 @@ final class Advices {
   }
 
   /** {@return the advice to switch silent hosts on, unless the caller has called them all lost} */
-  static List<Advice> switchOn(List<MemberLook> silent, Set<String> off) {
+  static List<Advice> switchOn(Roster roster, List<MemberLook> silent, Set<String> off) {
     List<MemberLook> open = silent.stream().filter(look -> !off.contains(look.name())).toList();
     return open.isEmpty()
         ? List.of()
-        : List.of(
-            of(
-                Action.SWITCH_ON,
-                "If you can switch %s on, do that first. It loses least.".formatted(words(open)),
-                Roster.names(open),
-                Need.HOST));
+        : List.of(of(Action.SWITCH_ON, switchOnText(roster, open), Roster.names(open), Need.HOST));
+  }
+
+  /** The address of a member that has never started may be wrong, and its host may be on. */
+  private static String switchOnText(Roster roster, List<MemberLook> silent) {
+    List<String> sentences = new ArrayList<>();
+    List<MemberLook> started = new ArrayList<>();
+    for (MemberLook look : silent) {
+      roster
+          .entry(look)
+          .filter(entry -> !entry.started())
+          .ifPresentOrElse(
+              entry ->
+                  sentences.add(
+                      "%s was added at %s, and has never started. If its host is off, switch it on. If it is on, it has joined with an address that the members do not reach: stop its etcd, and treat this member as gone."
+                          .formatted(
+                              look.name(),
+                              entry.peerUrls().stream().findFirst().orElse(look.peerUrl()))),
+              () -> started.add(look));
+    }
+    if (!started.isEmpty()) {
+      sentences.add(
+          0, "If you can switch %s on, do that first. It loses least.".formatted(words(started)));
+    }
+    return String.join(" ", sentences);
   }
 
   /** {@return the beginning of a sentence, up to its verb} */

@@ -45,7 +45,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             List.of(
                 Advices.of(
                     Action.WAIT,
-                    "etcd on %s has not answered each question in time. Give up no data until the SDK has seen all sides. If this stays so, stop etcd there, so that the SDK reads its files."
+                    "etcd on %s has not answered each question. Give up no data until the SDK has seen all sides. If this stays so, stop etcd there, so that the SDK reads its files."
                         .formatted(words(slow)),
                     Roster.names(slow),
                     Need.NOTHING)));
@@ -84,7 +84,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
     if (silent.isEmpty() || !cluster.seemsFoundedAlone()) {
       return Optional.empty();
     }
-    List<Advice> advice = new ArrayList<>(Advices.switchOn(silent, seen.off()));
+    List<Advice> advice = new ArrayList<>(Advices.switchOn(roster, silent, seen.off()));
     advice.add(
         Advices.of(
             Action.CURE,

@@ -28,9 +28,10 @@ public record ClusterLook(
     Optional<Snapshot> snapshot,
     boolean renewable,
     Optional<EtcdOperator> operator,
-    long backup) {
+    long backup,
+    RunLocks locks) {
 
-  /** A look at a cluster without a backup. */
+  /** A look at a cluster without a backup or a lock. */
   public ClusterLook(
       List<MemberLook> members,
       List<Cause> causes,
@@ -38,7 +39,7 @@ public record ClusterLook(
       Optional<Snapshot> snapshot,
       boolean renewable,
       Optional<EtcdOperator> operator) {
-    this(members, causes, off, snapshot, renewable, operator, 0);
+    this(members, causes, off, snapshot, renewable, operator, 0, RunLocks.NONE);
   }
 
   /** {@return this look with the newest backup} One from before a restore is of the old history. */
@@ -49,7 +50,14 @@ public record ClusterLook(
             .map(PastRestore::verified)
             .orElse(Instant.MIN);
     return new ClusterLook(
-        members, causes, off, snapshot, renewable, operator, revisionSince.applyAsLong(restored));
+        members,
+        causes,
+        off,
+        snapshot,
+        renewable,
+        operator,
+        revisionSince.applyAsLong(restored),
+        locks);
   }
 
   /** {@return the UID of {@code kube-system} in a snapshot} */

@@ -6,9 +6,6 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.etcd.internal.client.EtcdCallException;
-import io.clusterrecovery.etcd.internal.client.EtcdClient;
-import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.client.PeerHandshake;
 import io.clusterrecovery.etcd.internal.diagnosis.HostReports.Report;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
@@ -28,16 +25,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Looks at all hosts of a cluster at the same time. Changes nothing, and judges nothing. */
 public record ClusterObserver(
-    RestoreMethod method, EtcdService service, List<HostToObserve> hosts) {
+    RestoreMethod method, EtcdService service, List<HostToObserve> hosts, boolean hashLarge) {
   /** A host that takes longer, and has no open port, counts as silent. */
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(3);
 
   /** For a host that is known to be on. */
   private static final Duration SLOW_LOGIN_LIMIT = Duration.ofSeconds(30);
+
+  /** For each call of a second look; above the 7 s after which etcd itself gives a read up. */
+  private static final Duration SLOW_CALL_LIMIT = Duration.ofSeconds(8);
 
   /** The login to a host, and the report that follows if that succeeds. */
   private record Visit(
@@ -57,7 +57,7 @@ public record ClusterObserver(
     HostReports reached = refresh(awaitReports(visits), observer);
     Map<String, Refusal> mistaken = reached.mistaken(hosts);
     HostReports reports = reached.without(mistaken.keySet());
-    Map<String, Optional<EtcdClient.KeyHash>> hashes = hashes(reports);
+    KeyHashes hashes = KeyHashes.ask(reports.serving(), hashLarge);
     List<MemberLook> looks =
         visits.stream()
             .filter(visit -> visit.host().member().isPresent())
@@ -69,7 +69,9 @@ public record ClusterObserver(
         off,
         snapshot.map(InspectedSnapshot::snapshot),
         service.renewsCertificates(),
-        service.operator());
+        service.operator(),
+        0,
+        reports.locks());
   }
 
   private Visit visit(HostToObserve each, MemberObserver observer) {
@@ -110,7 +112,10 @@ public record ClusterObserver(
         loggedIn.stream().flatMap(visit -> Concurrently.join(visit.report()).stream()).toList());
   }
 
-  /** Looks again at the members that {@link MemberHistory#seemsBehind seem to be behind}. */
+  /**
+   * Looks again at the members that were late, or {@link MemberHistory#seemsBehind seem to be
+   * behind}.
+   */
   private HostReports refresh(HostReports first, MemberObserver observer) {
     List<MemberHistory> all = Roster.of(first.looks()).histories();
     List<String> behind =
@@ -118,7 +123,30 @@ public record ClusterObserver(
     return new HostReports(
         Concurrently.map(
             first.all(),
-            one -> behind.contains(one.host().name()) ? report(one.host(), observer) : one));
+            one ->
+                behind.contains(one.host().name()) || HostReports.deservesMoreTime(one, hosts)
+                    ? lookAgain(one, observer)
+                    : one));
+  }
+
+  private static Report lookAgain(Report first, MemberObserver observer) {
+    HostToObserve each = first.host();
+    try {
+      return first.with(
+          observer.observe(
+              each.name(), each.member().orElseThrow().withLimit(SLOW_CALL_LIMIT), each.host()));
+    } catch (RecoveryException e) {
+      return failed(each, e);
+    }
+  }
+
+  private static Report failed(HostToObserve each, RecoveryException why) {
+    return new Report(
+        each,
+        Optional.empty(),
+        Map.of(),
+        List.of(HostCauses.noAccess(each.name(), why)),
+        Optional.empty());
   }
 
   private Report report(HostToObserve each, MemberObserver observer) {
@@ -140,18 +168,15 @@ public record ClusterObserver(
                 service.certificateCure())
             .ifPresent(causes::add);
       }
-      return new Report(each, seen, Concurrently.join(ports), causes);
+      Optional<String> lock = RunLocks.read(host);
+      return new Report(each, seen, Concurrently.join(ports), causes, lock);
     } catch (RecoveryException e) {
-      return new Report(
-          each, Optional.empty(), Map.of(), List.of(HostCauses.noAccess(each.name(), e)));
+      return failed(each, e);
     }
   }
 
   private static MemberLook look(
-      Visit visit,
-      HostReports reports,
-      Map<String, Refusal> mistaken,
-      Map<String, Optional<EtcdClient.KeyHash>> hashes) {
+      Visit visit, HostReports reports, Map<String, Refusal> mistaken, KeyHashes hashes) {
     HostToObserve host = visit.host();
     Refusal mistake = mistaken.get(host.name());
     if (mistake != null) {
@@ -170,7 +195,10 @@ public record ClusterObserver(
     List<Cause> causes = new ArrayList<>(reports.blocked(look));
     tryPeers(host, seen.get().settings(), reports.peersToTry(report.get(), look))
         .ifPresent(causes::add);
-    return look.with(hashes.getOrDefault(look.name(), Optional.empty()), causes);
+    return look.with(
+        Optional.ofNullable(hashes.byHost().get(look.name())),
+        causes,
+        Stream.ofNullable(hashes.omitted().get(look.name())).toArray(String[]::new));
   }
 
   private static Optional<Cause> tryPeers(
@@ -180,30 +208,5 @@ public record ClusterObserver(
     } catch (RecoveryException e) {
       return Optional.of(HostCauses.noAccess(from.name(), e));
     }
-  }
-
-  /** {@return the hash of the keys up to a revision, unless that takes too long} */
-  private static Optional<EtcdClient.KeyHash> hash(EtcdEndpoints etcd, long revision) {
-    try (EtcdClient client = etcd.connect(etcd.first())) {
-      return Optional.of(client.hash(revision));
-    } catch (EtcdCallException | RecoveryException e) {
-      return Optional.empty();
-    }
-  }
-
-  /** Hashes are compared at the newest revision that all members have. */
-  private static Map<String, Optional<EtcdClient.KeyHash>> hashes(HostReports reports) {
-    List<MemberObserver.Seen> serving =
-        reports.seen().stream().filter(seen -> seen.look().quorum()).toList();
-    long revision = serving.stream().mapToLong(seen -> seen.look().revision()).min().orElse(0);
-    return serving.size() < 2
-        ? Map.of()
-        : Concurrently.map(
-                serving,
-                seen ->
-                    Map.entry(
-                        seen.look().name(), seen.etcd().flatMap(etcd -> hash(etcd, revision))))
-            .stream()
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 }

@@ -18,10 +18,7 @@ final class Contents {
     List<MemberLook> serving = looks.stream().filter(MemberLook::quorum).toList();
     List<EtcdClient.KeyHash> hashes =
         serving.stream().flatMap(look -> look.hash().stream()).toList();
-    boolean comparable =
-        hashes.size() == serving.size()
-            && hashes.stream().map(EtcdClient.KeyHash::compacted).distinct().count() == 1;
-    if (comparable && hashes.stream().distinct().count() > 1) {
+    if (hashes.stream().distinct().count() > 1) {
       return grouped(serving, MemberLook::hash);
     }
     List<String> corrupt = corrupt(looks);

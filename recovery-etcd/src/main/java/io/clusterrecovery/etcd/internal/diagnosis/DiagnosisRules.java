@@ -8,33 +8,24 @@ import io.clusterrecovery.etcd.Advice.Need;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.Cause.Kind;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
-import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth;
-import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Etcd;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumSet;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The one decision of a diagnosis: a pure function from all looks to the situation and the advice.
  * The rules go from the least loss to the most, and the first that applies wins.
  *
  * <ol>
+ *   <li>A run holds a lock: finish that run ({@link RunLocks}).
  *   <li>Two histories: a person chooses ({@link ChoiceRules}).
- *   <li>A cause that no restore cures: its cure.
+ *   <li>A cause that no restore cures: its cure ({@link CureRules}).
  *   <li>Stopped members whose start gives or keeps quorum: start them.
  *   <li>Quorum, and members that are broken or missing: replace them, in an operator's way if there
  *       is one ({@link OperatorRules}).
@@ -42,26 +33,6 @@ import java.util.stream.Stream;
  * </ol>
  */
 public final class DiagnosisRules {
-  static final String FINISH = "Resume that run, or roll it back. 'recover report' lists the runs.";
-
-  private static final String FENCED_SURVIVOR =
-      " If that run's survivor is lost, plan a restore on a fenced host: the plan says how to lift the fence.";
-
-  /** These do not keep a member from working, and may only follow from a broken one. */
-  private static final Set<Kind> MINOR =
-      EnumSet.of(Kind.SLOW_DISK, Kind.API_DOWN, Kind.DEAD_ENDPOINT, Kind.BLOCKING_WEBHOOK);
-
-  /** When one of these is cured, the supervisor starts etcd by itself. */
-  private static final Set<Kind> KEEPING_ETCD_DOWN =
-      EnumSet.of(
-          Kind.DISK_FULL,
-          Kind.CERTIFICATE_EXPIRED,
-          Kind.LEFTOVER,
-          Kind.RUNTIME_DOWN,
-          Kind.SWAP,
-          Kind.KUBELET_DOWN,
-          Kind.PORT_TAKEN);
-
   private final ClusterLook seen;
   private final Roster roster;
 
@@ -76,18 +47,23 @@ public final class DiagnosisRules {
 
   private EtcdDiagnosis decide() {
     List<MemberHealth> members = roster.looks().stream().map(roster::health).toList();
+    List<Advice> finishing = seen.locks().advice();
     Optional<ChoiceRules.Choice> choice = new ChoiceRules(seen, roster).choice();
     if (choice.isPresent()) {
       return new EtcdDiagnosis(
           choice.get().situation(),
           choice.get().summary(),
           members,
-          List.of(),
-          choice.get().advice(),
+          seen.locks().causes(),
+          finishing.isEmpty() ? choice.get().advice() : finishing,
           seen.snapshot());
     }
-    List<Cause> causes = causes();
-    List<Advice> advice = cures(causes.stream().filter(this::comesFirst).toList());
+    CureRules rules = new CureRules(seen, roster);
+    List<Cause> causes = rules.causes();
+    List<Advice> advice = finishing;
+    if (advice.isEmpty()) {
+      advice = rules.cures(causes.stream().filter(rules::comesFirst).toList());
+    }
     if (advice.isEmpty()) {
       advice = start();
     }
@@ -100,18 +76,8 @@ public final class DiagnosisRules {
         summary(situation, causes),
         members,
         causes,
-        advice.isEmpty() ? cures(causes) : advice,
+        advice.isEmpty() ? rules.cures(causes) : advice,
         seen.snapshot());
-  }
-
-  private boolean comesFirst(Cause cause) {
-    if (cause.kind() == Kind.PEER_REJECTED) {
-      // Certificates do not hold up a restore that is needed in any case.
-      return roster.hasQuorum() || soundVoters().size() >= roster.needed();
-    }
-    return !MINOR.contains(cause.kind())
-        && (roster.hasQuorum()
-            || seen.operator().filter(operator -> operator.needsApi(cause)).isEmpty());
   }
 
   private List<Advice> withQuorumOnThisPlatform() {
@@ -124,7 +90,9 @@ public final class DiagnosisRules {
   private Situation situation() {
     if (roster.hasQuorum()) {
       boolean whole =
-          roster.looks().stream().allMatch(look -> look.quorum() || look.host() == Host.NO_LOGIN);
+          roster.looks().stream()
+              .allMatch(
+                  look -> look.quorum() || look.host() == Host.NO_LOGIN || look.isIncomplete());
       if (!whole) {
         return Situation.MINORITY_BROKEN;
       }
@@ -133,10 +101,11 @@ public final class DiagnosisRules {
           : Situation.UNKNOWN;
     }
     if (!unseen().isEmpty()
+        || mayHaveQuorum()
         || roster.looks().stream().noneMatch(look -> look.host() == Host.ANSWERS)) {
       return Situation.UNKNOWN;
     }
-    return soundVoters().isEmpty() ? Situation.NO_SOUND_DATA : Situation.QUORUM_LOST;
+    return roster.soundVoters().isEmpty() ? Situation.NO_SOUND_DATA : Situation.QUORUM_LOST;
   }
 
   /** {@return the hosts that are on, and whose member may serve for all that the SDK knows} */
@@ -147,21 +116,30 @@ public final class DiagnosisRules {
                 || look.causes().stream().anyMatch(cause -> cause.kind() == Kind.NO_ACCESS));
   }
 
-  private List<MemberLook> soundVoters() {
-    return roster.those(look -> roster.votes(look) && roster.isSound(look));
+  /**
+   * {@return whether enough voters for quorum run without having said that they lack it} An etcd
+   * that has started without quorum does not answer, and neither does a very busy one.
+   */
+  private boolean mayHaveQuorum() {
+    return roster.soundVoters().stream().filter(MemberLook::mayServe).count() >= roster.needed();
   }
 
-  /** An etcd that has started without quorum does not answer, and neither does a very busy one. */
-  private boolean isOnlySlow() {
-    return roster.those(look -> look.process().answers()).isEmpty()
-        && soundVoters().stream().filter(MemberLook::runs).count() >= roster.needed();
+  private String summaryOfUnknown() {
+    if (roster.hasQuorum()) {
+      return "etcd has quorum. The SDK cannot tell whether all members serve.";
+    }
+    if (!unseen().isEmpty()) {
+      return "The SDK cannot tell whether etcd has quorum: it cannot look at %s."
+          .formatted(words(unseen()));
+    }
+    return mayHaveQuorum()
+        ? "The SDK cannot tell whether etcd has quorum: it runs on %s, and has not answered."
+            .formatted(words(roster.those(MemberLook::mayServe)))
+        : "The SDK cannot tell what is wrong: no host answers.";
   }
 
   private String summaryWithoutQuorum() {
-    if (isOnlySlow()) {
-      return "etcd runs, and no member has answered in time. It has no quorum, or its hosts are overloaded.";
-    }
-    int sound = soundVoters().size();
+    int sound = roster.soundVoters().size();
     return roster.voters() == 1
         ? "etcd does not serve. Its only voter has sound data."
         : "etcd has no quorum. It needs %s of its %s voters, and %s sound data."
@@ -186,155 +164,15 @@ public final class DiagnosisRules {
               .formatted(serving, roster.looks().size(), serving == 1 ? "serves" : "serve");
       case QUORUM_LOST -> summaryWithoutQuorum();
       case NO_SOUND_DATA -> "etcd has no quorum, and no voter that answers has sound data.";
-      default -> {
-        if (roster.hasQuorum()) {
-          yield "etcd has quorum. The SDK cannot tell whether all members serve.";
-        }
-        yield unseen().isEmpty()
-            ? "The SDK cannot tell what is wrong: no host answers."
-            : "The SDK cannot tell whether etcd has quorum: it cannot look at %s."
-                .formatted(words(unseen()));
-      }
+      default -> summaryOfUnknown();
     };
-  }
-
-  /** {@return the causes, the most basic kind first; one that all hosts see is there once} */
-  private List<Cause> causes() {
-    List<Cause> all = new ArrayList<>();
-    roster.looks().forEach(look -> all.addAll(causes(look)));
-    seen.causes().stream()
-        .filter(cause -> !MINOR.contains(cause.kind()) || isServed(cause.host()))
-        .forEach(all::add);
-    String serving = roster.reference().map(MemberLook::name).orElse("");
-    for (EtcdMember entry : roster.undescribed()) {
-      all.add(
-          new Cause(
-              Kind.UNDESCRIBED_MEMBER,
-              serving,
-              "etcd has a member that the description lacks: %s.".formatted(entry.phrase()),
-              "Add its host to the site file, or diagnose %s without one.".formatted(serving),
-              List.of()));
-    }
-    Set<Object> once = new HashSet<>();
-    Set<Kind> ofAll = EnumSet.of(Kind.NOSPACE, Kind.DEAD_ENDPOINT, Kind.BLOCKING_WEBHOOK);
-    return all.stream()
-        .filter(cause -> once.add(ofAll.contains(cause.kind()) ? cause.evidence() : cause))
-        .sorted(Comparator.comparing(Cause::kind))
-        .toList();
-  }
-
-  /** An API server cannot be ready while its etcd does not serve. */
-  private boolean isServed(String host) {
-    return roster.hasQuorum()
-        && roster.those(look -> look.name().equals(host) && !look.quorum()).isEmpty();
-  }
-
-  private List<Cause> causes(MemberLook look) {
-    List<Cause> causes = new ArrayList<>(look.causes());
-    causes.replaceAll(cause -> withoutStart(cause, look));
-    if (roster.mustJoin(look)) {
-      // Its etcd is stopped, and gets new data and a new start.
-      causes.removeIf(
-          cause -> cause.kind() == Kind.PEER_PORT_BLOCKED || cause.kind() == Kind.SLOW_DISK);
-      return causes;
-    }
-    if (look.process() == ProcessState.FENCED) {
-      causes.add(
-          new Cause(
-              Kind.UNFINISHED_RUN,
-              look.name(),
-              "A run of this SDK keeps etcd from starting.",
-              FINISH + (roster.hasQuorum() ? "" : FENCED_SURVIVOR),
-              List.of()));
-    } else if (look.host() == Host.ANSWERS && look.data() == Data.UNKNOWN && causes.isEmpty()) {
-      causes.add(
-          new Cause(
-              Kind.NO_ACCESS,
-              look.name(),
-              "The SDK cannot read etcd's data.",
-              "Check etcd's data directory there.",
-              List.of()));
-    }
-    return causes;
-  }
-
-  /**
-   * Without its data, etcd founds an empty cluster, or returns as a voter that has forgotten its
-   * log. So the cure first stops the supervisor. An operator's pod checks the data by itself
-   * ({@code discover-etcd-initial-cluster} in github.com/openshift/etcd).
-   */
-  private Cause withoutStart(Cause cause, MemberLook look) {
-    if (!KEEPING_ETCD_DOWN.contains(cause.kind())
-        || roster.isSound(look)
-        || look.runs()
-        || look.process() == ProcessState.FENCED
-        || look.process() == ProcessState.NOT_INSTALLED
-        || seen.operator().isPresent()) {
-      return cause;
-    }
-    List<HostCommand> stop = look.service().controls().stop();
-    String how =
-        cause.commands().isEmpty()
-            ? stop.stream()
-                .map(command -> " with '" + String.join(" ", command.words()) + "'")
-                .collect(Collectors.joining(" and"))
-            : "";
-    return new Cause(
-        cause.kind(),
-        cause.host(),
-        cause.evidence(),
-        "etcd must not start, because nothing proves that it has its own sound data. First keep it from starting%s, and do not reboot the host. %s"
-            .formatted(how, cause.cure()),
-        stop.isEmpty() || cause.commands().isEmpty()
-            ? List.of()
-            : Stream.concat(stop.stream(), cause.commands().stream()).toList());
-  }
-
-  private List<Advice> cures(List<Cause> causes) {
-    if (causes.isEmpty()) {
-      return List.of();
-    }
-    Kind first = causes.get(0).kind();
-    List<Cause> same = causes.stream().filter(cause -> cause.kind() == first).toList();
-    List<String> hosts = same.stream().map(Cause::host).distinct().toList();
-    if (first == Kind.CERTIFICATE_EXPIRED && seen.renewable()) {
-      return List.of(
-          Advices.of(
-              Action.RENEW,
-              "Renew the certificates. This needs no API, keeps the old files, and loses nothing.",
-              hosts,
-              Need.NOTHING));
-    }
-    String text =
-        same.stream()
-            .collect(
-                Collectors.groupingBy(
-                    Cause::cure,
-                    LinkedHashMap::new,
-                    Collectors.mapping(Cause::host, Collectors.joining(", "))))
-            .entrySet()
-            .stream()
-            .map(
-                cure ->
-                    first == Kind.UNFINISHED_RUN
-                        ? cure.getKey()
-                        : "On %s: %s".formatted(cure.getValue(), cure.getKey()))
-            .collect(Collectors.joining(" "));
-    boolean exact = same.stream().noneMatch(cause -> cause.commands().isEmpty());
-    return List.of(
-        Advices.onHosts(
-            Action.CURE,
-            text,
-            hosts,
-            same.stream().flatMap(cause -> cause.commands().stream()).distinct().toList(),
-            exact ? Need.NOTHING : Need.REPAIR));
   }
 
   /** A supervisor that has given up, or pauses for minutes, needs the same command. */
   private List<Advice> start() {
     List<MemberLook> down =
         roster.those(look -> roster.isSound(look) && !roster.mustJoin(look) && !look.runs());
-    if (down.isEmpty() || !(roster.hasQuorum() || soundVoters().size() >= roster.needed())) {
+    if (down.isEmpty() || !(roster.hasQuorum() || roster.soundVoters().size() >= roster.needed())) {
       return List.of();
     }
     if (down.stream().allMatch(look -> look.process() == ProcessState.STARTING)) {
@@ -404,7 +242,7 @@ public final class DiagnosisRules {
               Need.REPAIR));
     }
     if (!silent.isEmpty()) {
-      List<Advice> advice = new ArrayList<>(Advices.switchOn(silent, seen.off()));
+      List<Advice> advice = new ArrayList<>(Advices.switchOn(roster, silent, seen.off()));
       boolean vouched = advice.isEmpty();
       advice.add(
           joining.isEmpty()
@@ -467,13 +305,13 @@ public final class DiagnosisRules {
   }
 
   private List<Advice> withoutQuorum() {
-    if (soundVoters().size() >= roster.needed()) {
+    if (roster.soundVoters().size() >= roster.needed()) {
       return List.of(
           Advices.of(
               Action.WAIT,
-              "Enough voters run, but none has shown quorum yet. Give them a minute. If that does not help, read etcd's log on %s."
-                  .formatted(words(soundVoters())),
-              Roster.names(soundVoters()),
+              "Enough voters run, but none has shown quorum yet. Give them a minute. If that does not help, look at the load and etcd's log on %s."
+                  .formatted(words(roster.soundVoters())),
+              Roster.names(roster.soundVoters()),
               Need.NOTHING));
     }
     List<MemberLook> unstarted =
@@ -484,7 +322,7 @@ public final class DiagnosisRules {
         seen.operator().isEmpty()
             && unstarted.size() == 1
             && roster.votes(unstarted.get(0))
-            && !soundVoters().isEmpty()
+            && !roster.soundVoters().isEmpty()
             && roster
                 .those(look -> roster.isListed(look) && !look.process().answers())
                 .equals(unstarted);
@@ -500,7 +338,7 @@ public final class DiagnosisRules {
     List<MemberLook> silent = roster.those(look -> look.host() == Host.SILENT);
     // A host that is not listed adds nothing to quorum, and may have a superseded cluster's data.
     List<MemberLook> listed = silent.stream().filter(roster::isListed).toList();
-    List<Advice> advice = new ArrayList<>(Advices.switchOn(listed, seen.off()));
+    List<Advice> advice = new ArrayList<>(Advices.switchOn(roster, listed, seen.off()));
     boolean vouched = seen.off().containsAll(Roster.names(silent));
     advice.addAll(new RestoreAdviceRules(seen, roster, vouched).advice());
     return advice;

@@ -6,6 +6,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.Cause.Kind;
 import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 import io.clusterrecovery.etcd.internal.client.PeerHandshake;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
@@ -28,6 +29,9 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
    * etcd allocates each file of its log with 64 MB (SegmentSizeBytes, server/storage/wal/wal.go).
    */
   private static final long NEEDED_KIB = 64 << 10;
+
+  /** One a minute. Single slow writes happen on sound disks too, such as during a start. */
+  private static final int SLOW_WRITES = 5;
 
   private static final int NAMED = 3;
 
@@ -77,7 +81,7 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
 
   Optional<Cause> slowDisk() {
     long slow = service.log().slowWrites(now());
-    return slow == 0
+    return slow < SLOW_WRITES
         ? Optional.empty()
         : Optional.of(
             cause(
@@ -149,16 +153,15 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
     return cause(
         Kind.NO_ACCESS,
         "etcd runs, and the SDK cannot ask it: %s.".formatted(why.replaceFirst("\\.$", "")),
-        "Name the files of a client certificate under 'etcd' in a site file, and allow TCP forwarding in sshd.",
+        EtcdDenial.cure(
+            why,
+            "Name the files of a client certificate under 'etcd' in a site file, and allow TCP forwarding in sshd."),
         List.of());
   }
 
   Cause held() {
     return cause(
-        Kind.UNFINISHED_RUN,
-        "The controllers wait since a restore.",
-        DiagnosisRules.FINISH,
-        List.of());
+        Kind.UNFINISHED_RUN, "The controllers wait since a restore.", CureRules.FINISH, List.of());
   }
 
   static Cause noAccess(String host, Refusal why) {

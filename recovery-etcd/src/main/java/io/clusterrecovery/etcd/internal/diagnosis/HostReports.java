@@ -27,12 +27,17 @@ record HostReports(List<Report> all) {
   /** As the preflight of a recovery allows. */
   private static final Duration MOST_SKEW = Duration.ofSeconds(5);
 
-  /** One host's member, and the ports of the other hosts as it sees them. */
+  /** One host's member and lock, and the ports of the other hosts as it sees them. */
   record Report(
       HostToObserve host,
       Optional<MemberObserver.Seen> seen,
       Map<URI, PeerPort> ports,
-      List<Cause> causes) {}
+      List<Cause> causes,
+      Optional<String> lock) {
+    Report with(MemberObserver.Seen again) {
+      return new Report(host, Optional.of(again), ports, causes, lock);
+    }
+  }
 
   List<MemberObserver.Seen> seen() {
     return all.stream().flatMap(report -> report.seen().stream()).toList();
@@ -61,8 +66,49 @@ record HostReports(List<Report> all) {
 
   /** {@return the causes that belong to no member} */
   List<Cause> causes() {
-    return Stream.concat(skew().stream(), all.stream().flatMap(report -> report.causes().stream()))
+    return Stream.of(
+            skew().stream(),
+            Elections.unstableLeader(seen().stream().map(MemberObserver.Seen::elections).toList())
+                .stream(),
+            all.stream().flatMap(report -> report.causes().stream()))
+        .flatMap(causes -> causes)
         .toList();
+  }
+
+  RunLocks locks() {
+    Map<String, String> locks = new HashMap<>();
+    all.forEach(report -> report.lock().ifPresent(text -> locks.put(report.host().name(), text)));
+    return new RunLocks(locks);
+  }
+
+  List<KeyHashes.Member> serving() {
+    return seen().stream()
+        .filter(one -> one.look().quorum())
+        .map(
+            one ->
+                new KeyHashes.Member(
+                    one.look().name(),
+                    one.reply().answer().orElseThrow().status(),
+                    one.reply().etcd().orElseThrow()))
+        .toList();
+  }
+
+  /**
+   * {@return whether a running member was late, and more time could change the advice} It cannot if
+   * the member reaches too few peers for quorum.
+   */
+  static boolean deservesMoreTime(Report report, List<HostToObserve> hosts) {
+    long peers =
+        hosts.stream()
+            .filter(other -> !other.equals(report.host()))
+            .flatMap(other -> other.member().stream())
+            .filter(other -> report.ports().get(other.peerUrl()) == PeerPort.OPEN)
+            .count();
+    return report
+        .seen()
+        .filter(seen -> seen.look().runs() && seen.reply().unanswered().isPresent())
+        .filter(seen -> peers + 1 >= Roster.of(List.of(seen.look())).needed())
+        .isPresent();
   }
 
   /** {@return why a host is not the described member, by the names of such hosts} */

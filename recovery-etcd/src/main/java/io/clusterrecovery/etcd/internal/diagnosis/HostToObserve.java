@@ -3,7 +3,9 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -20,7 +22,13 @@ public record HostToObserve(
   private static final int SSH_PORT = 22;
 
   /** The member that a host should run. */
-  public record Member(String name, URI peerUrl, Supplier<EtcdCluster> etcd) {}
+  public record Member(String name, URI peerUrl, Supplier<EtcdCluster> etcd) {
+    /** {@return the same, where a call to its etcd may take at least so long} */
+    Member withLimit(Duration least) {
+      return new Member(
+          name, peerUrl, () -> EtcdEndpoints.of(etcd.get()).withLimit(least).asCluster());
+    }
+  }
 
   /** {@return its peer URL, and the same with the port of SSH} */
   List<URI> ports() {

@@ -82,7 +82,7 @@ public record MemberLook(
         List.of(why));
   }
 
-  MemberLook with(Optional<EtcdClient.KeyHash> now, List<Cause> more) {
+  MemberLook with(Optional<EtcdClient.KeyHash> now, List<Cause> more, String... moreEvidence) {
     return new MemberLook(
         name,
         member,
@@ -94,7 +94,7 @@ public record MemberLook(
         service,
         discard,
         Stream.concat(causes.stream(), more.stream()).toList(),
-        evidence);
+        Stream.concat(evidence.stream(), Stream.of(moreEvidence)).toList());
   }
 
   Host host() {
@@ -151,5 +151,10 @@ public record MemberLook(
   /** {@return whether a call to its etcd has stayed without an answer} */
   boolean isIncomplete() {
     return !progress.complete();
+  }
+
+  /** {@return whether its etcd runs, and has said neither that it serves nor that it does not} */
+  boolean mayServe() {
+    return process() == ProcessState.RUNS || (process() == ProcessState.ANSWERS && isIncomplete());
   }
 }

@@ -10,7 +10,6 @@ import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
@@ -46,13 +45,14 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
   /**
    * A look, and what only a comparison with other hosts can judge.
    *
-   * @param etcd the way to its etcd, if that has answered
+   * @param reply that of its etcd
    * @param settings those of its etcd
    * @param names the names that these settings and its running etcd give its member
    */
   record Seen(
       MemberLook look,
-      Optional<EtcdEndpoints> etcd,
+      StatusObservation.Reply reply,
+      Elections elections,
       HostState.ClockReading clock,
       Map<String, String> settings,
       List<String> names) {}
@@ -104,7 +104,8 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             discard(name, state, directory),
             causes,
             evidence(seen, printed)),
-        seen.reply().etcd(),
+        seen.reply(),
+        Elections.of(name, state.log(), rules.now()),
         new HostState.ClockReading(
             Duration.between(sent.plus(half), rules.now()), half.plusSeconds(1)),
         client.settings(),
@@ -135,6 +136,10 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
                     "the cluster lacks objects of its installer: "
                         + String.join(", ", live.missing())));
     seen.service().get().crash().filter(crash -> !data.open()).ifPresent(evidence::add);
+    seen.reply()
+        .unanswered()
+        .filter(why -> data.open())
+        .ifPresent(why -> evidence.add("etcd has not answered: " + why));
     return evidence;
   }
 

@@ -41,7 +41,8 @@ record OperatorRules(ClusterLook seen, Roster roster, EtcdOperator operator) {
   }
 
   private List<Advice> withSwitchOn(List<MemberLook> silent, Advice otherwise) {
-    return Stream.concat(Advices.switchOn(silent, seen.off()).stream(), Stream.of(otherwise))
+    return Stream.concat(
+            Advices.switchOn(roster, silent, seen.off()).stream(), Stream.of(otherwise))
         .toList();
   }
 

@@ -103,6 +103,10 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
     return look.data() == Data.SOUND && hasOwnData(look);
   }
 
+  List<MemberLook> soundVoters() {
+    return those(look -> votes(look) && isSound(look));
+  }
+
   boolean hasOwnData(MemberLook look) {
     return entry(look).filter(entry -> look.id().map(entry.id()::equals).orElse(true)).isPresent()
         && reference.filter(other -> areApart(look, other)).isEmpty();

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * @param missing the installer's keys that the cluster lacks
  * @param bare whether it has Kubernetes' first objects, and none of the installer's
  * @param quorum whether a linearizable read has succeeded
- * @param complete whether each call got an answer, at the second try at the latest
+ * @param unanswered the first call that was denied, or was late twice; the other values may then
+ *     lack something
  */
 public record LiveAnswer(
     EndpointStatus status,
@@ -32,7 +33,7 @@ public record LiveAnswer(
     boolean bare,
     List<String> alarms,
     boolean quorum,
-    boolean complete) {
+    Optional<EtcdCallException> unanswered) {
 
   /**
    * Asks one member.
@@ -65,7 +66,12 @@ public record LiveAnswer(
         !missing.isEmpty() && missing.size() == landmarks.size(),
         alarms,
         current.isPresent(),
-        calls.answered || first.role() == EtcdMember.Role.LEARNER);
+        calls.unanswered.filter(any -> first.role() == EtcdMember.Role.VOTER));
+  }
+
+  /** {@return whether each call got a yes or a no} */
+  public boolean complete() {
+    return unanswered.isEmpty();
   }
 
   /** After the read, the member's revision covers every acknowledged write. */
@@ -109,20 +115,22 @@ public record LiveAnswer(
 
   /** Repeats a call that gets no answer, until one call has stayed without an answer twice. */
   private static final class Calls {
-    private boolean answered = true;
+    private Optional<EtcdCallException> unanswered = Optional.empty();
 
     <T> Optional<T> ask(Supplier<T> call) {
-      for (int tries = answered ? 2 : 1; tries > 0; tries--) {
+      for (int tries = unanswered.isEmpty() ? 2 : 1; ; tries--) {
         try {
           return Optional.of(call.get());
         } catch (EtcdCallException e) {
-          if (e.kind() != EtcdCallException.Kind.NO_ANSWER) {
-            return Optional.empty();
+          if (e.isTransient() && tries > 1) {
+            continue;
           }
+          if (e.isTransient() || e.kind() == EtcdCallException.Kind.ACCESS_DENIED) {
+            unanswered = unanswered.or(() -> Optional.of(e));
+          }
+          return Optional.empty();
         }
       }
-      answered = false;
-      return Optional.empty();
     }
   }
 }

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.status;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.MemberHealth.Data;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
@@ -27,14 +28,31 @@ public record StatusObservation(
    * The result of asking an etcd.
    *
    * @param etcd the way to it, if it has answered
-   * @param denied why it cannot be asked; empty if it has answered or is silent
+   * @param failure the reason why the answer is missing or incomplete
    */
   public record Reply(
-      Optional<LiveAnswer> answer, Optional<EtcdEndpoints> etcd, Optional<String> denied) {
+      Optional<LiveAnswer> answer,
+      Optional<EtcdEndpoints> etcd,
+      Optional<? extends RuntimeException> failure) {
     static final Reply NONE = new Reply(Optional.empty(), Optional.empty(), Optional.empty());
 
-    static Reply deniedBy(Exception failure) {
-      return new Reply(Optional.empty(), Optional.empty(), Optional.of(FailureText.of(failure)));
+    static Reply failedWith(RuntimeException failure) {
+      return new Reply(Optional.empty(), Optional.empty(), Optional.of(failure));
+    }
+
+    /** {@return why etcd cannot be asked, if more time would not help} */
+    public Optional<String> denied() {
+      return failure.filter(Reply::isDenial).map(FailureText::of);
+    }
+
+    /** {@return any other reason why an answer is missing} */
+    public Optional<String> unanswered() {
+      return failure.filter(e -> !isDenial(e)).map(FailureText::of);
+    }
+
+    private static boolean isDenial(RuntimeException failure) {
+      return !(failure instanceof EtcdCallException call)
+          || call.kind() == EtcdCallException.Kind.ACCESS_DENIED;
     }
 
     /** {@return the answer, if it lists the members} Otherwise the files have to tell. */

@@ -104,12 +104,13 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
       try (EtcdClient client = etcd.connect(etcd.first())) {
         LiveAnswer answer =
             LiveAnswer.of(client, expected, service.map(EtcdService::landmarks).orElse(List.of()));
-        return new Reply(Optional.of(answer), Optional.of(etcd), Optional.empty());
+        return new Reply(Optional.of(answer), Optional.of(etcd), answer.unanswered());
       }
-    } catch (EtcdCallException e) {
-      return e.kind() == EtcdCallException.Kind.ACCESS_DENIED ? Reply.deniedBy(e) : Reply.NONE;
-    } catch (RecoveryException | IllegalArgumentException | IllegalStateException e) {
-      return Reply.deniedBy(e);
+    } catch (EtcdCallException
+        | RecoveryException
+        | IllegalArgumentException
+        | IllegalStateException e) {
+      return Reply.failedWith(e);
     }
   }
 

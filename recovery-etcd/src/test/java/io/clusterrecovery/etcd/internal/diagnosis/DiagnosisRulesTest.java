@@ -70,7 +70,10 @@ class DiagnosisRulesTest {
       damaged damaged badlog  | NO_SOUND_DATA    | RESTORE_DATABASE_COPY | c
       damaged damaged damaged | NO_SOUND_DATA    | RESTORE_SNAPSHOT      | a
       stopped silent  silent  | QUORUM_LOST      | SWITCH_ON             | b c
-      stopped nologin damaged | UNKNOWN          | CURE                  | b
+      slow    slow    slow    | UNKNOWN          | WAIT                  | a b c
+          serves  serves  slow    | UNKNOWN          | WAIT                  | c
+          slow    silent  silent  | QUORUM_LOST      | SWITCH_ON             | b c
+          stopped nologin damaged | UNKNOWN          | CURE                  | b
       """)
   void decide_states_giveSituationAndFirstAdvice(
       String states, Situation situation, Advice.@Nullable Action action, @Nullable String hosts) {
@@ -258,7 +261,8 @@ class DiagnosisRulesTest {
   void decide_allRunAndNoneAnswers_doesNotClaimThatQuorumIsLost() {
     EtcdDiagnosis found = decide(look("a", "mute"), look("b", "mute"), look("c", "mute"));
 
-    assertThat(found.summary()).contains("no member has answered in time", "overloaded");
+    assertThat(found.situation()).isEqualTo(Situation.UNKNOWN);
+    assertThat(found.summary()).contains("cannot tell", "a, b and c");
     assertThat(found.advice()).extracting(Advice::action).containsExactly(Advice.Action.WAIT);
   }
 
@@ -286,7 +290,8 @@ class DiagnosisRulesTest {
                     .filter(any -> snapshot),
                 false,
                 Optional.empty(),
-                backup));
+                backup,
+                RunLocks.NONE));
 
     assertThat(found.advice()).hasSize(alternatives).first().asString().contains(first);
   }

@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,8 +40,12 @@ class HostCausesTest {
   }
 
   @Test
-  void slowDisk_onlyTheLastFiveMinutes_count() {
-    EtcdLog log = EtcdLog.parse(List.of("1000.0 a etcd[7]: {\"msg\":\"slow fdatasync\"}"));
+  void slowDisk_fewerThanFiveWritesInFiveMinutes_isNone() {
+    EtcdLog log =
+        EtcdLog.parse(
+            IntStream.range(0, 5)
+                .mapToObj(i -> (1000 + 10 * i) + ".0 a etcd[7]: {\"msg\":\"slow fdatasync\"}")
+                .toList());
     ServiceState service =
         new ServiceState(
             ServiceState.Supervision.STARTED, "", 0, log, ServiceState.Controls.NONE, List.of());

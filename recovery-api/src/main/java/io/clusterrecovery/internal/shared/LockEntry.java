@@ -1,4 +1,4 @@
-package io.clusterrecovery.internal.locks;
+package io.clusterrecovery.internal.shared;
 
 import static java.util.Objects.requireNonNull;
 
@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param run the run that holds it
  * @param owner who began that run
  * @param machine the machine it was begun from
- * @param process the process it was begun in, as {@link RunOwner} writes it
+ * @param process the process it was begun in, as {@code RunOwner} writes it
  * @param since when it was taken
  * @param journal the file of the run's journal on that machine, or null for a run without one
  * @param tookOverFrom whose lock it took the place of by force, or null
  */
-record LockEntry(
+public record LockEntry(
     String run,
     String owner,
     String machine,
@@ -26,7 +26,10 @@ record LockEntry(
     @Nullable String journal,
     @Nullable String tookOverFrom) {
 
-  LockEntry {
+  /** The lock's place on a host. */
+  public static final String FILE = "/var/lib/cluster-recovery/lock";
+
+  public LockEntry {
     requireNonNull(run, "run");
     requireNonNull(owner, "owner");
     requireNonNull(machine, "machine");
@@ -34,16 +37,16 @@ record LockEntry(
     requireNonNull(since, "since");
   }
 
-  String text() {
+  public String text() {
     return Json.write(this);
   }
 
   /** Fails with an {@link IllegalArgumentException} if the text is no lock. */
-  static LockEntry of(String text) {
+  public static LockEntry of(String text) {
     return Json.read(text, LockEntry.class);
   }
 
-  String words() {
+  public String words() {
     String where = journal == null ? "without a journal" : "journal " + journal;
     return "locked by %s since %s, for run %s (%s)".formatted(owner, since, run, where);
   }

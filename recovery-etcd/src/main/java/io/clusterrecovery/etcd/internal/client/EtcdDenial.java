@@ -1,0 +1,28 @@
+package io.clusterrecovery.etcd.internal.client;
+
+import java.util.regex.Pattern;
+
+/** Reads the denials of etcd's own authentication (api/v3rpc/rpctypes/error.go). */
+public final class EtcdDenial {
+  private static final Pattern NO_USER =
+      Pattern.compile(
+          "(etcdserver|auth): (user name is empty|user (name )?not found|permission denied|invalid auth token)");
+  private static final String WRONG_PASSWORD = "authentication failed";
+
+  private EtcdDenial() {}
+
+  /** {@return whether a failure is about the user, and not about the connection} */
+  static boolean isOfUser(String failure) {
+    return NO_USER.matcher(failure).find() || failure.contains(WRONG_PASSWORD);
+  }
+
+  /** {@return the cure for a denied user, or else the given one} */
+  public static String cure(String failure, String otherwise) {
+    if (failure.contains(WRONG_PASSWORD)) {
+      return "Check the name and the password of etcd's user.";
+    }
+    return isOfUser(failure)
+        ? "etcd's authentication is on, and the SDK needs a user with the role root. Give one with user(name, password), or give a certificate whose common name is such a user."
+        : otherwise;
+  }
+}

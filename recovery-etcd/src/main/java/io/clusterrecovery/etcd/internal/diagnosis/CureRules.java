@@ -1,0 +1,202 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Advice.Action;
+import io.clusterrecovery.etcd.Advice.Need;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.Cause.Kind;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.MemberHealth.Data;
+import io.clusterrecovery.etcd.MemberHealth.Host;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Collects the causes that no restore cures, and makes advice of them: pure functions. */
+record CureRules(ClusterLook seen, Roster roster) {
+  static final String FINISH = "Resume that run, or roll it back. 'recover report' lists the runs.";
+
+  private static final String FENCED_SURVIVOR =
+      " If that run's survivor is lost, plan a restore on a fenced host: the plan says how to lift the fence.";
+
+  /** These do not keep a member from working, and may only follow from a broken one. */
+  private static final Set<Kind> MINOR =
+      EnumSet.of(
+          Kind.SLOW_DISK,
+          Kind.UNSTABLE_LEADER,
+          Kind.API_DOWN,
+          Kind.DEAD_ENDPOINT,
+          Kind.BLOCKING_WEBHOOK);
+
+  /** These describe the last minutes, so a part that is broken now comes before them. */
+  private static final Set<Kind> RECENT = EnumSet.of(Kind.SLOW_DISK, Kind.UNSTABLE_LEADER);
+
+  /** When one of these is cured, the supervisor starts etcd by itself. */
+  private static final Set<Kind> KEEPING_ETCD_DOWN =
+      EnumSet.of(
+          Kind.DISK_FULL,
+          Kind.CERTIFICATE_EXPIRED,
+          Kind.LEFTOVER,
+          Kind.RUNTIME_DOWN,
+          Kind.SWAP,
+          Kind.KUBELET_DOWN,
+          Kind.PORT_TAKEN);
+
+  /** {@return whether a cure comes before any start, replacement or restore} */
+  boolean comesFirst(Cause cause) {
+    if (cause.kind() == Kind.PEER_REJECTED) {
+      // Certificates do not hold up a restore that is needed in any case.
+      return roster.hasQuorum() || roster.soundVoters().size() >= roster.needed();
+    }
+    return !MINOR.contains(cause.kind())
+        && (roster.hasQuorum()
+            || seen.operator().filter(operator -> operator.needsApi(cause)).isEmpty());
+  }
+
+  /** {@return the causes, the most basic kind first; one that all hosts see is there once} */
+  List<Cause> causes() {
+    List<Cause> all = new ArrayList<>(seen.locks().causes());
+    roster.looks().forEach(look -> all.addAll(causes(look)));
+    seen.causes().stream()
+        .filter(
+            cause ->
+                !MINOR.contains(cause.kind())
+                    || RECENT.contains(cause.kind())
+                    || isServed(cause.host()))
+        .forEach(all::add);
+    String serving = roster.reference().map(MemberLook::name).orElse("");
+    for (EtcdMember entry : roster.undescribed()) {
+      all.add(
+          new Cause(
+              Kind.UNDESCRIBED_MEMBER,
+              serving,
+              "etcd has a member that the description lacks: %s.".formatted(entry.phrase()),
+              "Add its host to the site file, or diagnose %s without one.".formatted(serving),
+              List.of()));
+    }
+    Set<Object> once = new HashSet<>();
+    Set<Kind> ofAll = EnumSet.of(Kind.NOSPACE, Kind.DEAD_ENDPOINT, Kind.BLOCKING_WEBHOOK);
+    return all.stream()
+        .filter(cause -> once.add(ofAll.contains(cause.kind()) ? cause.evidence() : cause))
+        .sorted(
+            Comparator.comparing((Cause cause) -> RECENT.contains(cause.kind()))
+                .thenComparing(Cause::kind))
+        .toList();
+  }
+
+  /** An API server cannot be ready while its etcd does not serve. */
+  private boolean isServed(String host) {
+    return roster.hasQuorum()
+        && roster.those(look -> look.name().equals(host) && !look.quorum()).isEmpty();
+  }
+
+  private List<Cause> causes(MemberLook look) {
+    List<Cause> causes = new ArrayList<>(look.causes());
+    causes.replaceAll(cause -> withoutStart(cause, look));
+    if (roster.mustJoin(look)) {
+      // Its etcd is stopped, and gets new data and a new start.
+      causes.removeIf(
+          cause -> cause.kind() == Kind.PEER_PORT_BLOCKED || cause.kind() == Kind.SLOW_DISK);
+      return causes;
+    }
+    if (look.process() == ProcessState.FENCED) {
+      causes.add(
+          new Cause(
+              Kind.UNFINISHED_RUN,
+              look.name(),
+              "A run of this SDK keeps etcd from starting.",
+              FINISH + (roster.hasQuorum() ? "" : FENCED_SURVIVOR),
+              List.of()));
+    } else if (look.host() == Host.ANSWERS && look.data() == Data.UNKNOWN && causes.isEmpty()) {
+      causes.add(
+          new Cause(
+              Kind.NO_ACCESS,
+              look.name(),
+              "The SDK cannot read etcd's data.",
+              "Check etcd's data directory there.",
+              List.of()));
+    }
+    return causes;
+  }
+
+  /**
+   * Without its data, etcd founds an empty cluster, or returns as a voter that has forgotten its
+   * log. So the cure first stops the supervisor. An operator's pod checks the data by itself
+   * ({@code discover-etcd-initial-cluster} in github.com/openshift/etcd).
+   */
+  private Cause withoutStart(Cause cause, MemberLook look) {
+    if (!KEEPING_ETCD_DOWN.contains(cause.kind())
+        || roster.isSound(look)
+        || look.runs()
+        || look.process() == ProcessState.FENCED
+        || look.process() == ProcessState.NOT_INSTALLED
+        || seen.operator().isPresent()) {
+      return cause;
+    }
+    List<HostCommand> stop = look.service().controls().stop();
+    String how =
+        cause.commands().isEmpty()
+            ? stop.stream()
+                .map(command -> " with '" + String.join(" ", command.words()) + "'")
+                .collect(Collectors.joining(" and"))
+            : "";
+    return new Cause(
+        cause.kind(),
+        cause.host(),
+        cause.evidence(),
+        "etcd must not start, because nothing proves that it has its own sound data. First keep it from starting%s, and do not reboot the host. %s"
+            .formatted(how, cause.cure()),
+        stop.isEmpty() || cause.commands().isEmpty()
+            ? List.of()
+            : Stream.concat(stop.stream(), cause.commands().stream()).toList());
+  }
+
+  /** {@return the cure of the first kind among the causes} */
+  List<Advice> cures(List<Cause> causes) {
+    if (causes.isEmpty()) {
+      return List.of();
+    }
+    Kind first = causes.get(0).kind();
+    List<Cause> same = causes.stream().filter(cause -> cause.kind() == first).toList();
+    List<String> hosts = same.stream().map(Cause::host).distinct().toList();
+    if (first == Kind.CERTIFICATE_EXPIRED && seen.renewable()) {
+      return List.of(
+          Advices.of(
+              Action.RENEW,
+              "Renew the certificates. This needs no API, keeps the old files, and loses nothing.",
+              hosts,
+              Need.NOTHING));
+    }
+    String text =
+        same.stream()
+            .collect(
+                Collectors.groupingBy(
+                    Cause::cure,
+                    LinkedHashMap::new,
+                    Collectors.mapping(Cause::host, Collectors.joining(", "))))
+            .entrySet()
+            .stream()
+            .map(
+                cure ->
+                    first == Kind.UNFINISHED_RUN
+                        ? cure.getKey()
+                        : "On %s: %s".formatted(cure.getValue(), cure.getKey()))
+            .collect(Collectors.joining(" "));
+    boolean exact = same.stream().noneMatch(cause -> cause.commands().isEmpty());
+    return List.of(
+        Advices.onHosts(
+            Action.CURE,
+            text,
+            hosts,
+            same.stream().flatMap(cause -> cause.commands().stream()).distinct().toList(),
+            exact ? Need.NOTHING : Need.REPAIR));
+  }
+}

@@ -1,0 +1,69 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdClient.KeyHash;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The hashes of the serving members' keys, at the newest revision that all of them have. A hash
+ * reads the whole database, and can hold up that member's writes. So one member hashes at a time.
+ *
+ * @param byHost empty unless all hashes can be compared
+ * @param omitted the reason why nothing was compared, by the host that gave it
+ */
+record KeyHashes(Map<String, KeyHash> byHost, Map<String, String> omitted) {
+  /**
+   * On a busy machine, a hash held writes for 0.3 s at 512 MiB, and made them time out at 2 GiB.
+   */
+  private static final long LARGE_BYTES = 256L << 20;
+
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration LARGE_LIMIT = Duration.ofMinutes(2);
+
+  /** A member that serves. */
+  record Member(String host, EtcdClient.EndpointStatus status, EtcdEndpoints etcd) {}
+
+  /** Asks the members, and stops at the first failure: that member may still be hashing. */
+  static KeyHashes ask(List<Member> serving, boolean alsoLarge) {
+    if (serving.size() < 2) {
+      return new KeyHashes(Map.of(), Map.of());
+    }
+    Member largest =
+        Collections.max(serving, Comparator.comparing(one -> one.status().databaseBytes()));
+    long bytes = largest.status().databaseBytes();
+    if (bytes > LARGE_BYTES && !alsoLarge) {
+      return omit(
+          largest,
+          "a hash of its %s MiB can hold up writes. To compare them, use hashLargeDatabases()."
+              .formatted(bytes >> 20));
+    }
+    long revision = serving.stream().mapToLong(one -> one.status().revision()).min().orElseThrow();
+    Map<String, KeyHash> hashes = new HashMap<>();
+    for (Member member : serving) {
+      EtcdEndpoints etcd = member.etcd().withLimit(alsoLarge ? LARGE_LIMIT : LIMIT);
+      try (EtcdClient client = etcd.connect(etcd.first())) {
+        hashes.put(member.host(), client.hash(revision));
+      } catch (EtcdCallException | RecoveryException e) {
+        return omit(member, "it gave no hash: " + FailureText.of(e));
+      }
+      if (hashes.values().stream().map(KeyHash::compacted).distinct().count() > 1) {
+        return omit(member, "it has compacted its keys at another revision");
+      }
+    }
+    return new KeyHashes(hashes, Map.of());
+  }
+
+  private static KeyHashes omit(Member member, String why) {
+    return new KeyHashes(
+        Map.of(), Map.of(member.host(), "the members' keys were not compared, because " + why));
+  }
+}
