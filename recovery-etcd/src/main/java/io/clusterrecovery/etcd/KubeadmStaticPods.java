@@ -8,7 +8,6 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
-import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.StandardMethod;
@@ -114,11 +113,9 @@ public final class KubeadmStaticPods extends SupervisedEtcd
    */
   @Override
   public EtcdPresence presence(RemoteHost host, EtcdMember member) {
-    StaticPodFiles files = StaticPodFiles.of(host, "/nonexistent");
-    Optional<PodManifest> etcd =
-        files.etcd().or(() -> StaticPodRuntime.fencedFiles(host).flatMap(StaticPodFiles::etcd));
+    StaticPodFiles files = StaticPodService.files(host);
     return new KubeletPod(host, files.folder() + "/" + StaticPodFiles.ETCD)
-        .presence(member, etcd.flatMap(StaticPodRules::dataDir));
+        .presence(member, files.etcd().flatMap(StaticPodRules::dataDir));
   }
 
   /**

@@ -54,6 +54,7 @@ public record PrintedInventory(UnaryOperator<String> taught, Map<String, String>
   private String part(String kind, String value) {
     return switch (kind) {
       case "unit" -> unit(value);
+      case "state", "unit-files" -> section(kind, "", taught.apply("systemctl show " + value));
       case "services" ->
           section(kind, "", taught.apply("--type=service")) + unit("etcd") + unit("kube-apiserver");
       case "processes" ->

@@ -4,7 +4,6 @@ import io.clusterrecovery.Code;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
@@ -49,9 +48,7 @@ public final class Concurrently {
     try {
       return started.get();
     } catch (ExecutionException e) {
-      throw e.getCause() instanceof RuntimeException cause
-          ? cause
-          : new CompletionException(e.getCause());
+      throw Causes.unchecked(e.getCause());
     } catch (InterruptedException e) {
       STARTERS.forEach(
           (thread, starter) -> {

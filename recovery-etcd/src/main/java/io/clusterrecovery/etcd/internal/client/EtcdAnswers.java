@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.internal.shared.Causes;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.Status;
 import java.io.IOException;
@@ -18,7 +19,7 @@ final class EtcdAnswers {
   }
 
   private static EtcdCallException.Kind kind(Throwable cause) {
-    if (chainHas(cause, SSLException.class)) {
+    if (Causes.include(cause, SSLException.class)) {
       return isCutOff(cause)
           ? EtcdCallException.Kind.NO_ANSWER
           : EtcdCallException.Kind.ACCESS_DENIED;
@@ -54,21 +55,9 @@ final class EtcdAnswers {
 
   /** An etcd that dies in the middle of a handshake has not refused anybody. */
   private static boolean isCutOff(Throwable cause) {
-    for (Throwable t = cause; t != null; t = t.getCause()) {
-      if (t instanceof IOException && !(t instanceof SSLException)) {
-        return true;
-      }
-    }
-    return FailureText.of(cause)
-        .contains("Connection closed while SSL/TLS handshake was in progress");
-  }
-
-  private static boolean chainHas(Throwable start, Class<? extends Throwable> type) {
-    for (Throwable t = start; t != null; t = t.getCause()) {
-      if (type.isInstance(t)) {
-        return true;
-      }
-    }
-    return false;
+    return Causes.chain(cause)
+            .anyMatch(t -> t instanceof IOException && !(t instanceof SSLException))
+        || FailureText.of(cause)
+            .contains("Connection closed while SSL/TLS handshake was in progress");
   }
 }

@@ -1,5 +1,11 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+
+import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +29,16 @@ public final class HostAnswers {
                     .add(line.substring(line.indexOf('=') + 1).strip()));
   }
 
+  /** Runs a script whose last answer is {@code looked=yes}, and fails without that. */
+  public static HostAnswers ask(RemoteHost host, String action, Command script) {
+    CommandResult result = runChecked(host, action, script.asRoot());
+    HostAnswers answers = new HostAnswers(result.wholeOut());
+    if (!answers.is("looked")) {
+      throw HostCommands.failed(host, action, result);
+    }
+    return answers;
+  }
+
   public Set<String> keys() {
     return values.keySet();
   }
@@ -34,6 +50,15 @@ public final class HostAnswers {
   /** {@return the first value of that key; empty if there is none} */
   public String text(String key) {
     return all(key).stream().findFirst().orElse("");
+  }
+
+  /** {@return the first value as a number; 0 if there is none} */
+  public long number(String key) {
+    return text(key).isEmpty() ? 0 : Long.parseLong(text(key));
+  }
+
+  public List<String> words(String key) {
+    return text(key).isEmpty() ? List.of() : List.of(text(key).split("\\s+", -1));
   }
 
   public List<String> all(String key) {

@@ -1,12 +1,8 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
-import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
@@ -25,18 +21,14 @@ public final class HostFacts {
 
   private final HostAnswers answers;
 
-  public HostFacts(String printed) {
-    this.answers = new HostAnswers(printed);
+  public HostFacts(HostAnswers answers) {
+    this.answers = answers;
   }
 
   public static HostFacts of(RemoteHost host, String dataDir, String name, String runFolder) {
-    CommandResult result =
-        runScript(host, "the check of etcd's data", SCRIPT, dataDir, name, runFolder);
-    HostFacts facts = new HostFacts(result.wholeOut());
-    if (!facts.answers.is("looked")) {
-      throw HostCommands.failed(host, "the check of etcd's data", result);
-    }
-    return facts;
+    return new HostFacts(
+        HostAnswers.ask(
+            host, "the check of etcd's data", HostScripts.sh(SCRIPT, dataDir, name, runFolder)));
   }
 
   public boolean hasDataDir() {
@@ -60,17 +52,6 @@ public final class HostFacts {
     return answers.is("moved");
   }
 
-  /** {@return where the data is, as the beginning of a sentence} */
-  public String whereDataIs(RestorePaths paths) {
-    String old = paths.oldData() + "-1";
-    if (!hasMovedData()) {
-      return "The old data is in place, unchanged";
-    }
-    return hasMember() && !hasRestoredAside()
-        ? "The restored data is in place, and the old data is in " + old
-        : "The old data is in " + old + ", and the data directory is empty";
-  }
-
   /**
    * Whether a rename leads from one to the other. It does not from one mount to another, even of
    * the same file system (rename(2), EXDEV). What an earlier attempt has kept in the run's folder
@@ -81,22 +62,22 @@ public final class HostFacts {
   }
 
   public long freeBytes() {
-    return number("free");
+    return answers.number("free");
   }
 
   /** The room that the data takes. */
   public long usedBytes() {
-    return number("used");
+    return answers.number("used");
   }
 
   /** The room that the copy of an interrupted attempt takes, which the next one removes. */
   public long leftBytes() {
-    return number("left");
+    return answers.number("left");
   }
 
   /** The room where the SDK keeps its copy of the snapshot. */
   public long freeBytesOfRunFolder() {
-    return number("run_free");
+    return answers.number("run_free");
   }
 
   public String owner() {
@@ -114,11 +95,11 @@ public final class HostFacts {
   }
 
   List<String> resolved() {
-    return words("resolved");
+    return answers.words("resolved");
   }
 
   List<String> addresses() {
-    return words("addresses");
+    return answers.words("addresses");
   }
 
   /** Whether a program can listen there; a host may be set to allow that on any address. */
@@ -141,13 +122,5 @@ public final class HostFacts {
   /** Debian maps a host's own name to 127.0.1.1. */
   private static boolean isLoopback(String address) {
     return address.startsWith("127.") || address.equals("::1");
-  }
-
-  private long number(String key) {
-    return answers.text(key).isEmpty() ? 0 : Long.parseLong(answers.text(key));
-  }
-
-  private List<String> words(String key) {
-    return Arrays.stream(answers.text(key).split(" ", -1)).filter(w -> !w.isEmpty()).toList();
   }
 }

@@ -47,9 +47,14 @@ public final class HostInventory {
       return new Part("unit", name);
     }
 
+    /** {@return the part for a {@link UnitState}} An inventory has it for one unit at most. */
+    public static Part state(String unit) {
+      return new Part("state", unit);
+    }
+
     private String subject() {
       return switch (kind) {
-        case "unit" -> "the unit " + value;
+        case "unit", "state", "unit-files" -> "the unit " + value;
         case "pods" -> "the static pods";
         case "data", "log" -> "etcd's data";
         default -> "the " + kind;
@@ -203,7 +208,7 @@ public final class HostInventory {
   }
 
   /** {@return the lines {@code KEY=VALUE} of a part} */
-  HostAnswers answers(Part part) {
+  public HostAnswers answers(Part part) {
     return new HostAnswers(required(part.kind()).text());
   }
 

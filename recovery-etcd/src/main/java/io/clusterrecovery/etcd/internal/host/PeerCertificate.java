@@ -1,13 +1,13 @@
 package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.InetAddress;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -60,16 +60,11 @@ public record PeerCertificate(List<String> names, boolean selfSigned) {
 
   /** A wildcard stands for one label. */
   private static boolean fits(String name, String host) {
-    String wanted = withoutDot(host);
-    String given = withoutDot(name);
+    String wanted = DnsName.normalized(host);
+    String given = DnsName.normalized(name);
     return given.startsWith("*.")
         ? wanted.indexOf('.') > 0
             && wanted.substring(wanted.indexOf('.')).equals(given.substring(1))
         : wanted.equals(given);
-  }
-
-  private static String withoutDot(String name) {
-    String lower = name.toLowerCase(Locale.ROOT);
-    return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
   }
 }

@@ -27,13 +27,13 @@ public final class SystemdRestart {
     run.await(
         Wait.named("unit " + unit + " restarted on " + host.name(), LIMIT).every(PACE),
         () -> {
-          Started now = Started.of(host, unit);
-          if (now.id().equals(before)) {
+          UnitState now = UnitState.of(host, unit);
+          if (now.startId().equals(before)) {
             return Poll.notYet(
                 "the unit has not restarted yet, and its state is " + now.activeState());
           }
           return now.activeState().equals("active")
-              ? Poll.done(now.id())
+              ? Poll.done(now.startId())
               : Poll.notYet("the unit has restarted, and its state is " + now.activeState());
         });
   }
@@ -47,7 +47,7 @@ public final class SystemdRestart {
    * @return the id of the start before
    */
   public String order(String unit) {
-    Started before = Started.of(host, unit);
+    UnitState before = UnitState.of(host, unit);
     if (!before.isTransient()) {
       host.run(Command.of("systemctl", "kill", "--signal=SIGKILL", unit).asRoot());
     }
@@ -55,40 +55,6 @@ public final class SystemdRestart {
         host,
         "restarting " + unit,
         Command.of("systemctl", "restart", "--no-block", unit).asRoot());
-    return before.id();
-  }
-
-  /**
-   * The latest start of a unit.
-   *
-   * @param id another one after each start
-   */
-  private record Started(String id, String activeState, boolean isTransient) {
-
-    static Started of(RemoteHost host, String unit) {
-      String properties =
-          "--property=InvocationID,ActiveEnterTimestampMonotonic,ActiveState,Transient";
-      String shown =
-          runChecked(
-                  host,
-                  "reading the state of " + unit,
-                  Command.of("systemctl", "show", unit, properties))
-              .out();
-      String invocation = value(shown, "InvocationID");
-      String since = value(shown, "ActiveEnterTimestampMonotonic");
-      return new Started(
-          invocation.isEmpty() ? since : invocation,
-          value(shown, "ActiveState"),
-          value(shown, "Transient").equals("yes"));
-    }
-
-    private static String value(String shown, String property) {
-      return shown
-          .lines()
-          .filter(line -> line.startsWith(property + "="))
-          .map(line -> line.substring(property.length() + 1))
-          .findFirst()
-          .orElse("");
-    }
+    return before.startId();
   }
 }

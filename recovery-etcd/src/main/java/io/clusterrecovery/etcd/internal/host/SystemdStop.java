@@ -44,7 +44,7 @@ public final class SystemdStop {
     run.await(
         Wait.named("unit " + unit + " stopped on " + host.name(), LIMIT).every(PACE),
         () -> {
-          SystemdUnit seen = SystemdUnit.of(host, unit);
+          UnitState seen = UnitState.of(host, unit);
           return seen.running()
               ? Poll.notYet("the state of the unit is " + seen.activeState())
               : Poll.done(seen.activeState());

@@ -64,7 +64,7 @@ public record SystemdUnit(
 
   /** Whether it runs or may run: only a unit that systemd calls stopped counts as stopped. */
   public boolean running() {
-    return !activeState.equals("inactive") && !activeState.equals("failed");
+    return UnitState.isRunning(activeState);
   }
 
   /** {@return the words in {@code { path=… ; argv[]=WORDS ; ignore_errors=no ; … }}} */

@@ -55,9 +55,8 @@ public record DataSwap(RemoteHost host, RestorePaths paths, HostFacts facts) {
   /** {@return where the data is now, in words; looks at the host anew} */
   String whereDataIs(DataFate fate) {
     HostFacts now = HostFacts.of(host, paths.dataDir(), "localhost", paths.runFolder());
-    return fate == DataFate.COPIED && now.hasMovedData()
-        ? "The data is in place, and a copy of the old data is in " + paths.oldData() + "-1"
-        : now.whereDataIs(paths);
+    return fate.whereDataIs(
+        paths.oldData() + "-1", now.hasMovedData(), now.hasMember() && !now.hasRestoredAside());
   }
 
   private void runScript(String action, String script) {

@@ -108,8 +108,9 @@ public interface EtcdRuntime {
    * A start with {@code --force-new-cluster}.
    *
    * @param fate whether the old data is moved aside for a forced copy, or copied and forced itself
+   * @param version that of the etcd which starts so, if it tells one
    */
-  record Forcing(DataFate fate, Actions replace, Actions start) {}
+  record Forcing(DataFate fate, Optional<Version> version, Actions replace, Actions start) {}
 
   /** Starts etcd as a new member. */
   interface Join {

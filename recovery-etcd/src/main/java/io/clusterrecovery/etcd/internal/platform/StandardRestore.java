@@ -56,7 +56,7 @@ record StandardRestore(
     boolean starts = checkStart(survivor, forcing.fate(), plan);
     if (!swap.hasBegun()) {
       RestorePrerequisites.ownDataRefusals(host, survivor.facts()).forEach(plan::refuse);
-      Optional<Version> version = etcd.version();
+      Optional<Version> version = forcing.version();
       // A program that cannot run tells no version, and has its refusal already.
       if (starts || version.isPresent()) {
         ForceNewCluster.judge(host, version, order.learners(), plan);

@@ -169,6 +169,27 @@ print_log() {
   echo "head=$(head -c 4096 -- "$last" | base64 | tr -d '\n')"
 }
 
+print_state() {
+  section state
+  systemctl show "$1" --property=ActiveState,MainPID,InvocationID,ActiveEnterTimestampMonotonic,Transient || exit
+}
+
+# Prints the files that systemd has loaded for a service, and those on disk. Argument: NAME.service.
+# shellcheck disable=SC3013 # dash and bash have -ef
+print_unit_files() {
+  shown=$(systemctl show "$1" --property=NeedDaemonReload,FragmentPath,DropInPaths) || exit
+  section unit-files
+  printf '%s\n' "$shown"
+  loaded=$(printf '%s\n' "$shown" | sed -n 's/^FragmentPath=//p')
+  own=/etc/systemd/system/$1
+  [ -z "$loaded" ] || [ ! -s "$own" ] || [ "$own" -ef "$loaded" ] || echo overridden=yes
+  for base in /etc /run /usr/local/lib /usr/lib /lib; do
+    for file in "$base/systemd/system/$1.d"/*.conf; do
+      [ ! -s "$file" ] || printf 'drop-in=%s\n' "${file##*/}"
+    done
+  done
+}
+
 for part in "$@"; do
   case $part in
     unit=*) print_unit "${part#*=}" ;;
@@ -179,6 +200,8 @@ for part in "$@"; do
     open-logs=*) print_open_logs "${part#*=}" ;;
     data=*) print_data "${part#*=}" ;;
     log=*) print_log "${part#*=}" ;;
+    state=*) print_state "${part#*=}" ;;
+    unit-files=*) print_unit_files "${part#*=}" ;;
   esac
 done
 section end

@@ -50,20 +50,20 @@ class SystemdUnitTest {
 
   @Test
   void restart_newInvocationThatIsActive_isAwaited() {
-    host.prints("InvocationID", started("a", "1", "active"));
+    host.prints("systemctl show api", started("a", "1", "active"));
     FakeClock clock =
         new FakeClock()
             .duringPauses(
                 () ->
                     host.prints(
-                        "InvocationID",
+                        "systemctl show api",
                         host.commands().size() < 5
                             ? started("b", "1", "activating")
                             : started("b", "2", "active")));
 
     restart(clock);
 
-    assertThat(host.commands().stream().filter(c -> c.contains("InvocationID"))).hasSize(4);
+    assertThat(host.commands().stream().filter(c -> c.contains("state=api"))).hasSize(4);
     assertThat(host.commands().subList(1, 3))
         .satisfiesExactly(
             c -> assertThat(c).contains("kill"), c -> assertThat(c).contains("restart"));
@@ -71,18 +71,18 @@ class SystemdUnitTest {
 
   @Test
   void restart_systemdThatKnowsNoInvocations_isJudgedByTheTimeOfItsStart() {
-    host.prints("InvocationID", started("", "1", "active"));
+    host.prints("systemctl show api", started("", "1", "active"));
 
     restart(
         new FakeClock()
-            .duringPauses(() -> host.prints("InvocationID", started("", "2", "active"))));
+            .duringPauses(() -> host.prints("systemctl show api", started("", "2", "active"))));
 
     assertThat(host.commands()).hasSize(5);
   }
 
   @Test
   void restart_queuedAndNeverDone_fails() {
-    host.prints("InvocationID", started("a", "1", "active"));
+    host.prints("systemctl show api", started("a", "1", "active"));
 
     RecoveryException failure =
         catchThrowableOfType(RecoveryException.class, () -> restart(new FakeClock()));
@@ -95,7 +95,7 @@ class SystemdUnitTest {
 
   @Test
   void restart_unitThatFailsToStart_fails() {
-    host.prints("InvocationID", started("a", "1", "active"));
+    host.prints("systemctl show api", started("a", "1", "active"));
 
     RecoveryException failure =
         catchThrowableOfType(
@@ -104,7 +104,7 @@ class SystemdUnitTest {
                 restart(
                     new FakeClock()
                         .duringPauses(
-                            () -> host.prints("InvocationID", started("b", "1", "failed")))));
+                            () -> host.prints("systemctl show api", started("b", "1", "failed")))));
 
     assertThat(failure.getMessage()).contains("the unit has restarted, and its state is failed");
   }

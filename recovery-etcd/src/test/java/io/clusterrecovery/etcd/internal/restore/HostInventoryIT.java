@@ -12,15 +12,18 @@ import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
+import io.clusterrecovery.etcd.internal.platform.systemd.SystemdRuntime;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
+import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -61,6 +64,28 @@ class HostInventoryIT {
             systemctl daemon-reload
             """)
         .orThrow();
+  }
+
+  @Test
+  void unitFiles_overrideOrDropInThatIsNotLoaded_refusesUntilTheReload() {
+    String unit =
+        "printf '[Service]\\nExecStart=/bin/sleep infinity\\n' > /%s/systemd/system/edited.service";
+    host.script(unit.formatted("lib") + " && systemctl start edited").orThrow();
+    SystemdRuntime runtime =
+        new SystemdRuntime(ssh, EtcdUnit.of(ssh, "edited"), List.of(), "/unused");
+    String dropIn =
+        "cd /run/systemd/system && mkdir edited.service.d && echo '[Unit]' > edited.service.d/a.conf";
+
+    for (String edit : List.of(unit.formatted("etc"), dropIn)) {
+      host.script(edit).orThrow();
+      assertThat(runtime.startRefusals(true))
+          .singleElement()
+          .asString()
+          .contains("changed on disk");
+
+      host.script("systemctl daemon-reload").orThrow();
+      assertThat(runtime.startRefusals(true)).isEmpty();
+    }
   }
 
   @Test

@@ -78,7 +78,8 @@ public record MemberReset(
         !facts.hasMoved()
             && (!removal.plan().changes().isEmpty()
                 || new MembershipObserver(cluster).members().stream().noneMatch(this::isItself));
-    boolean starts = empties || !facts.kubeletRuns() || facts.podKind() != Kind.USUAL;
+    OpenShift4Host pods = new OpenShift4Host(host, folder);
+    boolean starts = empties || !pods.kubeletRuns() || facts.podKind() != Kind.USUAL;
     Plan.Builder plan = Plan.of(OPERATION, host.name());
     new OpenShift4Rules(host.name(), facts).platformRefusals().forEach(plan::refuse);
     if (empties) {
@@ -96,7 +97,6 @@ public record MemberReset(
     if (starts) {
       plan.change(start());
     }
-    OpenShift4Host pods = new OpenShift4Host(host, folder);
     return new Prepared<>(
         plan.build(),
         acting -> {

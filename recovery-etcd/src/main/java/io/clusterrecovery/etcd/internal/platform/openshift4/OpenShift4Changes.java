@@ -1,14 +1,16 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.platform.RestoreSequence;
 
 /**
  * The changes of a restore by the release's scripts, by their stable ids; the same for every run.
  *
- * @param host the surviving host's name
+ * @param host the survivor
  * @param source what is restored
  */
-record OpenShift4Changes(String host, OpenShift4Source source) {
+record OpenShift4Changes(RemoteHost host, OpenShift4Source source) {
   private static final String RUN = "/var/lib/cluster-recovery/RUN";
 
   Change of(OpenShift4Action action) {
@@ -46,6 +48,6 @@ record OpenShift4Changes(String host, OpenShift4Source source) {
   }
 
   private Change change(String id, String what, String from, String to) {
-    return Change.of("restore/" + id + "@" + host, what, host, from, to);
+    return RestoreSequence.change(host, id, what, from, to);
   }
 }

@@ -1,14 +1,11 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runScript;
-
-import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostAddresses;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
-import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +42,6 @@ record OpenShift4Facts(
           image=$(sed -n 's/^export ETCD_IMAGE="\\{0,1\\}\\([^"]*\\).*/\\1/p' "$scripts/etcd.env" 2> /dev/null)
           ! podman image exists "$image" > /dev/null 2>&1 || echo "image=yes"
           for address in $(own_addresses); do echo "address=$address"; done
-          echo "kubelet=$(systemctl is-active kubelet)"
           newest=$(ls -vd "$resources"/etcd-pod-[0-9]* 2> /dev/null | tail -n 1)
           echo "revision=$newest"
           echo "usual=$newest/etcd-pod.yaml"
@@ -68,12 +64,9 @@ record OpenShift4Facts(
           """;
 
   static OpenShift4Facts of(RemoteHost host, String runFolder) {
-    CommandResult looked =
-        runScript(host, "the check of what the recovery scripts need", SCRIPT, runFolder);
-    HostAnswers answers = new HostAnswers(looked.wholeOut());
-    if (!answers.is("looked")) {
-      throw HostCommands.failed(host, "the check of what the recovery scripts need", looked);
-    }
+    HostAnswers answers =
+        HostAnswers.ask(
+            host, "the check of what the recovery scripts need", HostScripts.sh(SCRIPT, runFolder));
     Optional<OpenShift4Pod> pod = OpenShift4Pod.on(host, OpenShift4Files.ETCD_MANIFEST);
     Optional<OpenShift4Pod> usual =
         pod.filter(OpenShift4Facts::isUsual)
@@ -136,11 +129,6 @@ record OpenShift4Facts(
 
   private static String url(String host) {
     return "https://" + host + ":2380";
-  }
-
-  /** Whether the kubelet runs, or may run. */
-  boolean kubeletRuns() {
-    return !List.of("inactive", "failed", "unknown", "").contains(answers.text("kubelet"));
   }
 
   /** What kind of pod the kubelet has for etcd. */

@@ -7,6 +7,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.host.ManifestMoves;
+import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.platform.staticpod.PodGroup;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +55,11 @@ record OpenShift4Host(RemoteHost host, String runFolder) {
           newest,
           OpenShift4Files.ETCD_MANIFEST);
     }
+  }
+
+  /** Whether the kubelet runs, or may run. */
+  boolean kubeletRuns() {
+    return UnitState.of(host, "kubelet").running();
   }
 
   void startKubelet() {

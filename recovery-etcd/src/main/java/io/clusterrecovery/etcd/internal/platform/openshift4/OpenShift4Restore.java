@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
+import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.Actions;
@@ -36,7 +37,7 @@ public final class OpenShift4Restore implements Restoration {
     OpenShift4Action.Seen seen = work.seen(facts);
     this.inPlace = seen.inPlace();
     this.actions = OpenShift4Action.left(seen);
-    this.changes = new OpenShift4Changes(order.host().name(), order.source());
+    this.changes = new OpenShift4Changes(order.host(), order.source());
   }
 
   /** Looks at the host, and plans what is left to do there. */
@@ -67,7 +68,7 @@ public final class OpenShift4Restore implements Restoration {
           "There is no etcd data on %s.".formatted(host.name()),
           "Restore from a backup.");
     }
-    DataMounts.judge(host, OpenShift4Files.DATA, replaces ? DataFate.MOVED : DataFate.COPIED, plan);
+    DataMounts.judge(host, OpenShift4Files.DATA, fate(), plan);
   }
 
   private void describe(Plan.Builder plan) {
@@ -155,24 +156,19 @@ public final class OpenShift4Restore implements Restoration {
   @Override
   public String state() {
     OpenShift4Facts now = work.look();
-    String kubelet = now.kubeletRuns() ? "the kubelet runs" : "the kubelet is stopped";
+    String kubelet =
+        UnitState.of(order.host(), "kubelet").running()
+            ? "the kubelet runs"
+            : "the kubelet is stopped";
     String pod =
         now.podKind() == Kind.RESTORE
             ? ", with the manifest of %s for etcd".formatted(order.source().script())
             : now.podKind() == Kind.NONE ? ", without a manifest of etcd" : "";
-    return "%s; %s%s.".formatted(whereDataIs(now), kubelet, pod);
+    return "%s; %s%s."
+        .formatted(fate().whereDataIs(work.oldData(), now.hasMoved(), now.hasData()), kubelet, pod);
   }
 
-  private String whereDataIs(OpenShift4Facts now) {
-    String old = work.oldData();
-    if (!now.hasMoved()) {
-      return "The old data is in place, unchanged";
-    }
-    if (!order.source().replacesData()) {
-      return "The data is in place, and a copy of the old data is in " + old;
-    }
-    return now.hasData()
-        ? "The restored data is in place, and the old data is in " + old
-        : "The old data is in " + old + ", and the data directory is empty";
+  private DataFate fate() {
+    return order.source().replacesData() ? DataFate.MOVED : DataFate.COPIED;
   }
 }

@@ -58,7 +58,7 @@ final class OpenShift4Work {
         now.hasData(),
         now.litter().isEmpty() && !now.hasEarlierBackup(),
         now.podKind(),
-        now.kubeletRuns(),
+        pods.kubeletRuns(),
         script.isRunning());
   }
 

@@ -1,14 +1,16 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.platform.RestoreSequence;
 import java.util.List;
 
 /**
  * The changes of a restore by the script, by their stable ids; the same for every run.
  *
- * @param host the surviving host's name
+ * @param host the survivor
  */
-record OpenShift41Changes(String host) {
+record OpenShift41Changes(RemoteHost host) {
   private static final String RUN = "/var/lib/cluster-recovery/RUN";
 
   Change of(OpenShift41Action action, List<String> putBack) {
@@ -70,6 +72,6 @@ record OpenShift41Changes(String host) {
   }
 
   private Change change(String id, String what, String from, String to) {
-    return Change.of("restore/" + id + "@" + host, what, host, from, to);
+    return RestoreSequence.change(host, id, what, from, to);
   }
 }

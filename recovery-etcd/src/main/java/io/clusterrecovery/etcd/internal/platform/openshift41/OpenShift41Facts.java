@@ -1,23 +1,24 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-
-import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostAddresses;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
-import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
+import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What a master of OpenShift 4.1 shows of what the recovery scripts need and have left, asked in
- * one go.
+ * What a master of OpenShift 4.1 shows of what the recovery scripts need and have left.
+ *
+ * @param kubelet the state of its unit
+ * @param runningName the member's name, if its etcd runs
  */
-public final class OpenShift41Facts {
+public record OpenShift41Facts(HostAnswers answers, String kubelet, Optional<String> runningName) {
   static final String DATA_DIR = "/var/lib/etcd";
 
   /** Where the scripts are run; they keep what they make below that. */
@@ -78,16 +79,12 @@ public final class OpenShift41Facts {
           echo "ip=$ip"
           echo "resolved=$(getent ahostsv4 "${dns:-none.invalid}" | cut -d' ' -f1 | sort -u | tr '\\n' ' ')"
           echo "addresses=$addresses"
-          for process in $(pgrep -x etcd); do
-            tr '\\000' '\\n' < "/proc/$process/environ" 2>/dev/null | sed -n 's/^ETCD_NAME=/name=/p'
-          done
           for pod in /var/log/pods/*_etcd-member-*; do
             [ -e "$pod" ] && pod=${pod##*/} && pod=${pod#*_} && echo "podname=${pod%_*}"
           done
           for script in etcd-snapshot-restore.sh etcd-member-recover.sh; do
             pgrep -f "^[^ ]*bash /usr/local/bin/$script" >/dev/null && echo "running=$script"
           done
-          echo "kubelet=$(systemctl is-active kubelet)"
           [ -e "$data/member" ] && echo "member=yes" && echo "used=$(du -s -B1 "$data" | cut -f1)"
           [ -d /home/core ] && echo "home=yes" && room homeroom /home/core
           room dataroom "$(near "$data")"
@@ -105,23 +102,20 @@ public final class OpenShift41Facts {
           echo "looked=yes"
           """;
 
-  private final HostAnswers answers;
-
-  OpenShift41Facts(String printed) {
-    this.answers = new HostAnswers(printed);
-  }
-
   static OpenShift41Facts of(RemoteHost host, String runFolder) {
-    CommandResult result =
-        runChecked(
+    HostAnswers answers =
+        HostAnswers.ask(
             host,
             "the check of the recovery scripts' requirements",
-            HostScripts.bash(SCRIPT, List.of(runFolder)).asRoot());
-    OpenShift41Facts facts = new OpenShift41Facts(result.wholeOut());
-    if (!facts.answers.is("looked")) {
-      throw HostCommands.failed(host, "the check of the recovery scripts' requirements", result);
-    }
-    return facts;
+            HostScripts.bash(SCRIPT, List.of(runFolder)));
+    HostInventory now =
+        HostInventory.read(host, HostInventory.Part.state("kubelet"), HostInventory.Part.PROCESSES);
+    Optional<String> runningName =
+        now.processes().stream()
+            .filter(process -> process.name().equals("etcd") && process.inHostNetwork())
+            .flatMap(process -> Stream.ofNullable(process.environment().get("ETCD_NAME")))
+            .findFirst();
+    return new OpenShift41Facts(answers, UnitState.in(now, "kubelet").activeState(), runningName);
   }
 
   boolean hasScript() {
@@ -182,28 +176,21 @@ public final class OpenShift41Facts {
 
   /** What that name resolves to on the host. */
   List<String> resolved() {
-    return words("resolved");
+    return answers.words("resolved");
   }
 
   List<String> addresses() {
-    return words("addresses");
+    return answers.words("addresses");
   }
 
   /** The name of the member, by the process that runs, else by the pod that ran. */
   String name() {
-    return answers.all("name").stream()
-        .findFirst()
-        .or(() -> answers.all("podname").stream().findFirst())
-        .orElse("");
+    return runningName.orElse(answers.text("podname"));
   }
 
   /** Scripts that run there now. */
   List<String> running() {
     return answers.all("running");
-  }
-
-  String kubelet() {
-    return answers.text("kubelet");
   }
 
   boolean kubeletRuns() {
@@ -215,7 +202,7 @@ public final class OpenShift41Facts {
   }
 
   long used() {
-    return answers.text("used").isEmpty() ? 0 : Long.parseLong(answers.text("used"));
+    return answers.number("used");
   }
 
   boolean hasHome() {
@@ -263,10 +250,6 @@ public final class OpenShift41Facts {
   /** Whether the script's work was found done by the run. */
   boolean isComplete() {
     return answers.is("complete");
-  }
-
-  private List<String> words(String key) {
-    return answers.text(key).isEmpty() ? List.of() : List.of(answers.text(key).split("\\s+", -1));
   }
 
   private Map<String, String> pairs(String key) {

@@ -55,7 +55,7 @@ public final class OpenShift41Restore implements Restoration {
     RestoreScriptJob.Seen seen = job.look();
     this.actions = OpenShift41Action.left(facts, seen.state(), seen.stage());
     this.inPlace = OpenShift41Action.isInPlace(facts, seen.state(), seen.stage());
-    this.changes = new OpenShift41Changes(host.name());
+    this.changes = new OpenShift41Changes(host);
   }
 
   public static Restoration prepare(

@@ -1,7 +1,5 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Refusal;
@@ -9,9 +7,8 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.etcd.internal.host.UnitState;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,8 +22,6 @@ import java.util.concurrent.atomic.AtomicReference;
 record RestoreScriptCheck(RemoteHost host, String runFolder, Snapshot snapshot) {
   private static final Duration KUBELET_LIMIT = Duration.ofMinutes(1);
   private static final Duration PACE = Duration.ofSeconds(1);
-  private static final String KUBELET =
-      "systemctl show kubelet --property=ActiveState,MainPID --value | tr '\\n' ' '";
 
   /** It has come to its end, by its own word. */
   static void requireEnded(RestoreScriptJob.End end, RunContext run) {
@@ -84,12 +79,11 @@ record RestoreScriptCheck(RemoteHost host, String runFolder, Snapshot snapshot) 
     run.await(
         Wait.named("the kubelet keeps running on " + host.name(), KUBELET_LIMIT).every(PACE),
         () -> {
-          String now =
-              runChecked(host, "reading the kubelet's state", HostScripts.sh(KUBELET)).text();
-          boolean stays = now.equals(before.getAndSet(now));
-          return stays && List.of(now.split(" ", -1)).contains("active")
+          UnitState now = UnitState.of(host, "kubelet");
+          String seen = now.activeState() + ", with the process " + now.mainPid();
+          return seen.equals(before.getAndSet(seen)) && now.activeState().equals("active")
               ? Poll.done(true)
-              : Poll.notYet("the kubelet is " + now);
+              : Poll.notYet("the kubelet is " + seen);
         });
   }
 }

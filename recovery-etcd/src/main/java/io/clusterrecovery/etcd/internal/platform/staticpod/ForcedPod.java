@@ -50,6 +50,7 @@ record ForcedPod(RemoteHost host, StaticPodFiles files, StaticPodHost pods, Etcd
             "one member");
     return new Forcing(
         DataFate.COPIED,
+        StaticPodVersion.of(host, files.etcd().orElseThrow()),
         Actions.of(copy, run -> copyAside(paths)),
         Actions.of(force, this::force).then(Actions.of(start, this::start)));
   }

@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.host.ManifestMoves;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.DataUndo;
@@ -112,7 +113,7 @@ public record PodGroup(ManifestMoves moves, List<String> manifests, Consumer<Run
    * @param aside whether the restore has moved manifests
    */
   public Downtime forUndo(DataUndo data, boolean aside) {
-    boolean stopped = data.ranBefore() && !SystemdUnit.of(host(), "kubelet").running();
+    boolean stopped = data.ranBefore() && !UnitState.of(host(), "kubelet").running();
     Actions stop =
         Actions.of(
             data.change(

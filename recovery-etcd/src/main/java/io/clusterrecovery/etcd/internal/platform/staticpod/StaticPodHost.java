@@ -11,7 +11,7 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.host.ManifestMoves;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
-import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses.PodProcess;
 import io.clusterrecovery.internal.shared.HostScripts;
@@ -122,7 +122,7 @@ public final class StaticPodHost {
 
   /** {@return how manifests and kubelet are, as the end of a sentence} */
   String state() {
-    String kubelet = "kubelet is " + SystemdUnit.of(host, "kubelet").activeState();
+    String kubelet = "kubelet is " + UnitState.of(host, "kubelet").activeState();
     return files.isAnyAside(host)
         ? "manifests of the control plane are in " + files.aside() + ", " + kubelet
         : kubelet;

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Join;
+import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -104,7 +105,9 @@ final class StaticPodJoin implements Join {
           "keeping etcd's old manifest",
           Command.of("mv", "-T", "--", aside(), files.aside() + "-etcd-before-join.yaml").asRoot());
     }
-    new StaticPodHost(host, StaticPodRuntime.fencedFiles(host).orElse(files)).group().unfence();
+    StaticPodFiles fenced =
+        FenceRecord.runFolder(host).map(run -> StaticPodFiles.of(host, run)).orElse(files);
+    new StaticPodHost(host, fenced).group().unfence();
     ApiServerStop.start(host);
   }
 

@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CacheUndo;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
@@ -26,14 +27,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** etcd as a static pod that kubeadm has set up. */
-public record StaticPodRuntime(RemoteHost host, StaticPodFiles files) implements EtcdRuntime {
+public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticPodFiles files)
+    implements EtcdRuntime {
   public static StaticPodRuntime read(RemoteHost host, String runFolder) {
-    return new StaticPodRuntime(host, StaticPodFiles.of(host, runFolder));
+    HostInventory inventory = HostInventory.read(host, HostInventory.Part.PODS);
+    return new StaticPodRuntime(host, inventory, StaticPodFiles.in(inventory, runFolder));
   }
 
   /** {@return the manifests of a fenced host, from where that run has moved them} */
-  public static Optional<StaticPodFiles> fencedFiles(RemoteHost host) {
-    return FenceRecord.runFolder(host).map(run -> StaticPodFiles.of(host, run));
+  public static Optional<StaticPodFiles> fencedFiles(RemoteHost host, HostInventory inventory) {
+    return FenceRecord.runFolder(host).map(run -> StaticPodFiles.in(inventory, run));
   }
 
   @Override
@@ -136,7 +139,7 @@ public record StaticPodRuntime(RemoteHost host, StaticPodFiles files) implements
 
   @Override
   public Actions unfence() {
-    return fencedFiles(host)
+    return fencedFiles(host, inventory)
         .map(fenced -> new StaticPodHost(host, fenced).group().unfencing())
         .orElse(Actions.NONE);
   }
@@ -158,7 +161,9 @@ public record StaticPodRuntime(RemoteHost host, StaticPodFiles files) implements
   @Override
   public StaticPodRuntime behindFence() {
     return new StaticPodRuntime(
-        host, fencedFiles(host).filter(fenced -> fenced.isAnyAside(host)).orElse(files));
+        host,
+        inventory,
+        fencedFiles(host, inventory).filter(fenced -> fenced.isAnyAside(host)).orElse(files));
   }
 
   @Override

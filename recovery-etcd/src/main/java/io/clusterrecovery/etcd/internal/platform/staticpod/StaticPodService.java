@@ -31,7 +31,7 @@ public record StaticPodService() implements EtcdService {
     StaticPodFiles inPlace = StaticPodFiles.in(inventory, "/nonexistent");
     return inPlace.etcd().isPresent()
         ? inPlace
-        : StaticPodRuntime.fencedFiles(host).orElse(inPlace);
+        : StaticPodRuntime.fencedFiles(host, inventory).orElse(inPlace);
   }
 
   @Override

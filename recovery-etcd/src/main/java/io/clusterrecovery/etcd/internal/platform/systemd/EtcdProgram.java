@@ -3,12 +3,14 @@ package io.clusterrecovery.etcd.internal.platform.systemd;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
+import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
+import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,17 +21,10 @@ import java.util.Optional;
  * @param version its version, if it tells one
  */
 record EtcdProgram(String path, Optional<Version> version) {
-  /**
-   * Arguments: the unit, and words of its command line. Where a script starts etcd, only the
-   * running process shows which one.
-   */
+  /** Prints the path and the version of the first argument that is a program. */
   private static final String FIND =
       ToolFolders.IN_PATH
           + """
-          main=$(systemctl show "$1" --property=MainPID)
-          main=$(readlink "/proc/${main#MainPID=}/exe")
-          shift
-          case $main in */etcd) set -- "$@" "$main" ;; esac
           for word; do
             path=$(command -v -- "$word") && [ -f "$path" ] && [ -x "$path" ] || continue
             echo "$path"
@@ -69,10 +64,27 @@ record EtcdProgram(String path, Optional<Version> version) {
                     .isPresent());
   }
 
+  /** Where a script starts etcd, only the running process shows which one. */
   static EtcdProgram of(RemoteHost host, EtcdUnit unit) {
-    List<String> arguments = new ArrayList<>(List.of(unit.name()));
-    arguments.addAll(unit.programs());
-    String found = host.run(HostScripts.sh(FIND, arguments).asRoot()).wholeOut();
+    EtcdProgram named = first(host, unit.programs());
+    if (!named.path.isEmpty()) {
+      return named;
+    }
+    HostInventory now =
+        HostInventory.read(
+            host, HostInventory.Part.state(unit.name()), HostInventory.Part.PROCESSES);
+    String main = UnitState.in(now, unit.name()).mainPid();
+    return first(
+        host,
+        now.processes().stream()
+            .filter(process -> main.equals(Long.toString(process.pid())))
+            .map(HostProcess::executable)
+            .filter(path -> path.endsWith("/etcd"))
+            .toList());
+  }
+
+  private static EtcdProgram first(RemoteHost host, List<String> words) {
+    String found = host.run(HostScripts.sh(FIND, words).asRoot()).wholeOut();
     String path = found.lines().findFirst().orElse("");
     return new EtcdProgram(path, Version.in(found.substring(path.length())));
   }

@@ -13,6 +13,7 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.setup.ExecStart;
@@ -106,7 +107,7 @@ record ForcedEtcd(RemoteHost host) {
    * that the log had before (etcd, {@code startEtcd} in {@code server/etcdmain/etcd.go}).
    */
   private Poll<Boolean> ready() {
-    String state = SystemdUnit.of(host, UNIT).activeState();
+    String state = UnitState.of(host, UNIT).activeState();
     return switch (state) {
       case "active" -> Poll.done(true);
       case "activating" -> Poll.notYet("etcd reads the copy of its data");

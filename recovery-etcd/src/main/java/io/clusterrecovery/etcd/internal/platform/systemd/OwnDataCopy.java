@@ -48,8 +48,7 @@ record OwnDataCopy(RemoteHost host, RestorePaths paths, DataSwap swap) {
       sync
       """;
 
-  Actions prepare(EtcdUnit unit, URI peerUrl, Plan.Builder plan) {
-    EtcdProgram program = EtcdProgram.of(host, unit);
+  Actions prepare(EtcdUnit unit, EtcdProgram program, URI peerUrl, Plan.Builder plan) {
     program
         .version()
         .ifPresent(version -> plan.fact("etcd program", program.path() + ", " + version));

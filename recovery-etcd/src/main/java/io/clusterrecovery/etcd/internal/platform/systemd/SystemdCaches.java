@@ -1,9 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -14,6 +11,7 @@ import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
 import io.clusterrecovery.etcd.internal.caches.HostCaches;
 import io.clusterrecovery.etcd.internal.caches.Supervisor;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.setup.CachingProgram;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,13 +88,6 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
   }
 
   private long etcdStart(RemoteHost on) {
-    String pid =
-        runChecked(
-                on,
-                "reading the state of " + etcd,
-                Command.of("systemctl", "show", etcd, "--property=MainPID"))
-            .text()
-            .replaceFirst("^MainPID=", "");
-    return CachingProcesses.startOf(on, pid);
+    return CachingProcesses.startOf(on, UnitState.of(on, etcd).mainPid());
   }
 }

@@ -12,7 +12,7 @@ import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CacheUndo;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
-import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
@@ -74,7 +74,7 @@ public record SystemdRuntime(RemoteHost host, EtcdUnit unit, List<String> users,
 
   @Override
   public String state() {
-    return "etcd is " + SystemdUnit.of(host, name()).activeState();
+    return "etcd is " + UnitState.of(host, name()).activeState();
   }
 
   @Override
@@ -129,11 +129,17 @@ public record SystemdRuntime(RemoteHost host, EtcdUnit unit, List<String> users,
 
   @Override
   public Forcing force(OwnDataOrder order, DataSwap swap, Plan.Builder plan) {
+    EtcdProgram program = EtcdProgram.of(host, unit);
     Actions copy =
         swap.hasBegun()
             ? Actions.NONE
-            : new OwnDataCopy(host, swap.paths(), swap).prepare(unit, order.peerUrl(), plan);
-    return new Forcing(DataFate.MOVED, copy.then(swap.actions()), forRestore(swap.paths()).start());
+            : new OwnDataCopy(host, swap.paths(), swap)
+                .prepare(unit, program, order.peerUrl(), plan);
+    return new Forcing(
+        DataFate.MOVED,
+        program.version(),
+        copy.then(swap.actions()),
+        forRestore(swap.paths()).start());
   }
 
   @Override

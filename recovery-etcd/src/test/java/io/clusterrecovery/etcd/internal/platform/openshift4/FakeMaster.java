@@ -47,6 +47,7 @@ final class FakeMaster implements RemoteHost {
       List.of(
           OpenShift4Facts.SCRIPT,
           BumpSwitch.SCRIPT,
+          "state=kubelet",
           OpenShift4HostScripts.RUNNING,
           "--initial-cluster-token");
 
@@ -163,7 +164,6 @@ final class FakeMaster implements RemoteHost {
             .formatted(version, REVISION, REVISION);
     return common
         + (image ? "image=yes\n" : "")
-        + "kubelet=%s\n".formatted(kubelet ? "active" : "inactive")
         + (data.isEmpty() ? "" : "member=yes\n")
         + (litter ? "litter=member-removed-archive-1\n" : "")
         + (kept.isEmpty() ? "" : "moved=yes\n")

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,7 +47,9 @@ public final class OpenShift41Seen {
   }
 
   OpenShift41Facts facts() {
-    return new OpenShift41Facts(text());
+    HostAnswers answers = new HostAnswers(text());
+    return new OpenShift41Facts(
+        answers, answers.text("kubelet"), answers.all("name").stream().findFirst());
   }
 
   /** As the look at the host prints it. */

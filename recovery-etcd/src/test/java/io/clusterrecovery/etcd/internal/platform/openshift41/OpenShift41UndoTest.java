@@ -11,6 +11,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RestoreMethod.Undo;
 import io.clusterrecovery.testkit.FakeHost;
 import java.time.Duration;
@@ -42,6 +43,15 @@ class OpenShift41UndoTest {
   OpenShift41UndoTest() {
     host.on("sh -c");
     host.on("rm -f --");
+    host.on("inventory.sh")
+        .does(
+            look ->
+                new CommandResult(
+                    0,
+                    PrintedInventory.of(
+                        "ActiveState=" + seen.facts().kubelet(), "state=kubelet", "processes="),
+                    "",
+                    Duration.ZERO));
     host.on("--initial-cluster-token").prints("device=1\nrun_device=1\nlooked=yes\n");
     host.on("openshift-recovery-tools")
         .does(look -> new CommandResult(0, seen.text(), "", Duration.ZERO));

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.PeerNameRules;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
@@ -159,7 +161,7 @@ class EtcdUnitRulesTest {
   })
   void nameRefusals_byWhatTheNameResolvesTo(String resolved, boolean leadsHere) {
     HostFacts facts =
-        new HostFacts("addresses=10.0.0.10 fd00::1 \nresolved=" + resolved + "\nlooked=yes\n");
+        facts("addresses=10.0.0.10 fd00::1 \nresolved=" + resolved + "\nlooked=yes\n");
 
     List<Refusal> refusals = PeerNameRules.refusals("h", facts, URI.create("https://m0.test:2380"));
 
@@ -169,7 +171,7 @@ class EtcdUnitRulesTest {
 
   @Test
   void nameRefusals_addressThatTheHostDoesNotHave_speakOfNoDns() {
-    HostFacts facts = new HostFacts("addresses=10.0.0.11\nresolved=10.0.0.10\nlooked=yes\n");
+    HostFacts facts = facts("addresses=10.0.0.11\nresolved=10.0.0.10\nlooked=yes\n");
 
     assertThat(PeerNameRules.refusals("h", facts, URI.create("http://10.0.0.10:2380")))
         .singleElement()
@@ -188,7 +190,7 @@ class EtcdUnitRulesTest {
     "https://10.0.0.99:2379, false"
   })
   void listenRefusals_byWhetherTheHostHasTheAddress(String urls, boolean possible) {
-    HostFacts facts = new HostFacts("addresses=10.0.0.10 fd00::1\nlooked=yes\n");
+    HostFacts facts = facts("addresses=10.0.0.10 fd00::1\nlooked=yes\n");
 
     assertThat(
             PeerNameRules.listenRefusals(
@@ -200,14 +202,12 @@ class EtcdUnitRulesTest {
   void roomRefusals_nothingThere_allAtOnce() {
     Snapshot snapshot = SnapshotFixture.whole("00");
 
-    assertThat(
-            RestorePrerequisites.refusals(
-                "h", new HostFacts("free=1000\nrun_free=1000\n"), snapshot))
+    assertThat(RestorePrerequisites.refusals("h", facts("free=1000\nrun_free=1000\n"), snapshot))
         .extracting(Refusal::code)
         .containsExactly(Code.ETCD_CONFIG_UNSUPPORTED, Code.DISK_FULL, Code.DISK_FULL);
     assertThat(
             RestorePrerequisites.refusals(
-                "h", new HostFacts("data=yes\nfree=136314880\nrun_free=135266304\n"), snapshot))
+                "h", facts("data=yes\nfree=136314880\nrun_free=135266304\n"), snapshot))
         .isEmpty();
   }
 
@@ -215,10 +215,10 @@ class EtcdUnitRulesTest {
   void toolRefusals_noneOnTheHostAndNoneHere_areTold() {
     Path nowhere = Path.of("/nonexistent/etcdutl");
 
-    assertThat(RestorePrerequisites.toolRefusals("h", new HostFacts("")))
+    assertThat(RestorePrerequisites.toolRefusals("h", facts("")))
         .extracting(Refusal::code)
         .containsExactly(Code.TOOL_MISSING);
-    assertThat(RestorePrerequisites.toolRefusals("h", new HostFacts("tool=/t"))).isEmpty();
+    assertThat(RestorePrerequisites.toolRefusals("h", facts("tool=/t"))).isEmpty();
     assertThat(new UploadedTool(nowhere, "/run/etcdutl").refusals())
         .singleElement()
         .satisfies(r -> assertThat(r.found()).contains(nowhere.toString()));
@@ -229,12 +229,27 @@ class EtcdUnitRulesTest {
   void refusal_flagThatRepeatsAVariable_onlyIfThatEtcdWouldNotStart(
       String version, boolean refused) {
     RecordingHost host =
-        new RecordingHost("h").prints("MainPID", "/usr/bin/etcd\netcd Version: " + version);
+        new RecordingHost("h").prints("--version", "/usr/bin/etcd\netcd Version: " + version);
 
     assertThat(
             EtcdProgram.refusal(host, unit("loaded", "/usr/bin/etcd --name=m0", PLAIN, ""))
                 .isPresent())
         .isEqualTo(refused);
+  }
+
+  @Test
+  void program_startedByAScript_isThatOfTheUnitsMainProcess() {
+    RecordingHost host =
+        new RecordingHost("h")
+            .prints("systemctl show etcd", "MainPID=8\n")
+            .prints(
+                PrintedInventory.PROCESSES,
+                PrintedInventory.process(7, "", "0::/", "/events/etcd")
+                    + PrintedInventory.process(8, "", "0::/", "/opt/etcd"))
+            .prints(" sh /opt/etcd", "/opt/etcd\netcd Version: 3.6.5");
+
+    assertThat(EtcdProgram.of(host, unit("loaded", "/opt/start.sh", PLAIN, "#!/bin/sh")).path())
+        .isEqualTo("/opt/etcd");
   }
 
   private static List<Refusal> refusals(String commandLine, Map<String, String> environment) {
@@ -245,5 +260,9 @@ class EtcdUnitRulesTest {
       String loadState, String commandLine, Map<String, String> environment, String script) {
     SystemdUnit unit = new SystemdUnit("etcd", loadState, "active", "", environment, List.of(), "");
     return EtcdUnit.of(unit, List.of(commandLine.split(" ", -1)), script, path -> Optional.empty());
+  }
+
+  private static HostFacts facts(String printed) {
+    return new HostFacts(new HostAnswers(printed));
   }
 }

@@ -21,7 +21,7 @@ final class InventoryAnswers {
     String lines =
         switch (kind) {
           case "services", "pods", "clock" -> "";
-          case "unit" -> "LoadState=not-found\nActiveState=inactive\n";
+          case "unit", "state" -> "LoadState=not-found\nActiveState=inactive\n";
           case "processes" -> "/proc/1/stat:1 (sh)" + " 0".repeat(20) + "\n/proc/1/cmdline:sh\n";
           case "open-logs" ->
               (machine.runs ? "log data host etcd " + DataAnswers.logHead(machine) + "\n" : "")

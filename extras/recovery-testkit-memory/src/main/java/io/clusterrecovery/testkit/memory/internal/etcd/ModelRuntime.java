@@ -112,6 +112,7 @@ record ModelRuntime(ModelHost host, String runFolder, URI peerUrl) implements Et
             at -> at.kept.put(swap.paths().restored(), etcd().forced(at.data())));
     return new Forcing(
         DataFate.MOVED,
+        version(),
         copy.onlyIf(!swap.hasBegun()).then(swap.actions()),
         forRestore(swap.paths()).start());
   }
