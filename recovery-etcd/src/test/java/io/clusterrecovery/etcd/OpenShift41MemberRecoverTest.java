@@ -63,6 +63,7 @@ class OpenShift41MemberRecoverTest {
     master.on("sh -c");
     master.on("rm -f --");
     master.on("/dev/tcp/");
+    master.on("sh processes=").prints(PrintedInventory.of("", "processes="));
     master.on("log=/var/lib/etcd").prints(PrintedInventory.of("", "data=", "log="));
     master
         .on("--initial-cluster-token")

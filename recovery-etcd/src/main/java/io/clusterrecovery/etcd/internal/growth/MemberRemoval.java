@@ -11,7 +11,6 @@ import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
-import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,10 +46,7 @@ public record MemberRemoval(EtcdEndpoints cluster, String failed, String operati
   static List<Refusal> refusals(List<VoterReport> reports, EtcdMember member) {
     List<Refusal> refusals = new ArrayList<>(new MembershipAgreement(reports).refusals());
     MembershipRefusals reasons = new MembershipRefusals(MembershipRules.members(reports));
-    long healthy = reports.stream().filter(VoterReport::isHealthy).count();
-    if (healthy < new Quorum(reports.size()).needed()) {
-      refusals.add(MembershipRefusals.tooFewHealthy(reports));
-    }
+    RetirementRules.withoutQuorum(reports).ifPresent(refusals::add);
     for (VoterReport report : reports) {
       boolean itself = report.voter().id().equals(member.id());
       if (itself && report.health() != VoterReport.Health.SILENT) {

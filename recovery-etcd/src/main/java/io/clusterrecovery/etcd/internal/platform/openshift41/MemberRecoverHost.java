@@ -55,8 +55,7 @@ public record MemberRecoverHost(
       echo "release $(cat %1$s /usr/local/bin/openshift-recovery-tools 2> /dev/null \\
         | grep -oE 'v3[.][0-9]+[.][0-9]+' | head -n 1)"
       """
-              .formatted(SCRIPT, TEMPLATE, OpenShift41Facts.HOME, MANIFEST, ENVIRONMENT)
-          + MemberRecoverScripts.RUNS;
+          .formatted(SCRIPT, TEMPLATE, OpenShift41Facts.HOME, MANIFEST, ENVIRONMENT);
 
   /** Copies the set. */
   public MemberRecoverHost {
@@ -76,7 +75,7 @@ public record MemberRecoverHost(
         Set.copyOf(after("there ", seen)),
         after("name ", seen).stream().findFirst().orElse(""),
         after("release ", seen).stream().filter(text -> !text.isEmpty()).findFirst(),
-        seen.contains("etcd"),
+        MemberRecoverScripts.runsEtcd(host),
         new MemberRecoverJob(host, joining.name()).exists());
   }
 

@@ -5,6 +5,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.host.SelinuxLabels;
 import io.clusterrecovery.internal.shared.HostScripts;
 
@@ -73,16 +74,6 @@ final class MemberRecoverScripts {
       [ ! -d "$1/assets" ] || chmod 0700 "$1/assets"
       """;
 
-  /** Prints a line for each etcd that runs, by its program. */
-  static final String RUNS =
-      """
-      for process in /proc/[0-9]*; do
-        program=$(readlink "$process/exe" 2>/dev/null) || continue
-        [ "${program##*/}" != etcd ] || echo etcd
-      done
-      true
-      """;
-
   private static final String CERTIFICATES = "/etc/kubernetes/static-pod-resources/etcd-member";
 
   private MemberRecoverScripts() {}
@@ -105,6 +96,6 @@ final class MemberRecoverScripts {
   }
 
   static boolean runsEtcd(RemoteHost host) {
-    return !runScript(host, "the search for etcd's process", RUNS).text().isEmpty();
+    return HostProcess.on(host).stream().anyMatch(process -> process.program().equals("etcd"));
   }
 }
