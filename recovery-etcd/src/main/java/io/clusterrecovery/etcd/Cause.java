@@ -59,7 +59,13 @@ public record Cause(
     /** A member and its peers do not accept each other's certificates. */
     PEER_REJECTED,
     /** etcd has elected a leader again and again in the last minutes. */
-    UNSTABLE_LEADER
+    UNSTABLE_LEADER,
+    /** etcd fails for a reason outside its data, such as a wrong setting. */
+    ETCD_DOWN,
+    /** Another part of the control plane fails, or cannot be proven; see its {@code Link}. */
+    BROKEN_LINK,
+    /** A part of the control plane is starting. */
+    STARTING
   }
 
   @Override

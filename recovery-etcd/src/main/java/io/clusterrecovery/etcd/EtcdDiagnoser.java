@@ -4,9 +4,14 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Link;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.chain.Verdict;
+import io.clusterrecovery.etcd.internal.diagnosis.ChainCauses;
+import io.clusterrecovery.etcd.internal.diagnosis.ChainObserver;
+import io.clusterrecovery.etcd.internal.diagnosis.ClusterLook;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.DiagnosisRules;
 import io.clusterrecovery.etcd.internal.diagnosis.HostToObserve;
@@ -16,6 +21,7 @@ import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,6 +29,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +75,18 @@ public final class EtcdDiagnoser {
    *     method runs etcd
    */
   public EtcdDiagnosis diagnose() {
+    return diagnose((host, limit) -> List.of(), link -> {});
+  }
+
+  /**
+   * {@return the same, with the causes of the whole control plane}
+   *
+   * @param kubernetes gives the proofs from a host's API server, which has that much time to
+   *     answer; none for a host without one. It is called from several threads
+   * @param links takes each link of each host, the most basic first
+   */
+  public EtcdDiagnosis diagnose(
+      BiFunction<String, Duration, List<Link>> kubernetes, Consumer<Link> links) {
     EtcdService service =
         SupervisedEtcd.serviceOf(method)
             .orElseThrow(
@@ -78,10 +98,13 @@ public final class EtcdDiagnoser {
     Optional<InspectedSnapshot> inspected =
         snapshot.map(file -> SnapshotInspection.of(file, hashed -> {}));
     inspected.ifPresent(read -> read.snapshot().release());
+    ChainObserver chain = new ChainObserver(service, hosts, kubernetes);
+    ClusterLook seen =
+        new ClusterObserver(method, service, chain.surveyed(), hashLarge).observe(lost, inspected);
+    List<Verdict> verdicts = chain.walk(seen);
+    verdicts.stream().map(Verdict::link).forEach(links);
     return DiagnosisRules.decide(
-        new ClusterObserver(method, service, hosts, hashLarge)
-            .observe(lost, inspected)
-            .withBackup(backup));
+        ChainCauses.add(seen, verdicts, service.unitName().isEmpty()).withBackup(backup));
   }
 
   @Override

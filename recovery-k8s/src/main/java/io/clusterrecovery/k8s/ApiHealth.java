@@ -15,7 +15,7 @@ import java.util.Optional;
 /**
  * What keeps the API of one master from serving its users. The look changes nothing.
  *
- * @param notReady why the master's API server is not ready; empty if it is
+ * @param notReady why the master's API server is not proven to be ready; empty if it is
  * @param deadEndpoints the addresses in the master's kubeconfigs that do not answer
  * @param blockingWebhooks the webhooks that fail closed for the control plane's own writes
  */
@@ -43,7 +43,8 @@ public record ApiHealth(
    */
   public static ApiHealth of(ApiClient client, Master master, RemoteHost host) {
     KubeApi api = KubeApi.of(client);
-    Optional<String> notReady = api.notReady(Duration.ofSeconds(3));
+    Optional<String> notReady =
+        api.proveReady(master.name(), Duration.ofSeconds(3)).evidence().stream().findFirst();
     if (notReady.isPresent()) {
       return new ApiHealth(notReady, List.of(), List.of());
     }
@@ -51,7 +52,7 @@ public record ApiHealth(
     return new ApiHealth(Optional.empty(), endpoints.silent(), webhooks(api));
   }
 
-  private static List<BlockingWebhook> webhooks(KubeApi api) {
+  static List<BlockingWebhook> webhooks(KubeApi api) {
     try {
       return UnservedWebhooks.blocking(api);
     } catch (ApiFailure e) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.Link;
 import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description = {
       "Say what is wrong with a control plane, and what to run next. Start here.",
-      "Changes nothing. The exit status is 0 if nothing is wrong, and 1 otherwise."
+      "Changes nothing. The exit status is 0 if health is proven, and 1 otherwise."
     })
 final class DiagnoseCommand implements Callable<Integer> {
   private static final int FOUND = 1;
@@ -113,7 +114,11 @@ final class DiagnoseCommand implements Callable<Integer> {
                         one.lost(),
                         found.commands(one)))
             .toList(),
-        found.notes());
+        found.notes(),
+        found.headline(),
+        found.links().stream()
+            .map(one -> new ChainLink(one.host(), one.part(), one.state(), one.evidence()))
+            .toList());
   }
 
   /** The output of {@code --json}. */
@@ -123,7 +128,11 @@ final class DiagnoseCommand implements Callable<Integer> {
       List<Member> members,
       List<Cause> causes,
       List<Way> advice,
-      List<String> notes) {}
+      List<String> notes,
+      String headline,
+      List<ChainLink> links) {}
+
+  record ChainLink(String host, Link.Part part, Link.State state, List<String> evidence) {}
 
   record Member(
       String name,

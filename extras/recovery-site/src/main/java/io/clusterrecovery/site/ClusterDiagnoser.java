@@ -2,8 +2,8 @@ package io.clusterrecovery.site;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Link;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnoser;
@@ -11,7 +11,6 @@ import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.SetOnce;
-import io.clusterrecovery.k8s.ApiHealth;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +55,7 @@ public final class ClusterDiagnoser {
   public Diagnosis diagnose() {
     ClusterConnections connections = cluster.connections();
     Set<String> notes = new ConcurrentSkipListSet<>();
+    KubernetesLook kubernetes = new KubernetesLook(cluster);
     NewestBackup newest = new NewestBackup(cluster);
     EtcdDiagnoser.Builder etcd = EtcdDiagnoser.on(method()).lost(lost.toArray(String[]::new));
     snapshot.ifPresent(etcd::snapshot);
@@ -71,7 +71,7 @@ public final class ClusterDiagnoser {
                 .orElse(0L));
     for (ClusterHost host : cluster.hosts()) {
       Master master = host.master();
-      Supplier<List<Cause>> api = () -> apiCauses(host, notes);
+      Supplier<List<Cause>> api = () -> kubernetes.findWebhooks(host.name());
       if (host.runs(ClusterHost.Role.ETCD)) {
         etcd.member(
             host.name(),
@@ -84,7 +84,15 @@ public final class ClusterDiagnoser {
         etcd.apiHost(host.name(), connections.host(master), api);
       }
     }
-    EtcdDiagnosis found = etcd.build().diagnose();
+    List<Link> links = new ArrayList<>();
+    EtcdDiagnosis found = etcd.build().diagnose(kubernetes::prove, links::add);
+    // Only then are the described hosts known to be all members.
+    if (found.situation() == Situation.HEALTHY) {
+      OtherNodes others = kubernetes.findOtherNodes().orElse(OtherNodes.NONE);
+      links.addAll(others.links());
+      notes.addAll(others.notes());
+      found = others.addTo(found);
+    }
     Optional<BackupFinder.Found> backup = newest.await(notes);
     if (backup.isPresent() && found.situation() == Situation.HEALTHY) {
       found = newest.compare(found, backup.get(), notes);
@@ -92,29 +100,12 @@ public final class ClusterDiagnoser {
     return new Diagnosis(
         new AdviceRemedies(cluster, snapshot, lost, backup),
         NewestBackup.advised(found, backup),
+        new Chain(List.copyOf(links)),
         List.copyOf(notes));
   }
 
   private RestoreMethod method() {
     return cluster.platform().method(cluster.site().platformSettings());
-  }
-
-  private List<Cause> apiCauses(ClusterHost host, Set<String> notes) {
-    if (!SiteAssembly.isStacked(cluster, host)) {
-      return List.of();
-    }
-    try {
-      return ApiCauses.of(
-          host.name(),
-          ApiHealth.of(
-              cluster.connections().kubernetes(host.master()),
-              host.master(),
-              cluster.connect(host.name())),
-          cluster);
-    } catch (RecoveryException e) {
-      notes.add("The API of %s was not looked at. %s".formatted(host.name(), e.found()));
-      return List.of();
-    }
   }
 
   @Override

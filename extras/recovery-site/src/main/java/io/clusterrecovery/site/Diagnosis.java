@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Link;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
@@ -15,11 +16,13 @@ import java.util.Optional;
 public final class Diagnosis {
   private final AdviceRemedies remedies;
   private final EtcdDiagnosis found;
+  private final Chain chain;
   private final List<String> notes;
 
-  Diagnosis(AdviceRemedies remedies, EtcdDiagnosis found, List<String> notes) {
+  Diagnosis(AdviceRemedies remedies, EtcdDiagnosis found, Chain chain, List<String> notes) {
     this.remedies = remedies;
     this.found = found;
+    this.chain = chain;
     this.notes = notes;
   }
 
@@ -31,6 +34,21 @@ public final class Diagnosis {
   /** {@return the situation in words} */
   public String summary() {
     return found.summary();
+  }
+
+  /**
+   * {@return the state of the control plane in a sentence; the summary if no Kubernetes was seen}
+   */
+  public String headline() {
+    return chain.hasKubernetes() ? chain.headline(isHealthy()) : summary();
+  }
+
+  /**
+   * {@return each part that the control plane needs, host by host, and whether it is proven to
+   * work}
+   */
+  public List<Link> links() {
+    return chain.links();
   }
 
   /** {@return one entry for each host with a member} */
@@ -53,9 +71,9 @@ public final class Diagnosis {
     return notes;
   }
 
-  /** {@return whether etcd is healthy, and no cause was found} */
+  /** {@return whether etcd is healthy, each link is proven, and no cause was found} */
   public boolean isHealthy() {
-    return situation() == Situation.HEALTHY && advice().isEmpty();
+    return situation() == Situation.HEALTHY && advice().isEmpty() && chain.isProven();
   }
 
   /**
@@ -85,6 +103,8 @@ public final class Diagnosis {
 
   @Override
   public String toString() {
-    return new DiagnosisText(found, notes, advice -> remedies.commands(advice, found)).text();
+    return new DiagnosisText(
+            headline(), found, chain, notes, advice -> remedies.commands(advice, found))
+        .text();
   }
 }

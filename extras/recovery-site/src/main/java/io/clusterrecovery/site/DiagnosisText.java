@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Link;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
@@ -8,6 +9,7 @@ import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,30 +20,78 @@ import java.util.stream.Stream;
  * @param commands gives the words of each command that follows an advice
  */
 record DiagnosisText(
-    EtcdDiagnosis found, List<String> notes, Function<Advice, List<List<String>>> commands) {
+    String headline,
+    EtcdDiagnosis found,
+    Chain chain,
+    List<String> notes,
+    Function<Advice, List<List<String>>> commands) {
   private static final int WIDTH = 80;
 
   String text() {
-    List<String> blocks =
-        new ArrayList<>(List.of(Wrapped.hanging("", found.summary(), ""), table()));
-    List<String> evidence = new ArrayList<>();
-    found
-        .members()
-        .forEach(
-            member -> member.evidence().forEach(line -> evidence.add(member.name() + ": " + line)));
-    found.causes().forEach(cause -> evidence.add(cause.host() + ": " + cause.evidence()));
-    evidence.addAll(notes);
-    if (!evidence.isEmpty()) {
-      blocks.add(
-          evidence.stream()
-              .map(line -> Wrapped.hanging("", line, "  "))
-              .collect(Collectors.joining("\n")));
+    List<String> blocks = new ArrayList<>();
+    blocks.add(
+        Stream.of(headline, found.summary())
+            .distinct()
+            .map(line -> Wrapped.hanging("", line, ""))
+            .collect(Collectors.joining("\n")));
+    if (chain.hasKubernetes()) {
+      blocks.addAll(chainTables(chain.seenHosts()));
     }
+    blocks.add(table());
+    Optional.of(evidence()).filter(text -> !text.isEmpty()).ifPresent(blocks::add);
     found.advice().forEach(advice -> blocks.add(advice(advice)));
     if (!found.advice().isEmpty()) {
       blocks.add("Then diagnose again.");
     }
     return String.join("\n\n", blocks);
+  }
+
+  /** Hosts that do not fit side by side get several tables. */
+  private List<String> chainTables(List<String> hosts) {
+    String table = TextTable.of(chain.table(hosts)).indent(2).stripTrailing();
+    if (hosts.size() == 1 || table.lines().allMatch(line -> line.length() <= WIDTH)) {
+      return List.of(table);
+    }
+    int half = (hosts.size() + 1) / 2;
+    return Stream.of(hosts.subList(0, half), hosts.subList(half, hosts.size()))
+        .flatMap(some -> chainTables(some).stream())
+        .toList();
+  }
+
+  /** A member or a cause may repeat the words of a link; the screen has them once. */
+  private String evidence() {
+    List<String> lines = new ArrayList<>();
+    found
+        .members()
+        .forEach(
+            member ->
+                member.evidence().stream()
+                    .filter(line -> !isInLink(member.name(), line))
+                    .forEach(line -> lines.add(paragraph(member.name() + ": " + line))));
+    found.causes().stream()
+        .filter(cause -> !isInLink(cause.host(), cause.evidence()))
+        .forEach(cause -> lines.add(paragraph(cause.host() + ": " + cause.evidence())));
+    for (Link link : chain.links()) {
+      link.evidence().stream()
+          .limit(1)
+          .forEach(line -> lines.add(paragraph(link.host() + ": " + line)));
+      link.evidence().stream()
+          .skip(1)
+          .forEach(line -> lines.add(Wrapped.hanging("  ", line, "    ")));
+    }
+    notes.forEach(note -> lines.add(paragraph(note)));
+    return String.join("\n", lines);
+  }
+
+  private boolean isInLink(String host, String evidence) {
+    String words = evidence.replaceFirst(", \\d+ restarts$", "");
+    return chain.links().stream()
+        .anyMatch(
+            link -> link.host().equals(host) && String.join(" ", link.evidence()).contains(words));
+  }
+
+  private static String paragraph(String line) {
+    return Wrapped.hanging("", line, "  ");
   }
 
   private String table() {
@@ -67,7 +117,7 @@ record DiagnosisText(
         .collect(Collectors.joining("\n"));
   }
 
-  private static String words(Enum<?> state) {
+  static String words(Enum<?> state) {
     return state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 

@@ -19,48 +19,85 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * The result of one TLS connection from a host to a peer port.
+ * The result of one TLS connection from a host to a peer port, or to another server of the control
+ * plane.
  *
  * @param chain the member's certificates; empty if it has shown none
  * @param failure the failure on the connection itself
+ * @param status that of the answer in HTTP; 0 without one
  * @param why any failure in words, also that of the tunnel
  */
 public record PeerConnection(
-    List<X509Certificate> chain, Optional<IOException> failure, String why) {
+    List<X509Certificate> chain, Optional<IOException> failure, int status, String why) {
+  /** The alerts by which Go's TLS rejects a client (crypto/tls/handshake_server.go). */
+  private static final Pattern ALERT =
+      Pattern.compile("fatal alert: (\\w*certificate\\w*|unknown_ca|decrypt_error)");
+
   private static final int LIMIT_MILLIS = 3000;
 
   /** Each peer port serves this path (etcd's server/etcdserver/api/etcdhttp/peer.go). */
-  private static final byte[] REQUEST = "GET /version HTTP/1.0\r\n\r\n".getBytes(US_ASCII);
+  private static final String USUAL_PATH = "/version";
+
+  private static final int STATUS_END = "HTTP/1.0 200".length();
 
   /** Connects. Ends the handshake, and sends nothing, if the member's chain is not trusted. */
   public static PeerConnection open(
       RemoteHost host, URI url, Predicate<List<X509Certificate>> trusted, KeyManager... keys) {
     ShownChain shown = new ShownChain(trusted);
     try (Tunnel tunnel = host.tunnel(Urls.host(url), Urls.port(url))) {
-      Optional<IOException> failure = request(tunnel, shown, keys);
-      String why =
-          tunnel
-              .lastFailure()
-              .map(RecoveryException::found)
-              .or(() -> failure.map(FailureText::of))
-              .orElse("");
-      return new PeerConnection(shown.chain, failure, why);
+      try {
+        String path = url.getRawPath().length() > 1 ? url.getRawPath() : USUAL_PATH;
+        int status = request(tunnel, path, shown, keys);
+        return new PeerConnection(shown.chain, Optional.empty(), status, "");
+      } catch (IOException e) {
+        String why =
+            tunnel.lastFailure().map(RecoveryException::found).orElseGet(() -> FailureText.of(e));
+        return new PeerConnection(shown.chain, Optional.of(e), 0, why);
+      }
     } catch (GeneralSecurityException e) {
-      return new PeerConnection(List.of(), Optional.empty(), FailureText.of(e));
+      return new PeerConnection(List.of(), Optional.empty(), 0, FailureText.of(e));
     } catch (RecoveryException e) {
-      return new PeerConnection(List.of(), Optional.empty(), e.found());
+      return new PeerConnection(List.of(), Optional.empty(), 0, e.found());
+    }
+  }
+
+  /** {@return the alert by which a server has rejected the client's certificate} */
+  public static Optional<String> alertIn(IOException failure) {
+    return ALERT
+        .matcher(FailureText.of(failure))
+        .results()
+        .map(found -> found.group(1))
+        .findFirst();
+  }
+
+  /** Only signatures count: Java's further rules for a path are not etcd's. */
+  public static boolean isTrusted(List<X509Certificate> chain, List<X509Certificate> authorities) {
+    return chain.stream()
+        .anyMatch(
+            one ->
+                authorities.stream()
+                    .anyMatch(authority -> one.equals(authority) || isSignedBy(one, authority)));
+  }
+
+  private static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
+    try {
+      certificate.verify(authority.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
     }
   }
 
   /** With TLS 1.3, a client learns of its rejection only when it reads (RFC 8446, 4.4.2.4). */
-  private static Optional<IOException> request(Tunnel tunnel, ShownChain shown, KeyManager[] keys)
-      throws GeneralSecurityException {
+  private static int request(Tunnel tunnel, String path, ShownChain shown, KeyManager[] keys)
+      throws GeneralSecurityException, IOException {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(keys, new TrustManager[] {shown}, null);
     try (Socket socket = context.getSocketFactory().createSocket()) {
@@ -68,12 +105,14 @@ public record PeerConnection(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), tunnel.localPort()),
           LIMIT_MILLIS);
       socket.setSoTimeout(LIMIT_MILLIS);
-      socket.getOutputStream().write(REQUEST);
-      return socket.getInputStream().read() < 0
-          ? Optional.of(new EOFException())
-          : Optional.empty();
-    } catch (IOException e) {
-      return Optional.of(e);
+      socket.getOutputStream().write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(US_ASCII));
+      String answer = new String(socket.getInputStream().readNBytes(STATUS_END), US_ASCII);
+      if (answer.isEmpty()) {
+        throw new EOFException();
+      }
+      return answer.matches("HTTP/... \\d{3}")
+          ? Integer.parseInt(answer.substring(STATUS_END - 3))
+          : 0;
     }
   }
 

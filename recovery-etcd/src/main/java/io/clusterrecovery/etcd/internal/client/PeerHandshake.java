@@ -1,7 +1,6 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
@@ -9,13 +8,10 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
@@ -25,10 +21,6 @@ import javax.net.ssl.SSLException;
  * stays in memory.
  */
 public final class PeerHandshake {
-
-  /** The alerts by which Go's TLS rejects a client (crypto/tls/handshake_server.go). */
-  private static final Pattern ALERT =
-      Pattern.compile("fatal alert: (\\w*certificate\\w*|unknown_ca|decrypt_error)");
 
   private final RemoteHost host;
   private final String authorityFile;
@@ -64,7 +56,7 @@ public final class PeerHandshake {
         new EtcdTls.HostFiles(host, authorityFile, certificateFile, keyFile)
             .read().stream().map(file -> PemFile.of(file.name(), file.content().array())).toList();
     this.authorities = files.get(0).certificates();
-    this.key = new PeerKey(files.get(1).certificates(), files.get(2).key(null));
+    this.key = PeerKey.of(files.get(1), files.get(2));
   }
 
   /**
@@ -128,11 +120,11 @@ public final class PeerHandshake {
   }
 
   private Result failed(URI url, IOException failure) {
-    Matcher alert = ALERT.matcher(FailureText.of(failure));
-    if (alert.find()) {
+    Optional<String> alert = PeerConnection.alertIn(failure);
+    if (alert.isPresent()) {
       return rejected(
           "The member at %s rejects the certificate %s, from the authority %s: %s."
-              .formatted(url, certificateFile, issuer(key.chain()), alert.group(1)));
+              .formatted(url, certificateFile, issuer(key.chain()), alert.get()));
     }
     // Any other failure of TLS may be one between Java and etcd alone.
     return failure instanceof SSLException && !(failure.getCause() instanceof IOException)
@@ -155,21 +147,7 @@ public final class PeerHandshake {
     return "'" + chain.get(0).getIssuerX500Principal().getName() + "'";
   }
 
-  /** Only signatures count: Java's further rules for a path are not etcd's. */
   private boolean isTrusted(List<X509Certificate> chain) {
-    return chain.stream()
-        .anyMatch(
-            one ->
-                authorities.stream()
-                    .anyMatch(authority -> one.equals(authority) || isSignedBy(one, authority)));
-  }
-
-  private static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
-    try {
-      certificate.verify(authority.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
+    return PeerConnection.isTrusted(chain, authorities);
   }
 }

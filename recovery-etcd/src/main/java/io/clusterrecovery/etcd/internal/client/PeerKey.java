@@ -11,8 +11,18 @@ import javax.net.ssl.X509KeyManager;
  * Shows one certificate, whichever authorities the server asks for. etcd does the same ({@code
  * GetClientCertificate}, client/pkg/transport/listener.go).
  */
-record PeerKey(List<X509Certificate> chain, PrivateKey key) implements X509KeyManager {
+public record PeerKey(List<X509Certificate> chain, PrivateKey key) implements X509KeyManager {
   private static final String ALIAS = "peer";
+
+  /** Refuses a file without a certificate, or without a key that needs no password. */
+  public static PeerKey of(PemFile certificate, PemFile key) {
+    return new PeerKey(certificate.certificates(), key.key(null));
+  }
+
+  /** {@return whether the key is the certificate's} */
+  public boolean isPair() {
+    return PrivateKeys.fit(key, chain.get(0).getPublicKey());
+  }
 
   @Override
   public String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the file's path, as messages name it
  */
-record PemFile(String name, List<PemObject> blocks) {
+public record PemFile(String name, List<PemObject> blocks) {
   private static final String CERTIFICATE = "CERTIFICATE";
   private static final String KEY = "PRIVATE KEY";
 
-  static PemFile of(String name, byte[] content) {
+  public static PemFile of(String name, byte[] content) {
     String lines = text(content).lines().map(String::strip).collect(Collectors.joining("\n"));
     List<PemObject> blocks = new ArrayList<>();
     try (PemReader reader = new PemReader(new StringReader(lines))) {
@@ -53,7 +53,7 @@ record PemFile(String name, List<PemObject> blocks) {
   }
 
   /** {@return all certificates in the file, in their order; at least one} */
-  List<X509Certificate> certificates() {
+  public List<X509Certificate> certificates() {
     List<X509Certificate> certificates = new ArrayList<>();
     for (PemObject block : blocks) {
       if (block.getType().endsWith(CERTIFICATE)) {

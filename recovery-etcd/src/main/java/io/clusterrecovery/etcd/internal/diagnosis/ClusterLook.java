@@ -60,6 +60,11 @@ public record ClusterLook(
         locks);
   }
 
+  ClusterLook with(List<MemberLook> newMembers, List<Cause> newCauses) {
+    return new ClusterLook(
+        newMembers, newCauses, off, snapshot, renewable, operator, backup, locks);
+  }
+
   /** {@return the UID of {@code kube-system} in a snapshot} */
   static Optional<String> identity(Snapshot snapshot) {
     return snapshot.contents().kubernetes().identity().map(ClusterIdentity::uid);

@@ -33,6 +33,8 @@ record CureRules(ClusterLook seen, Roster roster) {
           Kind.SLOW_DISK,
           Kind.UNSTABLE_LEADER,
           Kind.API_DOWN,
+          Kind.BROKEN_LINK,
+          Kind.STARTING,
           Kind.DEAD_ENDPOINT,
           Kind.BLOCKING_WEBHOOK);
 
@@ -48,6 +50,7 @@ record CureRules(ClusterLook seen, Roster roster) {
           Kind.RUNTIME_DOWN,
           Kind.SWAP,
           Kind.KUBELET_DOWN,
+          Kind.ETCD_DOWN,
           Kind.PORT_TAKEN);
 
   /** {@return whether a cure comes before any start, replacement or restore} */
@@ -55,6 +58,16 @@ record CureRules(ClusterLook seen, Roster roster) {
     if (cause.kind() == Kind.PEER_REJECTED) {
       // Certificates do not hold up a restore that is needed in any case.
       return roster.hasQuorum() || roster.soundVoters().size() >= roster.needed();
+    }
+    if (cause.kind() == Kind.ETCD_DOWN) {
+      // Wrong settings can hide sound data, so such a member may count once they are corrected.
+      return roster.hasQuorum()
+          || roster
+                  .those(
+                      look ->
+                          roster.votes(look) && (roster.isSound(look) || look.has(Kind.ETCD_DOWN)))
+                  .size()
+              >= roster.needed();
     }
     return !MINOR.contains(cause.kind())
         && (roster.hasQuorum()
@@ -88,6 +101,9 @@ record CureRules(ClusterLook seen, Roster roster) {
         .filter(cause -> once.add(ofAll.contains(cause.kind()) ? cause.evidence() : cause))
         .sorted(
             Comparator.comparing((Cause cause) -> RECENT.contains(cause.kind()))
+
+                // A wrong setting explains why the SDK cannot ask etcd.
+                .thenComparing(cause -> cause.kind() != Kind.ETCD_DOWN)
                 .thenComparing(Cause::kind))
         .toList();
   }
@@ -174,6 +190,9 @@ record CureRules(ClusterLook seen, Roster roster) {
               "Renew the certificates. This needs no API, keeps the old files, and loses nothing.",
               hosts,
               Need.NOTHING));
+    }
+    if (first == Kind.STARTING) {
+      return List.of(Advices.of(Action.WAIT, same.get(0).cure(), hosts, Need.NOTHING));
     }
     String text =
         same.stream()

@@ -110,10 +110,7 @@ public final class DiagnosisRules {
 
   /** {@return the hosts that are on, and whose member may serve for all that the SDK knows} */
   private List<MemberLook> unseen() {
-    return roster.those(
-        look ->
-            look.host() == Host.NO_LOGIN
-                || look.causes().stream().anyMatch(cause -> cause.kind() == Kind.NO_ACCESS));
+    return roster.those(look -> look.host() == Host.NO_LOGIN || look.has(Kind.NO_ACCESS));
   }
 
   /**
@@ -158,7 +155,9 @@ public final class DiagnosisRules {
               + (serving == 2
                   ? " Two members survive no loss: add a third with 'recover add'."
                   : "")
-              + (causes.isEmpty() ? "" : " Something else is wrong.");
+              + (causes.stream().allMatch(cause -> ChainCauses.ABOVE_ETCD.contains(cause.kind()))
+                  ? ""
+                  : " Something else is wrong.");
       case MINORITY_BROKEN ->
           "etcd has quorum, but only %s of %s hosts %s."
               .formatted(serving, roster.looks().size(), serving == 1 ? "serves" : "serve");

@@ -97,6 +97,25 @@ public record MemberLook(
         Stream.concat(evidence.stream(), Stream.of(moreEvidence)).toList());
   }
 
+  MemberLook with(ProcessState process) {
+    return new MemberLook(
+        name,
+        member,
+        peerUrl,
+        new MemberStatus(host(), process, data()),
+        history,
+        progress,
+        hash,
+        service,
+        discard,
+        causes,
+        evidence);
+  }
+
+  boolean has(Cause.Kind kind) {
+    return causes.stream().anyMatch(cause -> cause.kind() == kind);
+  }
+
   Host host() {
     return status.host();
   }

@@ -22,6 +22,11 @@ public interface EtcdService {
   /** {@return what the supervisor and etcd's log say} */
   ServiceState state(RemoteHost host);
 
+  /** {@return etcd's unit; empty if the kubelet runs etcd} */
+  default Optional<String> unitName() {
+    return Optional.empty();
+  }
+
   /** {@return the quota that a restored etcd will start with; empty if it is unknown} */
   default Optional<DatabaseQuota> quota(RemoteHost host, Optional<String> dataDirectory) {
     return DatabaseQuota.of(host, dataDirectory);

@@ -18,7 +18,7 @@ public final class HostAddresses {
   }
 
   /** {@return whether an address is among others, however each is written} */
-  static boolean contain(Collection<String> addresses, String address) {
+  public static boolean contain(Collection<String> addresses, String address) {
     return addresses.stream().map(HostAddresses::inFull).anyMatch(inFull(address)::equals);
   }
 }

@@ -50,7 +50,7 @@ public record PeerCertificate(List<String> names, boolean selfSigned) {
   }
 
   /** Whether it is for that name or address, as TLS has it. */
-  boolean isFor(String host) {
+  public boolean isFor(String host) {
     Optional<InetAddress> address = IpAddresses.parseHost(host);
     return names.stream()
         .anyMatch(

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The manifest of a static pod, as kubeadm writes them. Containers that somebody has put beside the
@@ -56,8 +57,21 @@ public record PodManifest(JsonNode pod, int index) {
   /** {@return why a file is unreadable or invalid} A parser's message could quote a secret. */
   public static Optional<String> failureOf(FileContent file) {
     return ofEachContainer(file.text()).isEmpty()
-        ? Optional.of(file.failure().orElse(file.path() + " is not a valid manifest of a pod"))
+        ? Optional.of(
+            file.failure()
+                .orElse(
+                    file.path() + " is not a valid manifest of a pod" + placeOfError(file.text())))
         : Optional.empty();
+  }
+
+  private static String placeOfError(String text) {
+    try {
+      return YAML.readTree(text).isMissingNode() ? ": it is empty" : "";
+    } catch (JsonProcessingException e) {
+      return e.getLocation() == null
+          ? ""
+          : ": its YAML breaks near line " + e.getLocation().getLineNr();
+    }
   }
 
   public String containerName() {
@@ -97,6 +111,25 @@ public record PodManifest(JsonNode pod, int index) {
         .path("env")
         .forEach(each -> variables.put(each.path("name").asText(), each.path("value").asText("?")));
     return variables;
+  }
+
+  /** {@return the ports of its startup and liveness probes, which may name them} */
+  public List<Integer> probedPorts() {
+    return Stream.of("/startupProbe/httpGet/port", "/livenessProbe/httpGet/port")
+        .map(container()::at)
+        .map(
+            port ->
+                container()
+                    .path("ports")
+                    .valueStream()
+                    .filter(named -> port.isTextual() && named.path("name").equals(port))
+                    .map(named -> named.path("containerPort"))
+                    .findFirst()
+                    .orElse(port))
+        .filter(JsonNode::isInt)
+        .map(JsonNode::asInt)
+        .distinct()
+        .toList();
   }
 
   public String image() {

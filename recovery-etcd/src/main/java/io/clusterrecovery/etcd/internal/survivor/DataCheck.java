@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.health.LogLine;
 import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.HostData;
@@ -223,10 +224,10 @@ public record DataCheck(
   }
 
   /** A crash says nothing of files that somebody has replaced since. */
-  private DataCheck after(Optional<EtcdLog.Line> fatal, Instant changed) {
+  private DataCheck after(Optional<LogLine> fatal, Instant changed) {
     return fatal
         .filter(line -> !changed.isAfter(line.at().plus(ROUNDING)))
-        .flatMap(EtcdLog.Line::damage)
+        .flatMap(EtcdLog::damage)
         .map(damage -> with(damage, "etcd has crashed on this data"))
         .orElse(this);
   }

@@ -23,7 +23,7 @@ class EtcdLogTest {
       """)
   void fatal_inJournalOrPodLog_namesTheDamage(String line, Data damage) {
     for (String stamp : List.of("1000.5 a etcd[7]: ", "2026-01-02T03:04:05.6+01:00 stderr F ")) {
-      assertThat(EtcdLog.parse(List.of(stamp + line)).fatal().flatMap(EtcdLog.Line::damage))
+      assertThat(EtcdLog.parse(List.of(stamp + line)).fatal().flatMap(EtcdLog::damage))
           .hasValue(damage);
     }
   }
@@ -37,10 +37,10 @@ class EtcdLogTest {
   void fatal_laterCrashForAnotherReason_provesNoDamage() {
     String bind = "{\"level\":\"fatal\",\"msg\":\"failed\",\"error\":\"address already in use\"}";
 
-    EtcdLog.Line last = log(1, PANIC, 9, bind).fatal().orElseThrow();
+    LogLine last = log(1, PANIC, 9, bind).fatal().orElseThrow();
 
     assertThat(last.message()).isEqualTo("failed: address already in use");
-    assertThat(last.damage()).isEmpty();
+    assertThat(EtcdLog.damage(last)).isEmpty();
     assertThat(log(1, PANIC, 1, bind).fatal().orElseThrow().text()).isEqualTo(PANIC);
   }
 

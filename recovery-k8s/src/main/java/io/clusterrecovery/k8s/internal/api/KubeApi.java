@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Link;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.Pair;
@@ -38,6 +39,7 @@ public final class KubeApi {
   private static final Duration CALL = Duration.ofSeconds(20);
   private static final Duration STREAM_SILENCE = Duration.ofSeconds(70);
   private static final Duration PING = Duration.ofSeconds(5);
+  private static final int LONGEST_HEALTH = 64 << 10;
   private static final String[] AUTH = {"BearerToken"};
 
   private final ApiClient client;
@@ -154,16 +156,23 @@ public final class KubeApi {
     return status == 200 || (status == 404 && status(asking, "/healthz") == 200);
   }
 
-  /** {@return why the server is not ready; empty if it is} A denial counts as an answer. */
-  public Optional<String> notReady(Duration limit) {
-    Request request = new Request.Builder().url(client.getBasePath() + "/readyz").build();
-    Call call = http.newBuilder().callTimeout(limit).build().newCall(request);
+  /** {@return whether the server is ready} A time-out and a denial are neither yes nor no. */
+  public Link proveReady(String host, Duration limit) {
+    try {
+      OkHttpClient asking = http.newBuilder().callTimeout(limit).build();
+      Answer answer = askHealth(asking, "/readyz");
+      answer = answer.status() == 404 ? askHealth(asking, "/healthz") : answer;
+      return Readiness.of(host, answer.status(), answer.text());
+    } catch (IOException | ApiException e) {
+      return Readiness.of(host, e, limit);
+    }
+  }
+
+  private Answer askHealth(OkHttpClient asking, String path) throws IOException, ApiException {
+    Call call = asking.newCall(request("GET", path, new String[0], null));
     try (Response response = InterruptibleCall.run(call, call::execute)) {
-      return response.code() < 500
-          ? Optional.empty()
-          : Optional.of("/readyz answers with " + response.code());
-    } catch (IOException e) {
-      return Optional.of(FailureText.of(e));
+      return new Answer(
+          response.code(), response.peekBody(LONGEST_HEALTH).string(), Optional.empty());
     }
   }
 

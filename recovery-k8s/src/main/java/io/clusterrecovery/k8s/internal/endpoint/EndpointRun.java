@@ -1,6 +1,7 @@
 package io.clusterrecovery.k8s.internal.endpoint;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Link;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -10,7 +11,11 @@ import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.endpoint.EndpointProbe.Answer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -56,15 +61,47 @@ public record EndpointRun(
 
   /** {@return the endpoints in the host's kubeconfigs that do not answer} */
   public List<String> silent() {
-    return observer.onSurvivor().stream()
-        .filter(Endpoint::ofNodes)
-        .filter(
-            endpoint -> {
-              Answer answer = probe.from(hosts.get(0), endpoint);
-              return answer.tried() && !answer.works();
-            })
-        .map(Endpoint::toString)
+    return silent(askAsNodes());
+  }
+
+  private static List<String> silent(Map<String, Answer> answers) {
+    return answers.entrySet().stream()
+        .filter(one -> one.getValue().tried() && !one.getValue().works())
+        .map(Map.Entry::getKey)
         .toList();
+  }
+
+  /** {@return whether those endpoints answer; empty if the host has none} */
+  public Optional<Link> prove(String host) {
+    Map<String, Answer> answers = askAsNodes();
+    if (!silent(answers).isEmpty()) {
+      return Optional.of(
+          Link.of(
+              host,
+              Link.Part.ENDPOINT,
+              Link.State.NOT_READY,
+              "The API works, but not at the cluster's endpoint %s, which nodes and users have."
+                  .formatted(String.join(", ", silent(answers)))));
+    }
+    return answers.values().stream()
+        .min(Comparator.comparing(Answer::works))
+        .map(
+            worst ->
+                worst.works()
+                    ? Link.of(host, Link.Part.ENDPOINT, Link.State.PROVEN)
+                    : Link.of(
+                        host,
+                        Link.Part.ENDPOINT,
+                        Link.State.UNKNOWN,
+                        "The SDK cannot try the cluster's endpoint " + worst.problem()));
+  }
+
+  private Map<String, Answer> askAsNodes() {
+    Map<String, Answer> answers = new LinkedHashMap<>();
+    observer.onSurvivor().stream()
+        .filter(Endpoint::ofNodes)
+        .forEach(endpoint -> answers.put(endpoint.toString(), probe.from(hosts.get(0), endpoint)));
+    return answers;
   }
 
   private boolean verify(Endpoint endpoint, List<String> tasks, RunContext run) {

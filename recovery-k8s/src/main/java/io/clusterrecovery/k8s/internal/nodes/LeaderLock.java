@@ -5,6 +5,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.api.Reply;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -22,7 +23,11 @@ public record LeaderLock(String holder, Optional<Instant> renewed) {
 
   /** {@return the lease of that name, if there is one} */
   public static Optional<LeaderLock> lease(KubeApi api, String namespace, String name) {
-    return api.find(LEASES + namespace + "/leases/" + name).map(reply -> ofLease(reply.body()));
+    return find(api, namespace, name).map(reply -> ofLease(reply.body()));
+  }
+
+  static Optional<Reply> find(KubeApi api, String namespace, String name) {
+    return api.find(LEASES + namespace + "/leases/" + name);
   }
 
   /** {@return when the kubelet of that node renewed its lease last, by the host's clock} */

@@ -1,6 +1,7 @@
 package io.clusterrecovery.k8s.internal.nodes;
 
 import com.google.gson.JsonObject;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
@@ -26,7 +27,8 @@ public record NodeState(
     String machineId,
     List<String> internalIps,
     String kubeletVersion) {
-  private static final List<String> ROLES =
+  /** The labels of a master. */
+  public static final List<String> ROLES =
       List.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
 
   /** Reads a Node object. */
@@ -52,5 +54,10 @@ public record NodeState(
   /** {@return whether its kubelet says that it is Ready} */
   public boolean isReady() {
     return ready.equals("True");
+  }
+
+  /** {@return whether it has that master's name or address} */
+  public boolean isOf(Master master) {
+    return name.equals(master.name()) || internalIps.contains(master.address());
   }
 }

@@ -35,7 +35,6 @@ record PodRules(
             ? List.of()
             : Stream.of(
                     supervision == Supervision.FENCED ? Optional.<Cause>empty() : manifest(),
-                    kubelet.cause(process.isPresent()),
                     expired())
                 .flatMap(Optional::stream)
                 .toList();

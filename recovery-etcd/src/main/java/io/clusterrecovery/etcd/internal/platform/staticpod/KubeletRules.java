@@ -8,14 +8,13 @@ import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What keeps a kubelet from running etcd: pure functions of what {@code kubelet-state.sh} printed.
- *
- * @param runs whether etcd's container runs
  */
-record KubeletRules(String host, HostAnswers seen, StaticPodFiles files, boolean runs) {
+record KubeletRules(String host, HostAnswers seen, StaticPodFiles files) {
+
+  private static final String USUAL_MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
 
   Supervision supervision() {
     if (files.etcd().isEmpty()) {
@@ -37,9 +36,7 @@ record KubeletRules(String host, HostAnswers seen, StaticPodFiles files, boolean
     if (files.etcd().isEmpty()) {
       return seen.is("joined") ? List.of(missingManifest()) : List.of();
     }
-    return Stream.of(forced(), new KubeletState(host, seen).cause(runs))
-        .flatMap(Optional::stream)
-        .toList();
+    return forced().stream().toList();
   }
 
   /** {@return the file that looks like etcd's manifest, if there is exactly one} */
@@ -50,6 +47,13 @@ record KubeletRules(String host, HostAnswers seen, StaticPodFiles files, boolean
   private Cause missingManifest() {
     String path = files.folder() + "/" + StaticPodFiles.ETCD;
     Optional<String> moved = movedManifest(seen);
+    if (seen.all("moved").contains(USUAL_MANIFEST)) {
+      return cause(
+          Kind.LEFTOVER,
+          "The kubelet's staticPodPath is %s, but etcd's manifest is %s."
+              .formatted(files.folder(), USUAL_MANIFEST),
+          "Correct staticPodPath in /var/lib/kubelet/config.yaml, or move all manifests to that folder.");
+    }
     return moved.isPresent()
         ? cause(
             Kind.LEFTOVER,

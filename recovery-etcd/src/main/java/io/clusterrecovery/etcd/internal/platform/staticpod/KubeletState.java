@@ -3,18 +3,13 @@ package io.clusterrecovery.etcd.internal.platform.staticpod;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.Cause.Kind;
-import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
-import java.util.List;
-import java.util.Optional;
 
 /**
- * The kubelet and the container runtime of a host, and the log of its static pod of etcd.
+ * The kubelet of a host, and the log of its static pod of etcd.
  *
  * @param seen what {@code kubelet-state.sh} has printed
  */
@@ -49,71 +44,7 @@ public record KubeletState(String host, HostAnswers seen) {
     return EtcdLog.parse(seen.all("log"));
   }
 
-  /**
-   * {@return what is wrong with the runtime, or else with the kubelet}
-   *
-   * @param runs whether etcd's container runs
-   */
-  public Optional<Cause> cause(boolean runs) {
-    return runtime().or(() -> kubelet(runs));
-  }
-
   private boolean isStopped() {
     return seen.text("kubelet").equals("inactive");
-  }
-
-  private Optional<Cause> runtime() {
-    String runtime = seen.text("runtime");
-    return seen.is("runtime_runs") || runtime.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            cause(
-                Kind.RUNTIME_DOWN,
-                "The container runtime %s does not run.".formatted(runtime),
-                "Start the runtime.",
-                "systemctl",
-                "start",
-                runtime));
-  }
-
-  private Optional<Cause> kubelet(boolean runs) {
-    if (seen.text("kubelet").equals("active") || (isStopped() && !runs)) {
-      return Optional.empty();
-    }
-    if (isStopped()) {
-      return Optional.of(
-          cause(
-              Kind.KUBELET_DOWN,
-              "The kubelet is stopped, so nothing restarts the control plane's pods.",
-              "Start the kubelet.",
-              "systemctl",
-              "start",
-              "kubelet"));
-    }
-    String error = seen.text("error");
-    // "running with swap on is not supported" (pkg/kubelet/cm/container_manager_linux.go)
-    if (seen.is("swap") && error.contains("swap")) {
-      return Optional.of(
-          cause(
-              Kind.SWAP,
-              "The kubelet refuses to run, because swap is on.",
-              "Turn swap off, and remove it from /etc/fstab.",
-              "swapoff",
-              "-a"));
-    }
-    return Optional.of(
-        cause(
-            Kind.KUBELET_DOWN,
-            "The kubelet fails at each start%s.".formatted(error.isEmpty() ? "" : ": " + error),
-            "Read 'journalctl -u kubelet', and mend the cause."));
-  }
-
-  private Cause cause(Kind kind, String evidence, String cure, String... command) {
-    return new Cause(
-        kind,
-        host,
-        evidence,
-        cure,
-        command.length == 0 ? List.of() : List.of(new HostCommand(host, List.of(command))));
   }
 }

@@ -86,7 +86,7 @@ public record StaticPodService() implements EtcdService {
             .map(process -> process.pid());
     List<Cause> causes = new ArrayList<>(ManifestCopies.causes(host.name(), files));
     KubeletState kubelet = Concurrently.join(asked);
-    KubeletRules rules = new KubeletRules(host.name(), kubelet.seen(), files, pid.isPresent());
+    KubeletRules rules = new KubeletRules(host.name(), kubelet.seen(), files);
     causes.addAll(rules.causes());
 
     return new ServiceState(

@@ -16,6 +16,7 @@ import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -23,6 +24,11 @@ import java.util.stream.Stream;
 public record SystemdService(String unit) implements EtcdService {
   private static final String STATE =
       EtcdLog.FILTER + HostScripts.load(SystemdService.class, "unit-state.sh");
+
+  @Override
+  public Optional<String> unitName() {
+    return Optional.of(unit);
+  }
 
   @Override
   public Map<String, String> settings(RemoteHost host) {

@@ -1,17 +1,10 @@
 # shellcheck shell=sh
-# Prints the state of kubelet and container runtime, manifests of etcd that somebody has moved away,
+# Prints the state of the kubelet, manifests of etcd that somebody has moved away,
 # and the telling lines of etcd's log. The kubelet names each log after the container's restart count
 # (BuildContainerLogsDirectory, pkg/kubelet/kuberuntime/helpers.go). Argument: the namespace of etcd's pod.
 echo "kubelet=$(systemctl show kubelet --property=ActiveState --value)"
-echo "error=$(journalctl --unit=kubelet --lines=60 --output=cat --no-pager 2> /dev/null |
-  grep -aE 'command failed|[Ff]ailed to run [Kk]ubelet' | tail -n 1 | sed 's/^[^]]*] //' | cut -c 1-240)"
 age=$(ps -o etimes= -p "$(systemctl show kubelet --property=MainPID --value)" 2> /dev/null)
 [ "${age:-60}" -ge 30 ] || echo young=yes
-[ "$(wc -l < /proc/swaps)" -le 1 ] || echo swap=yes
-for runtime in containerd crio cri-docker; do
-  [ "$(systemctl show "$runtime" --property=LoadState --value)" = loaded ] || continue
-  if systemctl --quiet is-active "$runtime"; then echo runtime_runs=yes; else echo "runtime=$runtime"; fi
-done
 for file in /etc/kubernetes/etcd.y* /etc/kubernetes/*/etcd.yaml /root/etcd.y* /root/*/etcd.yaml \
   /home/*/etcd.y* /tmp/etcd.y* /tmp/*/etcd.yaml; do
   [ ! -f "$file" ] || [ "$(stat -c %u -- "$file")" != 0 ] || echo "moved=$file"

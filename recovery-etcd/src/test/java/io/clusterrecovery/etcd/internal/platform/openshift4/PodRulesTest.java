@@ -29,7 +29,7 @@ class PodRulesTest {
     "etcdctl etcd, newest=x, active, STARTED, ''",
     "etcdctl etcd, newest=x aside=yes, active, STARTED, ''",
     "etcdctl etcd, newest=x, inactive, STOPPED, ''",
-    "etcdctl etcd, newest=x process=7, inactive, STOPPED, KUBELET_DOWN",
+    "etcdctl etcd, newest=x process=7, inactive, STOPPED, ''",
     "etcdctl, newest=x, active, STARTED, NO_ACCESS",
     "etcd, newest=x, active, STARTED, LEFTOVER",
     "etcd, newest=x aside=yes, active, FENCED, ''",

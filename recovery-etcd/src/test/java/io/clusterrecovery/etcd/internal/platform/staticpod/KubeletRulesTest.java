@@ -23,8 +23,6 @@ class KubeletRulesTest {
       delimiter = '|',
       textBlock =
           """
-      --name=a            | kubelet=activating;swap=yes;error=running with swap on is not supported | SWAP
-      --name=a            | kubelet=activating;swap=yes;error=failed to load config file            | KUBELET_DOWN
       --force-new-cluster | kubelet=active                                                          | LEFTOVER
       """)
   void causes_whatKeepsEtcdDown_isNamed(String flag, String printed, Cause.Kind kind) {
@@ -44,7 +42,6 @@ class KubeletRulesTest {
     return new KubeletRules(
         "a",
         new HostAnswers(printed.replace(';', '\n')),
-        new StaticPodFiles("/pods", "/aside", pods, Optional.empty(), List.of()),
-        false);
+        new StaticPodFiles("/pods", "/aside", pods, Optional.empty(), List.of()));
   }
 }

@@ -149,7 +149,7 @@ class PodManifestTest {
         .singleElement()
         .asString()
         .contains("etcd.yaml is not a valid manifest");
-    assertThat(new KubeletRules("host", new HostAnswers("joined=yes"), files("["), false).causes())
+    assertThat(new KubeletRules("host", new HostAnswers("joined=yes"), files("[")).causes())
         .singleElement()
         .asString()
         .contains("etcd.yaml is not a valid manifest");

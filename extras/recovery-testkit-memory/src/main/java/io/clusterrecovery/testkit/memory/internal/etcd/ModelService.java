@@ -3,6 +3,7 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.LogLine;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
 import java.time.Instant;
@@ -59,7 +60,7 @@ final class ModelService implements EtcdService {
   /** Damage leaves no line here, so that the SDK has to find it in the files. */
   private static EtcdLog log(Machine at, Instant now) {
     return at.crashes() && at.portTaken
-        ? new EtcdLog(List.of(new EtcdLog.Line(now, BIND_FAILED)))
+        ? new EtcdLog(List.of(new LogLine(now, BIND_FAILED)))
         : EtcdLog.EMPTY;
   }
 }

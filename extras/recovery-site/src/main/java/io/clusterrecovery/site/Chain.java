@@ -1,0 +1,119 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Link.Part;
+import io.clusterrecovery.Link.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The links of all hosts, as a first line and as a table. Pure functions. */
+record Chain(List<Link> links) {
+  /** The control plane does no work without one of each. */
+  private static final List<Part> VITAL =
+      List.of(Part.ETCD, Part.API_SERVER, Part.ENDPOINT, Part.CONTROLLER_MANAGER, Part.SCHEDULER);
+
+  boolean isProven() {
+    return links.stream().allMatch(Link::isProven);
+  }
+
+  boolean hasKubernetes() {
+    return !of(Part.API_SERVER).isEmpty();
+  }
+
+  /**
+   * {@return the state of the control plane, and its most basic link without proof}
+   *
+   * @param healthy whether the whole diagnosis has found nothing
+   */
+  String headline(boolean healthy) {
+    if (healthy) {
+      return "The control plane is healthy.";
+    }
+    Optional<Link> broken = first(State::isBroken);
+    if (broken.isPresent()) {
+      return "The control plane is %s: %s."
+          .formatted(isDown() ? "down" : "degraded", clause(broken.get()));
+    }
+    return first(State.UNKNOWN::equals)
+        .or(() -> first(State.STARTING::equals))
+        .map(link -> "The control plane is not proven healthy: %s.".formatted(clause(link)))
+        .orElse("The control plane runs, but is not healthy.");
+  }
+
+  /** A host that the SDK has not seen may serve, unless those that it has seen lack etcd. */
+  private boolean isDown() {
+    boolean allSeen = of(Part.HOST).stream().allMatch(Link::isProven);
+    return VITAL.stream()
+        .filter(part -> allSeen || part == Part.ETCD)
+        .map(this::of)
+        .anyMatch(
+            same ->
+                !same.isEmpty()
+                    && same.stream()
+                        .noneMatch(link -> link.isProven() || link.state() == State.UNKNOWN));
+  }
+
+  private Optional<Link> first(Predicate<State> wanted) {
+    return links.stream()
+        .filter(link -> wanted.test(link.state()))
+        .min(Comparator.comparing(Link::part));
+  }
+
+  private static String clause(Link link) {
+    String subject =
+        switch (link.part()) {
+              case HOST -> "the host ";
+              case ETCD -> "etcd on ";
+              case API_SERVER -> "the API server on ";
+              case ENDPOINT -> "the API's endpoint for ";
+              case NODE -> "the Node of ";
+              default -> "the " + DiagnosisText.words(link.part()) + " on ";
+            }
+            + link.host();
+    return switch (link.state()) {
+      case UNDEFINED -> subject + " is missing or invalid";
+      case NOT_STARTED -> subject + " does not run";
+      case CRASHING -> subject + " crashes";
+      case UNKNOWN -> "the SDK cannot ask " + subject;
+      default -> subject + " is " + DiagnosisText.words(link.state());
+    };
+  }
+
+  /** {@return a row for each part, and a column for each of these hosts} */
+  List<List<String>> table(List<String> hosts) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(Stream.concat(Stream.of("part"), hosts.stream()).toList());
+    for (Part part : Part.values()) {
+      if (part != Part.HOST && !of(part).isEmpty()) {
+        String name = part == Part.API_SERVER ? "API server" : DiagnosisText.words(part);
+        rows.add(
+            Stream.concat(Stream.of(name), hosts.stream().map(host -> cell(part, host))).toList());
+      }
+    }
+    return rows;
+  }
+
+  List<String> seenHosts() {
+    return links.stream()
+        .filter(link -> link.part() != Part.HOST)
+        .map(Link::host)
+        .distinct()
+        .toList();
+  }
+
+  private String cell(Part part, String host) {
+    return of(part).stream()
+        .filter(link -> link.host().equals(host))
+        .findFirst()
+        .map(link -> link.isProven() ? "ok" : DiagnosisText.words(link.state()))
+        .orElse("-");
+  }
+
+  private List<Link> of(Part part) {
+    return links.stream().filter(link -> link.part() == part).toList();
+  }
+}

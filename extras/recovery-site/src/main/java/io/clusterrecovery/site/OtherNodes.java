@@ -1,0 +1,132 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Link.Part;
+import io.clusterrecovery.Link.State;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.internal.shared.Quoting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The verdict on the Nodes that are no described hosts: further masters, and workers. */
+record OtherNodes(List<Link> links, List<Cause> causes, List<String> notes) {
+  static final OtherNodes NONE = new OtherNodes(List.of(), List.of(), List.of());
+
+  private static final int FEW = 3;
+
+  /**
+   * Judges Nodes by whether each is Ready; a pure function.
+   *
+   * @param asked the host whose API server has listed them
+   * @param stacked whether each master of this platform has a member
+   * @param site the first argument of {@code recover}
+   */
+  static OtherNodes judge(
+      String asked,
+      Map<Master, Boolean> masters,
+      Map<Master, Boolean> workers,
+      boolean stacked,
+      String site) {
+    OtherNodes found = new OtherNodes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    masters.forEach((master, ready) -> found.addMaster(master, ready, stacked, site));
+    List<String> down =
+        workers.entrySet().stream()
+            .filter(worker -> !worker.getValue())
+            .map(worker -> worker.getKey().name())
+            .toList();
+    String words =
+        "Workers that are not Ready: %s of %s (%s%s)."
+            .formatted(
+                down.size(),
+                workers.size(),
+                String.join(", ", down.subList(0, Math.min(FEW, down.size()))),
+                down.size() > FEW ? ", …" : "");
+    if (down.size() >= FEW && down.size() * 2 > workers.size()) {
+      found.causes.add(
+          cause(
+              asked,
+              words,
+              "Most workers are not Ready. Look for pending requests with 'kubectl get csr', and read the kubelet's log on one worker."));
+    } else if (!down.isEmpty()) {
+      found.notes.add(words);
+    }
+    return found;
+  }
+
+  static OtherNodes unknown(String asked, RecoveryException why) {
+    return new OtherNodes(
+        List.of(),
+        List.of(
+            cause(
+                asked,
+                "The SDK cannot tell whether Kubernetes has further masters. " + why.found(),
+                why.next())),
+        List.of());
+  }
+
+  private void addMaster(Master master, boolean ready, boolean stacked, String site) {
+    String name = master.name();
+    if (ready && !stacked) {
+      notes.add(
+          "The master %s is Ready. To prove its components too, add it to a site file."
+              .formatted(name));
+      return;
+    }
+    String evidence =
+        "Kubernetes has this master%s. Its Node is %s."
+            .formatted(
+                stacked ? ", and etcd has no member for it" : ", and the description lacks it",
+                ready ? "Ready" : "not Ready");
+    links.add(
+        stacked
+            ? Link.of(name, Part.ETCD, State.UNDEFINED, evidence)
+            : Link.of(name, Part.NODE, State.NOT_READY, evidence));
+    String way =
+        stacked && !ready
+            ? "If %s was reset or installed again, let it join with 'recover add %s --new %s=%s'."
+                .formatted(name, Quoting.ifNeeded(site), name, master.address())
+            : "Add %s to a site file, so that the diagnosis looks at it.".formatted(name);
+    causes.add(
+        cause(
+            name,
+            evidence,
+            way
+                + " If it is gone for good, delete its Node with 'kubectl delete node %s'."
+                    .formatted(name)));
+  }
+
+  private static Cause cause(String host, String evidence, String cure) {
+    return new Cause(Cause.Kind.BROKEN_LINK, host, evidence, cure, List.of());
+  }
+
+  /** {@return the diagnosis with these causes} They get advice only if nothing else does. */
+  EtcdDiagnosis addTo(EtcdDiagnosis found) {
+    List<Advice> advice =
+        causes.stream()
+            .map(
+                cause ->
+                    new Advice(
+                        Advice.Action.CURE,
+                        cause.cure(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Advice.Need.REPAIR))
+            .toList();
+    return new EtcdDiagnosis(
+        found.situation(),
+        found.summary(),
+        found.members(),
+        Stream.concat(found.causes().stream(), causes.stream()).toList(),
+        found.advice().isEmpty() ? advice : found.advice(),
+        found.snapshot());
+  }
+}

@@ -1,0 +1,45 @@
+package io.clusterrecovery.etcd.internal.chain;
+
+import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
+import io.clusterrecovery.etcd.internal.setup.Setting;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The way of a component to its server: the API server's to etcd, or a kubeconfig.
+ *
+ * @param address the setting with the server's URLs
+ * @param settings the settings that have the credentials
+ */
+record ClientSettings(String program, Setting address, ProgramSettings settings) {
+  static Optional<ClientSettings> of(Installation installed, ProgramSettings all) {
+    ProgramSettings own =
+        all.find("kubeconfig")
+            .filter(any -> all.find("etcd-servers").isEmpty())
+            .map(file -> all.in(file.value()))
+            .orElse(all);
+    return own.find("etcd-servers", "server")
+        .map(address -> new ClientSettings(installed.name(), address, own));
+  }
+
+  List<URI> urls() {
+    return AddressRules.urls(address);
+  }
+
+  Optional<Setting> authority() {
+    return settings.find("etcd-cafile", "certificate-authority", "certificate-authority-data");
+  }
+
+  Optional<Setting> certificate() {
+    return settings.find("etcd-certfile", "client-certificate", "client-certificate-data");
+  }
+
+  Optional<Setting> key() {
+    return settings.find("etcd-keyfile", "client-key", "client-key-data");
+  }
+
+  String naming() {
+    return program + "'s " + (address.file().isEmpty() ? address.name() : address.file());
+  }
+}

@@ -1,0 +1,138 @@
+package io.clusterrecovery.etcd.internal.chain;
+
+import io.clusterrecovery.etcd.internal.setup.NamedFiles;
+import io.clusterrecovery.etcd.internal.setup.NamedFiles.NamedFile;
+import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
+import io.clusterrecovery.etcd.internal.setup.Setting;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Compares the files and sockets that a component's settings name with the host. Pure functions.
+ */
+record FileRules(Installation installed, ProgramSettings settings) {
+  /** {@return the paths whose state the rules need} */
+  Stream<String> paths() {
+    return Stream.concat(
+        files().map(NamedFile::onHost), socket().map(FileRules::socketPath).stream());
+  }
+
+  List<Mismatch> check(NamedThings there) {
+    return Stream.of(
+            files()
+                .filter(file -> !isOptional(file, there))
+                .flatMap(file -> check(file, there).stream()),
+            settings.invalid().stream()
+                .map(
+                    setting ->
+                        new Mismatch(
+                            "%s names %s, which is not valid YAML."
+                                .formatted(setting, setting.value()),
+                            "Correct %s.".formatted(setting.value()))),
+            socket()
+                .filter(setting -> !there.exists(socketPath(setting)))
+                .map(setting -> missingSocket(setting, there))
+                .stream())
+        .flatMap(found -> found)
+        .toList();
+  }
+
+  /** {@return the files that have changed since the process began} */
+  List<String> newer(NamedThings there) {
+    return NamedFiles.of(settings).stream()
+        .map(NamedFile::onHost)
+        .filter(
+            path ->
+                installed.started().filter(start -> there.hasChangedAfter(path, start)).isPresent())
+        .toList();
+  }
+
+  private Stream<NamedFile> files() {
+    Stream<NamedFile> ofUnit =
+        installed.unit().stream()
+            .flatMap(
+                unit ->
+                    Stream.concat(
+                        unit.requiredFiles().stream()
+                            .filter(path -> !path.contains("*"))
+                            .map(path -> named("EnvironmentFile", path)),
+                        unit.invocation().command().stream()
+                            .limit(1)
+                            .filter(path -> path.startsWith("/"))
+                            .map(path -> named("ExecStart", path))));
+    return Stream.concat(ofUnit, NamedFiles.of(settings).stream());
+  }
+
+  private static NamedFile named(String key, String path) {
+    return new NamedFile(new Setting(key, path, ""), path, path);
+  }
+
+  /**
+   * A kubelet needs its bootstrap kubeconfig only to get the other one and its certificate
+   * (pkg/kubelet/certificate/bootstrap). A host needs no name servers.
+   */
+  private boolean isOptional(NamedFile file, NamedThings there) {
+    boolean canBootstrap =
+        settings.find("bootstrap-kubeconfig").filter(one -> there.exists(one.value())).isPresent();
+    return file.setting().is("bootstrap-kubeconfig")
+        || (file.setting().is("resolv-conf") && there.exists(file.onHost()))
+        || (canBootstrap
+            && installed.runs()
+            && file.setting().is("kubeconfig", "client-certificate", "client-key"));
+  }
+
+  private Optional<Mismatch> check(NamedFile file, NamedThings there) {
+    String names = "%s names %s".formatted(file.setting(), file.path());
+    Optional<Definition.Pod> unmounted =
+        installed.pod().filter(pod -> pod.manifest().fileOnHost(file.path()).isEmpty());
+    if (unmounted.isPresent()) {
+      // The image may have the file, and does if the program runs.
+      return installed.runs()
+          ? Optional.empty()
+          : Optional.of(
+              there.exists(file.path())
+                  ? new Mismatch(
+                      names + ". That file is on the host, but no volume brings it into the pod.",
+                      "Mount %s in the pod.".formatted(file.path()))
+                  : new Mismatch(
+                      names + ", which is neither on the host nor in a volume of the pod.",
+                      "Correct %s.".formatted(file.setting())));
+    }
+    String state =
+        !there.exists(file.onHost())
+            ? "does not exist"
+            : there.isEmptyFile(file.onHost())
+                ? "is empty"
+                : there.isFolder(file.onHost()) ? "is a folder" : "";
+    String elsewhere =
+        file.onHost().equals(file.path()) ? "" : " (on the host %s)".formatted(file.onHost());
+    return state.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Mismatch(
+                "%s%s, which %s.".formatted(names, elsewhere, state),
+                "Put %s back, or correct %s.".formatted(file.onHost(), file.setting())));
+  }
+
+  private Optional<Setting> socket() {
+    return settings
+        .find("container-runtime-endpoint")
+        .filter(setting -> socketPath(setting).startsWith("/"));
+  }
+
+  private static String socketPath(Setting setting) {
+    return setting.value().replaceFirst("^unix://", "");
+  }
+
+  private static Mismatch missingSocket(Setting setting, NamedThings there) {
+    String others =
+        there.runtimeSockets().isEmpty()
+            ? ""
+            : " The host has %s.".formatted(String.join(" and ", there.runtimeSockets()));
+    return new Mismatch(
+        "%s names the socket %s, which does not exist.%s"
+            .formatted(setting, socketPath(setting), others),
+        "Give the kubelet and the container runtime the same socket.");
+  }
+}

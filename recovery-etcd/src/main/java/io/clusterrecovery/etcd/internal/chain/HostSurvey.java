@@ -1,0 +1,172 @@
+package io.clusterrecovery.etcd.internal.chain;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostInventory;
+import io.clusterrecovery.etcd.internal.host.HostProcess;
+import io.clusterrecovery.etcd.internal.host.PodManifest;
+import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.etcd.internal.setup.Invocation;
+import io.clusterrecovery.internal.shared.LogQuotes;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds each component's definition and process in one inventory of a host. */
+public final class HostSurvey {
+  /** Linux gives times of processes in USER_HZ, which is 100 (proc_stat(5)). */
+  private static final int MILLIS_PER_TICK = 10;
+
+  private final HostInventory inventory;
+  private final Optional<String> etcdUnit;
+  private final List<Definition.Pod> pods;
+  private final Map<Component, Installation> found = new EnumMap<>(Component.class);
+
+  private HostSurvey(HostInventory inventory, Optional<String> etcdUnit) {
+    this.inventory = inventory;
+    this.etcdUnit = etcdUnit.map(name -> name.replaceFirst("\\.service$", ""));
+    this.pods =
+        inventory.manifests().stream()
+            .flatMap(
+                file ->
+                    PodManifest.ofEachContainer(file.text()).stream()
+                        .map(pod -> new Definition.Pod(file.path(), pod)))
+            .toList();
+  }
+
+  /**
+   * Reads a host. Changes nothing.
+   *
+   * @param etcdUnit the member's unit, if etcd runs under systemd
+   */
+  public static HostSurvey read(RemoteHost host, Optional<String> etcdUnit) {
+    List<String> names =
+        Stream.of(Component.values()).flatMap(one -> one.names().stream()).toList();
+    return new HostSurvey(
+        HostInventory.read(
+            host,
+            HostInventory.Part.servicesWith(names),
+            HostInventory.Part.PODS,
+            HostInventory.Part.CLOCK,
+            HostInventory.Part.PROCESSES),
+        etcdUnit);
+  }
+
+  /** {@return when the processes were read, by the host's clock} */
+  Instant now() {
+    return inventory.clock();
+  }
+
+  /** {@return whether the kubelet runs Kubernetes' own components} */
+  boolean hasKubernetesPods() {
+    return Stream.of(Component.API_SERVER, Component.CONTROLLER_MANAGER, Component.SCHEDULER)
+        .anyMatch(one -> pod(one).isPresent());
+  }
+
+  synchronized Installation of(Component component) {
+    return found.computeIfAbsent(component, this::find);
+  }
+
+  private Installation find(Component component) {
+    Definition definition = definition(component);
+    Optional<HostProcess> process =
+        inventory.processes().stream()
+            .filter(one -> one.inHostNetwork() && component.isRunBy(Invocation.of(one)))
+            .min(Comparator.comparingLong(HostProcess::started));
+    Optional<Instant> started =
+        process.map(one -> now().minusMillis((inventory.now() - one.started()) * MILLIS_PER_TICK));
+    // The inventory has no process of a runtime, whose unit is active only while it serves.
+    boolean serves =
+        component == Component.RUNTIME
+            && definition instanceof Definition.Unit unit
+            && unit.isActive();
+    return new Installation(
+        component, definition, process, serves ? Optional.of(Instant.EPOCH) : started);
+  }
+
+  private Definition definition(Component component) {
+    Optional<String> named = etcdUnit.filter(any -> component == Component.ETCD);
+    List<String> names = named.map(List::of).orElseGet(component::names);
+    boolean asPod =
+        component == Component.ETCD ? named.isEmpty() : component.canBePod() && hasKubernetesPods();
+    return pod(component)
+        .filter(any -> named.isEmpty())
+        .or(
+            () ->
+                unit(one -> named.isPresent() ? names.contains(one.name()) : component.isRunBy(one))
+                    .filter(any -> !asPod || component != Component.ETCD))
+        .or(() -> asPod ? invalidManifest(component) : invalidUnit(names))
+        .orElseGet(
+            () ->
+                new Definition.Absent(
+                    asPod
+                        ? "%s/%s".formatted(inventory.manifestFolder(), manifestName(component))
+                        : "the unit %s.service".formatted(names.get(0))));
+  }
+
+  /** OpenShift calls its manifests NAME-pod.yaml. */
+  private String manifestName(Component component) {
+    return component.program()
+        + (pods.stream().anyMatch(pod -> pod.place().endsWith("-pod.yaml"))
+            ? "-pod.yaml"
+            : ".yaml");
+  }
+
+  private Optional<Definition> pod(Component component) {
+    return pods.stream()
+        .filter(pod -> component.canBePod() && component.isRunBy(Invocation.of(pod.manifest())))
+        .max(
+            Comparator.comparing(pod -> pod.manifest().containerName().equals(component.program())))
+        .map(Definition.class::cast);
+  }
+
+  private Optional<Definition> unit(Predicate<Invocation> wanted) {
+    return inventory.units().stream()
+        .filter(SystemdUnit::exists)
+        .map(
+            unit ->
+                new Definition.Unit(
+                    Invocation.of(inventory, unit), inventory.properties(unit.name())))
+        .filter(unit -> wanted.test(unit.invocation()))
+        .max(Comparator.comparing(Definition.Unit::isActive).thenComparing(Definition.Unit::isUsed))
+        .map(Definition.class::cast);
+  }
+
+  private Optional<Definition> invalidManifest(Component component) {
+    return inventory.manifests().stream()
+        .filter(file -> file.name().startsWith(component.program()))
+        .<Definition>flatMap(
+            file ->
+                PodManifest.failureOf(file)
+                    .map(why -> new Definition.Invalid(file.path(), why))
+                    .stream())
+        .findFirst();
+  }
+
+  /** systemd also calls an empty unit file masked (systemd.unit(5)). */
+  private Optional<Definition> invalidUnit(List<String> names) {
+    return inventory.units().stream()
+        .filter(
+            unit -> names.contains(unit.name()) && !unit.loadState().matches("loaded|not-found"))
+        .<Definition>map(
+            unit ->
+                new Definition.Invalid(
+                    "the unit %s.service".formatted(unit.name()),
+                    "systemd does not load %s: \"%s\""
+                        .formatted(
+                            inventory
+                                .properties(unit.name())
+                                .text("FragmentPath")
+                                .replaceFirst("^(/dev/null)?$", "its unit"),
+                            LogQuotes.clean(
+                                inventory
+                                    .properties(unit.name())
+                                    .text("LoadError")
+                                    .replaceAll("^\\S+ \"|\"$", "")))))
+        .findFirst();
+  }
+}

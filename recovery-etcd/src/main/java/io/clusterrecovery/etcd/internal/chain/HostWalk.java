@@ -1,0 +1,280 @@
+package io.clusterrecovery.etcd.internal.chain;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Link.Part;
+import io.clusterrecovery.Link.State;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.client.PeerConnection;
+import io.clusterrecovery.etcd.internal.host.FileContent;
+import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
+import io.clusterrecovery.etcd.internal.setup.Setting;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.LogQuotes;
+import java.net.URI;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Walks the chain on one host, from the runtime up. A part with a proof and a steady process costs
+ * no further look, and neither does one that waits for a more basic part. Changes nothing.
+ */
+public final class HostWalk {
+  private static final String CONTAINERD_SETTINGS = "/etc/containerd/config.toml";
+
+  private final String name;
+  private final RemoteHost host;
+  private final HostSurvey survey;
+  private final SettingsTrial trial;
+  private final Map<Part, Link> proofs = new EnumMap<>(Part.class);
+  private final Map<Part, Verdict> verdicts = new EnumMap<>(Part.class);
+
+  /** Takes the results of the probes of etcd and Kubernetes; a part without one is not demanded. */
+  public HostWalk(String name, RemoteHost host, HostSurvey survey, List<Link> proofs) {
+    this.name = name;
+    this.host = host;
+    this.survey = survey;
+    this.trial = new SettingsTrial(host, survey);
+    proofs.forEach(proof -> this.proofs.put(proof.part(), proof));
+  }
+
+  /**
+   * {@return a verdict for each part that the site has}
+   *
+   * @param quorum whether any member of etcd serves
+   * @param etcdExplained whether its data or its peers already explain the state of the host's etcd
+   */
+  public List<Verdict> walk(boolean quorum, boolean etcdExplained) {
+    add(Verdict.of(link(Part.HOST, State.PROVEN)));
+    if (needsKubelet()) {
+      walkKubelet();
+    }
+    proof(Part.ETCD)
+        .ifPresent(
+            proof ->
+                add(
+                    etcdExplained
+                        ? Verdict.of(proof)
+                        : judge(Component.ETCD, proof, Optional.empty())));
+    proof(Part.API_SERVER)
+        .ifPresent(
+            proof ->
+                walkKubernetes(
+                    proof,
+                    lacking(Part.ETCD)
+                        .or(() -> Optional.of(State.WAITING).filter(any -> !quorum))));
+    return List.copyOf(verdicts.values());
+  }
+
+  private boolean needsKubelet() {
+    return survey.of(Component.ETCD).pod().isPresent()
+        || (proofs.containsKey(Part.API_SERVER)
+            && (survey.hasKubernetesPods()
+                || survey.of(Component.KUBELET).isUsed()
+                || hasObject(Part.NODE)));
+  }
+
+  /** {@return whether Kubernetes has the part's Node or lease} */
+  private boolean hasObject(Part part) {
+    return proof(part)
+        .filter(proof -> proof.isProven() || proof.state() == State.NOT_READY)
+        .isPresent();
+  }
+
+  private void walkKubelet() {
+    Verdict kubelet = judge(Component.KUBELET, link(Part.KUBELET, State.PROVEN), Optional.empty());
+    String words = String.join(" ", kubelet.link().evidence());
+    Installation runtime = survey.of(Component.RUNTIME);
+    // A kubelet that works may have a runtime that the SDK does not know.
+    if (!(runtime.definition() instanceof Definition.Absent) || words.contains("containerd.sock")) {
+      // gRPC's answer if the runtime's socket lacks the service (pkg/kubelet/cri/remote).
+      add(
+          runtime.runs() && words.contains("unknown service runtime.")
+              ? withoutCri(runtime, kubelet.link())
+              : judge(Component.RUNTIME, link(Part.RUNTIME, State.PROVEN), Optional.empty()));
+    }
+    add(lacking(Part.RUNTIME).map(state -> Verdict.of(link(Part.KUBELET, state))).orElse(kubelet));
+  }
+
+  private Verdict withoutCri(Installation runtime, Link kubelet) {
+    Stream<String> disabled =
+        FileContent.read(host, CONTAINERD_SETTINGS).stream()
+            .flatMap(file -> file.text().lines())
+            .filter(line -> line.matches("\\s*disabled_plugins.*cri.*"))
+            .map(line -> "%s has %s.".formatted(CONTAINERD_SETTINGS, LogQuotes.clean(line)));
+    String[] evidence =
+        Stream.of(
+                Stream.of(
+                    runtime.name() + " runs, and does not serve the kubelet's interface, CRI."),
+                kubelet.evidence().stream(),
+                disabled)
+            .flatMap(lines -> lines)
+            .toArray(String[]::new);
+    return new Verdict(
+        Link.of(name, Part.RUNTIME, State.NOT_READY, evidence),
+        Verdict.Basis.SETUP,
+        "Switch the CRI plugin on in the settings of %s, and restart it. If the plugin fails to load, read why %s."
+            .formatted(runtime.name(), runtime.log()),
+        List.of());
+  }
+
+  private void walkKubernetes(Link api, Optional<State> withoutEtcd) {
+    add(judge(Component.API_SERVER, api, withoutEtcd));
+    Optional<State> withoutApi = lacking(Part.API_SERVER);
+    proof(Part.ENDPOINT).map(Verdict::of).ifPresent(this::add);
+    for (Component component : List.of(Component.CONTROLLER_MANAGER, Component.SCHEDULER)) {
+      Link lease = proof(component.part).orElse(link(component.part, State.UNKNOWN));
+      boolean missed =
+          lease.state() == State.NOT_READY
+              || lease.renewed().isPresent()
+              || (survey.hasKubernetesPods() && hasObject(component.part));
+      if (survey.of(component).isUsed() || missed) {
+        add(
+            judge(
+                component,
+                withoutApi.isEmpty() ? leaseOrHealth(component, lease) : lease,
+                withoutApi));
+      }
+    }
+    boolean registers =
+        survey
+            .of(Component.KUBELET)
+            .definition()
+            .start()
+            .filter(start -> start.flags().containsKey("kubeconfig"))
+            .isPresent();
+    if (verdicts.containsKey(Part.KUBELET) && (registers || hasObject(Part.NODE))) {
+      add(
+          lacking(Part.KUBELET)
+              .or(() -> withoutApi)
+              .map(state -> Verdict.of(link(Part.NODE, state)))
+              .orElseGet(
+                  () ->
+                      judge(
+                          Component.KUBELET,
+                          proof(Part.NODE).orElse(link(Part.NODE, State.UNKNOWN)),
+                          Optional.empty())));
+    }
+  }
+
+  /** Without leader election under the usual lease, the component's own {@code /healthz} counts. */
+  private Link leaseOrHealth(Component component, Link lease) {
+    if (StageRules.proves(lease, survey.of(component)) || !survey.of(component).runs()) {
+      return lease;
+    }
+    return trial
+        .settingsOf(component)
+        .filter(settings -> !usesUsualLease(component, settings))
+        .map(settings -> askHealth(component, settings))
+        .orElse(lease);
+  }
+
+  private static boolean usesUsualLease(Component component, ProgramSettings settings) {
+    return settings
+            .find("leader-elect")
+            .filter(one -> one.value().equalsIgnoreCase("false"))
+            .isEmpty()
+        && settings
+            .find("leader-elect-resource-name", "resourceName")
+            .filter(one -> !one.value().equals(component.program()))
+            .isEmpty()
+        && settings
+            .find("leader-elect-resource-lock", "resourceLock")
+            .filter(one -> !one.value().contains("leases"))
+            .isEmpty();
+  }
+
+  /** The port's certificate is self-signed by default, and the request has no credentials. */
+  private Link askHealth(Component component, ProgramSettings settings) {
+    String address =
+        settings
+            .find("bind-address")
+            .map(Setting::value)
+            .filter(
+                value -> IpAddresses.parse(value).filter(ip -> !ip.isAnyLocalAddress()).isPresent())
+            .orElse("127.0.0.1");
+    URI url =
+        URI.create(
+            "https://%s:%s/healthz"
+                .formatted(IpAddresses.bracketed(address), AddressRules.port(component, settings)));
+    PeerConnection answer = PeerConnection.open(host, url, any -> true);
+    return answer.status() == 200
+        ? link(component.part, State.PROVEN)
+        : Link.of(
+            name,
+            component.part,
+            answer.status() >= 500 ? State.NOT_READY : State.UNKNOWN,
+            "%s of %s %s."
+                .formatted(
+                    url,
+                    component.program(),
+                    answer.status() == 0 ? "does not answer" : "answers with " + answer.status()));
+  }
+
+  /**
+   * {@return the verdict on a component}
+   *
+   * @param withoutServer its state if it fails while the server that it needs has no proof
+   */
+  private Verdict judge(Component component, Link proof, Optional<State> withoutServer) {
+    Installation installed = survey.of(component);
+    // An answer of etcd or of the API server needs no process that the SDK recognizes.
+    boolean answers =
+        proof.isProven() && (component == Component.ETCD || component == Component.API_SERVER);
+    boolean works = answers || (installed.runs() && StageRules.proves(proof, installed));
+    boolean unrecognized =
+        installed.definition() instanceof Definition.Absent
+            && component == Component.ETCD
+            && proof.state() != State.UNDEFINED;
+    if (unrecognized
+        || (works && !installed.hasStartedAfter(survey.now().minus(StageRules.STEADY)))) {
+      return Verdict.of(proof);
+    }
+    Optional<State> consequence =
+        withoutServer.or(() -> installed.pod().flatMap(any -> lacking(Part.KUBELET)));
+    if (consequence.isPresent()) {
+      return Verdict.of(works ? proof : link(proof.part(), consequence.get()));
+    }
+    RecentRuns runs = RecentRuns.read(host, installed, survey.of(Component.KUBELET).started());
+    SettingsTrial.Result tried =
+        works && runs.end().isEmpty()
+            ? SettingsTrial.Result.NONE
+            : trial.tryOut(component, proof.part() != Part.KUBELET);
+    Instant serverStarted =
+        component.server().flatMap(server -> survey.of(server).started()).orElse(Instant.EPOCH);
+    return new StageRules(
+            installed,
+            proof,
+            runs,
+            tried.mismatches(),
+            tried.newerFiles(),
+            serverStarted,
+            survey.now())
+        .decide();
+  }
+
+  /**
+   * {@return the state of a part that needs this one; empty if this one works or is not demanded}
+   */
+  private Optional<State> lacking(Part part) {
+    return Optional.ofNullable(verdicts.get(part))
+        .map(Verdict::link)
+        .filter(link -> !link.isProven())
+        .map(link -> link.state() == State.UNKNOWN ? State.UNKNOWN : State.WAITING);
+  }
+
+  private Optional<Link> proof(Part part) {
+    return Optional.ofNullable(proofs.get(part));
+  }
+
+  private void add(Verdict verdict) {
+    verdicts.put(verdict.link().part(), verdict);
+  }
+
+  private Link link(Part part, State state) {
+    return Link.of(name, part, state);
+  }
+}

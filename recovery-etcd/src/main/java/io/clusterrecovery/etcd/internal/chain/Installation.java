@@ -1,0 +1,54 @@
+package io.clusterrecovery.etcd.internal.chain;
+
+import io.clusterrecovery.etcd.internal.host.HostProcess;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A component on one host.
+ *
+ * @param started when its process began, by the host's clock; empty if it does not run
+ */
+record Installation(
+    Component component,
+    Definition definition,
+    Optional<HostProcess> process,
+    Optional<Instant> started) {
+  String name() {
+    return unit()
+        .filter(any -> component == Component.RUNTIME)
+        .map(Definition.Unit::name)
+        .orElse(component.program());
+  }
+
+  boolean runs() {
+    return started.isPresent();
+  }
+
+  boolean hasStartedAfter(Instant time) {
+    return started.filter(time::isBefore).isPresent();
+  }
+
+  Optional<Definition.Unit> unit() {
+    return definition instanceof Definition.Unit unit ? Optional.of(unit) : Optional.empty();
+  }
+
+  Optional<Definition.Pod> pod() {
+    return definition instanceof Definition.Pod pod ? Optional.of(pod) : Optional.empty();
+  }
+
+  /** {@return whether the host shows that the site uses this component} */
+  boolean isUsed() {
+    return runs() || pod().isPresent() || unit().filter(Definition.Unit::isUsed).isPresent();
+  }
+
+  /** {@return where a person reads its log, as the end of a sentence} */
+  String log() {
+    return pod()
+        .map(pod -> "in /var/log/pods/%s-*".formatted(pod.logName()))
+        .orElseGet(
+            () ->
+                "with 'journalctl -u %s'"
+                    .formatted(unit().map(Definition.Unit::name).orElse(name())));
+  }
+}

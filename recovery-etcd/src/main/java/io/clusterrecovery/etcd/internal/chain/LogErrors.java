@@ -1,0 +1,67 @@
+package io.clusterrecovery.etcd.internal.chain;
+
+import io.clusterrecovery.etcd.internal.health.LogLine;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Chooses the line of a log that is worth quoting. */
+final class LogErrors {
+  /** The last words of Go, its flag parsers, klog, zap, logrus and containerd. */
+  private static final Pattern FATAL =
+      Pattern.compile(
+          "^(Error|error|panic|fatal error|containerd): |^F\\d{4} |command failed|\"level\":\"(panic|fatal)\"|level=fatal"
+              + "|^flag (provided|needs)|^invalid (boolean )?value|failed to verify flags");
+
+  private static final Pattern ERROR = Pattern.compile("^E\\d{4} |\"level\":\"error\"|level=error");
+  private static final Pattern WARNING = Pattern.compile("^W\\d{4} |\"level\":\"warn\"|level=warn");
+
+  private LogErrors() {}
+
+  static Optional<LogLine> fatal(List<LogLine> lines) {
+    return last(matching(lines, FATAL));
+  }
+
+  /** {@return the line that best tells why a run has ended} */
+  static Optional<LogLine> lastWords(List<LogLine> lines) {
+    return fatal(lines).or(() -> last(matching(lines, ERROR))).or(() -> last(lines));
+  }
+
+  /** {@return the newest line of the most repeated error; or of a warning, if that is repeated} */
+  static Optional<LogLine> mostRepeated(List<LogLine> lines) {
+    return mostRepeated(matching(lines, ERROR), 1)
+        .or(() -> mostRepeated(matching(lines, WARNING), 2));
+  }
+
+  /** Lines that differ only in numbers are the same error. */
+  private static Optional<LogLine> mostRepeated(List<LogLine> lines, int least) {
+    return lines.stream()
+        .collect(
+            Collectors.groupingBy(
+                line -> line.text().replaceAll("\\d+", ""),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .values()
+        .stream()
+        .filter(same -> same.size() >= least)
+        .reduce((earlier, later) -> later.size() >= earlier.size() ? later : earlier)
+        .flatMap(LogErrors::last);
+  }
+
+  static List<LogLine> matching(List<LogLine> lines, Pattern pattern) {
+    return lines.stream().filter(line -> pattern.matcher(line.text()).find()).toList();
+  }
+
+  static List<LogLine> between(List<LogLine> lines, Instant from, Instant until) {
+    return lines.stream()
+        .filter(line -> !line.at().isBefore(from) && !line.at().isAfter(until))
+        .toList();
+  }
+
+  static <T> Optional<T> last(List<T> all) {
+    return all.stream().reduce((earlier, later) -> later);
+  }
+}

@@ -1,0 +1,122 @@
+package io.clusterrecovery.etcd.internal.chain;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.host.HostAddresses;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The state of the paths and names that settings mention, and the host's own addresses and ports.
+ *
+ * @param asked the arguments of {@code named-things.sh}
+ */
+record NamedThings(List<String> asked, HostAnswers printed) {
+  private static final String SCRIPT =
+      HostAddresses.FUNCTION + HostScripts.load(NamedThings.class, "named-things.sh");
+  private static final Pattern LISTENER =
+      Pattern.compile(
+          "LISTEN\\s+\\d+\\s+\\d+\\s+\\[?(\\S*?)]?(?:%\\S+)?:(\\d{1,5})\\s.*?\\(\\(\"([^\"]*)\",pid=(\\d{1,9})");
+
+  /** A TCP port that a process listens on; the kernel cuts its program's name to 15 letters. */
+  record Listener(String address, int port, String program, long pid) {
+    boolean isOnAllAddresses() {
+      return address.matches("\\*|0\\.0\\.0\\.0|::");
+    }
+
+    @Override
+    public String toString() {
+      return IpAddresses.bracketed(address) + ":" + port;
+    }
+  }
+
+  /** Looks at a host. Changes nothing. */
+  static NamedThings read(RemoteHost host, List<String> asked) {
+    return new NamedThings(
+        asked,
+        new HostAnswers(
+            runScript(host, "trying settings", SCRIPT, asked.toArray(String[]::new)).out()));
+  }
+
+  boolean exists(String path) {
+    return !answer(path).isEmpty();
+  }
+
+  boolean isEmptyFile(String path) {
+    return answer(path).endsWith("regular empty file");
+  }
+
+  boolean isFolder(String path) {
+    return answer(path).endsWith("directory");
+  }
+
+  boolean hasChangedAfter(String path, Instant time) {
+    return exists(path) && Long.parseLong(words(answer(path)).get(1)) > time.getEpochSecond() + 1;
+  }
+
+  /** {@return the addresses of a name, or an address itself} */
+  List<String> resolve(String host) {
+    return IpAddresses.parseHost(host).isPresent() ? List.of(host) : words(answer(host));
+  }
+
+  List<String> ownAddresses() {
+    return words(printed.text("addresses"));
+  }
+
+  boolean isOwn(String host) {
+    return resolve(host).stream()
+        .anyMatch(
+            address ->
+                HostAddresses.contain(ownAddresses(), address)
+                    || IpAddresses.parseHost(address)
+                        .filter(ip -> ip.isLoopbackAddress() || ip.isAnyLocalAddress())
+                        .isPresent());
+  }
+
+  /** {@return the listeners; none on a host without {@code ss}} */
+  List<Listener> listeners() {
+    return printed.all("listener").stream()
+        .map(LISTENER::matcher)
+        .filter(Matcher::lookingAt)
+        .map(
+            line ->
+                new Listener(
+                    line.group(1),
+                    Integer.parseInt(line.group(2)),
+                    line.group(3),
+                    Long.parseLong(line.group(4))))
+        .toList();
+  }
+
+  /** {@return the process of this host that a connection to a URL would reach} */
+  Optional<Listener> listenerAt(URI url) {
+    return listeners().stream()
+        .filter(one -> one.port() == Urls.port(url) && isOwn(Urls.host(url)))
+        .filter(
+            one ->
+                one.isOnAllAddresses()
+                    || HostAddresses.contain(resolve(Urls.host(url)), one.address()))
+        .findFirst();
+  }
+
+  List<String> runtimeSockets() {
+    return printed.all("socket");
+  }
+
+  private String answer(String thing) {
+    return printed.text("" + asked.indexOf(thing));
+  }
+
+  private static List<String> words(String text) {
+    return text.isEmpty() ? List.of() : List.of(text.split(" +", -1));
+  }
+}

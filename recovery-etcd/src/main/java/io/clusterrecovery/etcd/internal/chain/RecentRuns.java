@@ -1,0 +1,91 @@
+package io.clusterrecovery.etcd.internal.chain;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.health.LogLine;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The history of a component since its supervisor was last told to start it.
+ *
+ * @param since that time, or the last change of its manifest
+ * @param end the last end of a run
+ * @param log its unusual lines
+ * @param obstacle why no process comes, as a sentence with the supervisor's or a container's words
+ * @param swap whether the host has swap on
+ */
+record RecentRuns(
+    Instant since,
+    int restarts,
+    Optional<End> end,
+    List<LogLine> log,
+    Optional<String> obstacle,
+    boolean swap) {
+  static final RecentRuns NONE =
+      new RecentRuns(Instant.EPOCH, 0, Optional.empty(), List.of(), Optional.empty(), false);
+
+  private static final String SCRIPT = HostScripts.load(RecentRuns.class, "recent-runs.sh");
+
+  /**
+   * The end of one run.
+   *
+   * @param how such as "status 1" or "signal KILL"; empty if unknown
+   */
+  record End(Instant at, String how, Optional<LogLine> words) {
+    /** A process that is killed has no last words: its last line is about something else. */
+    static End of(Instant at, String how, List<LogLine> lines) {
+      List<LogLine> last = LogErrors.between(lines, at.minusSeconds(3), at.plusSeconds(1));
+      return new End(
+          at, how, how.startsWith("signal") ? LogErrors.fatal(last) : LogErrors.lastWords(last));
+    }
+
+    boolean isKill() {
+      return how.startsWith("signal");
+    }
+  }
+
+  /** Reads the logs of a component and of its supervisor. Changes nothing. */
+  static RecentRuns read(
+      RemoteHost host, Installation installed, Optional<Instant> kubeletStarted) {
+    if (installed.definition() instanceof Definition.Unit unit) {
+      return UnitRuns.parse(
+          unit,
+          installed.runs(),
+          new HostAnswers(print(host, installed, List.of("unit", unit.name()))));
+    }
+    if (installed.definition() instanceof Definition.Pod pod) {
+      List<String> arguments = new ArrayList<>(List.of("pod", pod.place(), pod.logName()));
+      pod.manifest()
+          .pod()
+          .at("/spec/initContainers")
+          .forEach(init -> arguments.add(init.path("name").asText()));
+      arguments.add(pod.manifest().containerName());
+      return PodRuns.parse(
+          pod,
+          installed.runs(),
+          kubeletStarted.orElse(Instant.EPOCH),
+          print(host, installed, arguments));
+    }
+    return NONE;
+  }
+
+  private static String print(RemoteHost host, Installation installed, List<String> arguments) {
+    return runScript(
+            host,
+            "reading the log of " + installed.name(),
+            SCRIPT,
+            arguments.toArray(String[]::new))
+        .out();
+  }
+
+  /** {@return the message of the last end; empty if there is none} */
+  String lastWords() {
+    return end.flatMap(End::words).map(LogLine::message).orElse("");
+  }
+}

@@ -1,0 +1,150 @@
+package io.clusterrecovery.etcd.internal.chain;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.members.PeerPorts;
+import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Tries the settings of a failing component against its host: first its files, then its addresses
+ * and keys, then its connections. Each stage needs the earlier ones. Changes nothing.
+ */
+final class SettingsTrial {
+  private static final int MOST_NAMED = 3;
+
+  private final RemoteHost host;
+  private final HostSurvey survey;
+  private final Map<Component, Optional<ProgramSettings>> settings = new EnumMap<>(Component.class);
+
+  /**
+   * The result for one component.
+   *
+   * @param newerFiles its files that have changed since its process began
+   */
+  record Result(List<Mismatch> mismatches, List<String> newerFiles) {
+    static final Result NONE = new Result(List.of(), List.of());
+  }
+
+  SettingsTrial(RemoteHost host, HostSurvey survey) {
+    this.host = host;
+    this.survey = survey;
+  }
+
+  Optional<ProgramSettings> settingsOf(Component component) {
+    return settings.computeIfAbsent(
+        component,
+        any ->
+            survey
+                .of(component)
+                .definition()
+                .start()
+                .map(start -> ProgramSettings.read(host, start)));
+  }
+
+  /**
+   * Tries one component.
+   *
+   * @param serverWorks whether the server that it is a client of is proven to work
+   */
+  Result tryOut(Component component, boolean serverWorks) {
+    Installation installed = survey.of(component);
+    Optional<ProgramSettings> own = settingsOf(component);
+    if (own.isEmpty()) {
+      return Result.NONE;
+    }
+    FileRules files = new FileRules(installed, own.get());
+    List<ClientSettings> outgoing = client(component).filter(any -> serverWorks).toList();
+    List<ClientSettings> incoming =
+        Stream.of(Component.values())
+            .filter(other -> installed.runs() && other.server().equals(Optional.of(component)))
+            .flatMap(this::client)
+            .toList();
+    Stream<String> names =
+        Stream.concat(outgoing.stream(), incoming.stream())
+            .flatMap(client -> client.urls().stream())
+            .map(Urls::host);
+    NamedThings there =
+        NamedThings.read(host, Stream.concat(files.paths(), names).distinct().toList());
+    List<Mismatch> found = files.check(there);
+    if (found.isEmpty()) {
+      found = tryNetwork(installed, own.get(), there, outgoing, incoming);
+    }
+    return new Result(found.stream().distinct().limit(MOST_NAMED).toList(), files.newer(there));
+  }
+
+  private List<Mismatch> tryNetwork(
+      Installation installed,
+      ProgramSettings own,
+      NamedThings there,
+      List<ClientSettings> outgoing,
+      List<ClientSettings> incoming) {
+    List<URI> listened = AddressRules.listenedBy(installed, there);
+    // A server that is just starting listens nowhere yet, and that is not its clients' fault.
+    Predicate<URI> local = url -> !listened.isEmpty() && there.isOwn(Urls.host(url));
+    List<URI> urls =
+        Stream.of(listened.stream(), urls(outgoing), urls(incoming).filter(local))
+            .flatMap(all -> all)
+            .distinct()
+            .toList();
+    AddressRules addresses = new AddressRules(there, PeerPorts.askAt(host, urls));
+    List<Mismatch> found = new ArrayList<>(addresses.checkOwn(installed, own));
+    found.addAll(new CertificateTrial(host, survey.now()).tryPairs(own));
+    if (!found.isEmpty()) {
+      return found;
+    }
+    Component component = installed.component();
+    return Stream.concat(
+            outgoing.stream()
+                .map(
+                    client ->
+                        tryServer(
+                            client, client.urls(), component.server().orElseThrow(), addresses)),
+            incoming.stream()
+                .filter(client -> client.urls().stream().anyMatch(local))
+                .limit(1)
+                .map(
+                    client ->
+                        tryServer(
+                            client,
+                            client.urls().stream().filter(local).toList(),
+                            component,
+                            addresses)))
+        .flatMap(Optional::stream)
+        .limit(1)
+        .toList();
+  }
+
+  /** One URL that works is enough for a client. */
+  private Optional<Mismatch> tryServer(
+      ClientSettings client, List<URI> urls, Component server, AddressRules addresses) {
+    Optional<URI> open = urls.stream().filter(addresses::isOpen).findFirst();
+    return open.isPresent()
+        ? new CertificateTrial(host, survey.now()).tryLogin(client, open.get(), settingsOf(server))
+        : urls.stream()
+            .findFirst()
+            .map(
+                url ->
+                    addresses.unreachable(
+                        client.naming(), url, survey.of(server), settingsOf(server)));
+  }
+
+  private Stream<ClientSettings> client(Component component) {
+    return component
+        .server()
+        .flatMap(any -> settingsOf(component))
+        .flatMap(own -> ClientSettings.of(survey.of(component), own))
+        .stream();
+  }
+
+  private static Stream<URI> urls(List<ClientSettings> clients) {
+    return clients.stream().flatMap(client -> client.urls().stream());
+  }
+}

@@ -1,0 +1,303 @@
+package io.clusterrecovery.etcd.internal.chain;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Link.Part;
+import io.clusterrecovery.Link.State;
+import io.clusterrecovery.etcd.internal.health.LogLine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The stages of every component: defined, started, staying up, ready. A pure function that names
+ * the first stage that fails.
+ *
+ * @param proof the result of the component's probe
+ * @param newerFiles the credentials that have changed since its process began
+ * @param serverStarted when the component that it is a client of began on this host
+ */
+record StageRules(
+    Installation installed,
+    Link proof,
+    RecentRuns runs,
+    List<Mismatch> mismatches,
+    List<String> newerFiles,
+    Instant serverStarted,
+    Instant now) {
+  /** A process that has lived this long is not in a quick loop of crashes. */
+  static final Duration STEADY = Duration.ofSeconds(15);
+
+  private static final Duration RECENT = Duration.ofMinutes(5);
+  private static final int LOOP = 3;
+
+  /** Components end with such words while the etcd or API server that they need is away. */
+  private static final Pattern SERVER_AWAY =
+      Pattern.compile(
+          "(?i)leader ?election lost|failed to renew lease|connection refused|deadline exceeded|timed out|timeout|stopped leading");
+
+  private static final Pattern REJECTED =
+      Pattern.compile(
+          "Unauthorized|provide credentials|certificate has expired|expired certificate");
+  private static final Pattern WRONG_SETTING =
+      Pattern.compile(
+          "unknown (shorthand )?flag|flag provided but not|invalid (value|argument)|conflicting environment|failed to verify flags");
+
+  Verdict decide() {
+    if (installed.definition() instanceof Definition.Invalid invalid) {
+      return undefined(
+          "%s cannot start: %s.".formatted(installed.name(), invalid.why()),
+          "Correct %s.",
+          Verdict.Basis.SETUP);
+    }
+    if (installed.definition() instanceof Definition.Absent absent && !installed.runs()) {
+      return undefined(
+          "%s cannot start: %s is missing.".formatted(installed.name(), absent.place()),
+          "Put %s back, from a backup or after the example of another master.",
+          Verdict.Basis.ABSENT);
+    }
+    if (!installed.runs()) {
+      return withoutProcess();
+    }
+    if (isProven()) {
+      return isBetweenCrashes() ? crashing() : Verdict.of(proof);
+    }
+    return isYoung() && runs.end().isPresent() && !isCatchingUp() ? crashing() : notReady();
+  }
+
+  /** A lease proves nothing of a process that began after its last renewal. */
+  static boolean proves(Link proof, Installation installed) {
+    return proof.isProven() && proof.renewed().filter(installed::hasStartedAfter).isEmpty();
+  }
+
+  private boolean isProven() {
+    return proves(proof, installed);
+  }
+
+  private boolean isYoung() {
+    return installed.hasStartedAfter(now.minus(installed.component().startLimit));
+  }
+
+  /** The kubelet has no probe of its own, so each of its ends counts. */
+  private boolean isBetweenCrashes() {
+    if (runs.end().isEmpty() || !installed.hasStartedAfter(now.minus(STEADY))) {
+      return false;
+    }
+    return proof.part() == Part.KUBELET
+        ? runs.restarts() > 0 && !runs.end().get().isKill()
+        : !mismatches.isEmpty() || (runs.restarts() >= LOOP && runs.end().get().isKill());
+  }
+
+  /** {@return whether it has ended only because its server was away} */
+  private boolean hasMissedServer() {
+    return mismatches.isEmpty()
+        && proof.part() != Part.KUBELET
+        && installed.component().server().isPresent()
+        && SERVER_AWAY.matcher(runs.lastWords()).find();
+  }
+
+  /** One end, or ends while its server was away, do not make a loop. */
+  private boolean isCatchingUp() {
+    Instant recently = now.minus(installed.component().startLimit);
+    boolean once =
+        runs.restarts() <= 1 && runs.end().filter(end -> end.at().isAfter(recently)).isPresent();
+    boolean silent =
+        mismatches.isEmpty()
+            && runs.end().filter(RecentRuns.End::isKill).isPresent()
+            && installed.runs();
+    return (once && silent) || (hasMissedServer() && (once || serverStarted.isAfter(recently)));
+  }
+
+  private Verdict withoutProcess() {
+    if (runs.obstacle().isPresent()) {
+      return failed(
+          State.NOT_STARTED,
+          Verdict.Basis.SETUP,
+          List.of(installed.name() + " does not start.", runs.obstacle().get()));
+    }
+    Optional<Definition.Unit> stopped = installed.unit().filter(Definition.Unit::isStopped);
+    if (stopped.isPresent()) {
+      List<String> evidence =
+          List.of(
+              "%s does not run: its unit %s.service is stopped."
+                  .formatted(installed.name(), stopped.get().name()));
+      return mismatches.isEmpty()
+          ? new Verdict(
+              link(State.NOT_STARTED, evidence),
+              Verdict.Basis.STOPPED,
+              "Start %s.".formatted(installed.name()),
+              List.of("systemctl", "start", stopped.get().name()))
+          : failed(State.NOT_STARTED, Verdict.Basis.SETUP, evidence);
+    }
+    if (runs.end().isPresent()) {
+      return isCatchingUp() ? starting(List.of()) : crashing();
+    }
+    List<String> evidence = new ArrayList<>();
+    installed
+        .pod()
+        .ifPresent(
+            pod ->
+                evidence.add(
+                    "It has no process yet. %s names the image %s."
+                        .formatted(pod.place(), pod.manifest().image())));
+    LogErrors.last(LogErrors.between(runs.log(), runs.since(), Instant.MAX))
+        .ifPresent(line -> evidence.add("Its last line is: " + quoted(line)));
+    if (mismatches.isEmpty() && runs.since().isAfter(now.minus(installed.component().startLimit))) {
+      return starting(evidence);
+    }
+    evidence.add(0, installed.name() + " does not start.");
+    return failed(State.NOT_STARTED, Verdict.Basis.SYMPTOM, evidence);
+  }
+
+  private Verdict crashing() {
+    RecentRuns.End end = runs.end().orElseThrow();
+    List<String> evidence =
+        List.of(
+            installed.name() + " crashes.",
+            "It has %sended%s%s"
+                .formatted(
+                    runs.restarts() > 1
+                        ? "had %s restarts, and last ".formatted(runs.restarts())
+                        : "",
+                    end.how().isEmpty() ? "" : " with " + end.how(),
+                    end.words().map(line -> ": " + quoted(line)).orElse(".")));
+    // "running with swap on is not supported" (pkg/kubelet/cm/container_manager_linux.go)
+    if (runs.swap() && runs.lastWords().contains("swap on")) {
+      return new Verdict(
+          link(State.CRASHING, List.of("The kubelet refuses to run, because swap is on.")),
+          Verdict.Basis.SWAP,
+          "Turn swap off, and remove it from /etc/fstab.",
+          List.of("swapoff", "-a"));
+    }
+    if (end.isKill() && end.words().isEmpty() && mismatches.isEmpty()) {
+      return new Verdict(
+          link(State.CRASHING, evidence),
+          Verdict.Basis.SYMPTOM,
+          "Find out what kills %s. 'journalctl -k' shows whether the kernel does, for lack of memory."
+              .formatted(installed.name()),
+          List.of());
+    }
+    if (hasMissedServer() && !installed.runs() && installed.pod().isPresent()) {
+      return new Verdict(
+          link(State.CRASHING, evidence),
+          Verdict.Basis.SYMPTOM,
+          "%s has missed a server that works now. The kubelet tries again within five minutes, or at once if you restart it. If that does not help, read the log %s."
+              .formatted(installed.name(), installed.log()),
+          List.of("systemctl", "restart", "kubelet"));
+    }
+    return failed(
+        State.CRASHING,
+        WRONG_SETTING.matcher(runs.lastWords()).find()
+            ? Verdict.Basis.SETUP
+            : Verdict.Basis.SYMPTOM,
+        evidence);
+  }
+
+  private Verdict notReady() {
+    Instant from =
+        Collections.max(
+            List.of(now.minus(RECENT), installed.started().orElseThrow().minusSeconds(1)));
+    List<LogLine> recent = LogErrors.between(runs.log(), from, Instant.MAX);
+    List<String> evidence = new ArrayList<>(proof.evidence());
+    LogErrors.mostRepeated(recent)
+        .ifPresent(
+            line ->
+                evidence.add(
+                    "The most repeated error of %s is: %s"
+                        .formatted(installed.name(), quoted(line))));
+    if (mismatches.isEmpty()) {
+      if (!newerFiles.isEmpty()
+          && !LogErrors.matching(recent, REJECTED).isEmpty()
+          && proof.part() != Part.ETCD) {
+        return withOldCredentials(evidence);
+      }
+      if (proof.state() == State.UNKNOWN) {
+        return new Verdict(link(State.UNKNOWN, evidence), Verdict.Basis.SYMPTOM, "", List.of());
+      }
+      if (isYoung()
+          || proof.isProven()
+          || serverStarted.isAfter(now.minus(installed.component().startLimit))) {
+        return starting(evidence);
+      }
+    }
+    evidence.add(0, notReadyWords());
+    return failed(State.NOT_READY, Verdict.Basis.SYMPTOM, evidence);
+  }
+
+  private String notReadyWords() {
+    return proof.part() == Part.NODE
+        ? "kubelet runs, and its Node does not work."
+        : installed.name() + " runs, and is not ready.";
+  }
+
+  private Verdict withOldCredentials(List<String> evidence) {
+    evidence.add(0, notReadyWords());
+    evidence.add("%s has changed since its start.".formatted(newerFiles.get(0)));
+    List<String> restart =
+        installed
+            .unit()
+            .map(unit -> List.of("systemctl", "restart", unit.name()))
+            .or(
+                () ->
+                    installed
+                        .pod()
+                        .flatMap(any -> installed.process())
+                        .map(process -> List.of("kill", "" + process.pid())))
+            .orElse(List.of());
+    return new Verdict(
+        link(State.NOT_READY, evidence),
+        Verdict.Basis.SETUP,
+        "Restart %s, so that it reads its new credentials.".formatted(installed.name()),
+        restart);
+  }
+
+  private Verdict starting(List<String> more) {
+    String first =
+        proof.part() == Part.NODE
+            ? "kubelet is still bringing its Node up."
+            : installed.name() + " is starting.";
+    return Verdict.of(
+        link(State.STARTING, Stream.concat(Stream.of(first), more.stream()).toList()));
+  }
+
+  private Verdict undefined(String evidence, String cure, Verdict.Basis basis) {
+    return new Verdict(
+        link(State.UNDEFINED, List.of(evidence)),
+        basis,
+        cure.formatted(installed.definition().place()),
+        List.of());
+  }
+
+  private Verdict failed(State state, Verdict.Basis basis, List<String> evidence) {
+    String definition =
+        " %s is defined in %s.".formatted(installed.name(), installed.definition().place());
+    String cure =
+        mismatches.isEmpty()
+            ? "Mend the cause; read more %s."
+                .formatted(
+                    state == State.NOT_STARTED && installed.pod().isPresent()
+                        ? "with 'journalctl -u kubelet'"
+                        : installed.log())
+            : mismatches.stream().map(Mismatch::cure).distinct().collect(Collectors.joining(" "));
+    return new Verdict(
+        link(
+            state,
+            Stream.concat(evidence.stream(), mismatches.stream().map(Mismatch::found)).toList()),
+        mismatches.isEmpty() ? basis : Verdict.Basis.SETUP,
+        cure + (installed.definition().start().isPresent() ? definition : ""),
+        List.of());
+  }
+
+  private Link link(State state, List<String> evidence) {
+    return Link.of(proof.host(), proof.part(), state, evidence.toArray(String[]::new));
+  }
+
+  private static String quoted(LogLine line) {
+    return '"' + line.message() + '"';
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * The chain of proof on one host. {@code HostWalk} takes each {@code Component} of a {@code
+ * HostSurvey} through {@code StageRules}. Only for a part without proof does it read {@code
+ * RecentRuns}, and let {@code SettingsTrial} try files, addresses and certificates.
+ */
+@NullMarked
+package io.clusterrecovery.etcd.internal.chain;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,159 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Link.Part;
+import io.clusterrecovery.Link.State;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.Cause.Kind;
+import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.internal.chain.Verdict;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Turns the links without proof into causes: a pure function. A cause that keeps etcd down belongs
+ * to its member, so that {@link CureRules} guards the start that its cure brings.
+ */
+public final class ChainCauses {
+  static final Set<Kind> ABOVE_ETCD =
+      EnumSet.of(Kind.API_DOWN, Kind.DEAD_ENDPOINT, Kind.BROKEN_LINK, Kind.STARTING);
+
+  /** Any other known cause has better advice than a failed link of etcd. */
+  private static final Set<Kind> VAGUE =
+      EnumSet.of(Kind.NO_ACCESS, Kind.SLOW_DISK, Kind.UNSTABLE_LEADER);
+
+  private final Roster roster;
+  private final boolean staticPods;
+
+  private ChainCauses(Roster roster, boolean staticPods) {
+    this.roster = roster;
+    this.staticPods = staticPods;
+  }
+
+  /**
+   * {@return the look, with the causes}
+   *
+   * @param staticPods whether the kubelet runs etcd
+   */
+  public static ClusterLook add(ClusterLook seen, List<Verdict> verdicts, boolean staticPods) {
+    ChainCauses rules = new ChainCauses(Roster.of(seen.members()), staticPods);
+    List<MemberLook> members = new ArrayList<>(seen.members());
+    List<Cause> causes = new ArrayList<>(seen.causes());
+    for (Verdict verdict : verdicts) {
+      Link link = verdict.link();
+      if (link.evidence().isEmpty()) {
+        continue;
+      }
+      if (rules.keepsEtcdDown(link) && Roster.names(members).contains(link.host())) {
+        members.replaceAll(
+            look -> look.name().equals(link.host()) ? rules.with(look, verdict) : look);
+      } else {
+        causes.add(aboveEtcd(verdict));
+      }
+    }
+    return seen.with(members, causes);
+  }
+
+  private boolean keepsEtcdDown(Link link) {
+    return link.state().isBroken()
+        && (link.part() == Part.ETCD
+            || (staticPods && (link.part() == Part.RUNTIME || link.part() == Part.KUBELET)));
+  }
+
+  private MemberLook with(MemberLook look, Verdict verdict) {
+    Optional<Cause> cause =
+        verdict.link().part() == Part.ETCD ? ofEtcd(look, verdict) : ofSupervisor(look, verdict);
+    MemberLook found = look.with(look.hash(), cause.stream().toList());
+    if (look.process() != ProcessState.STARTING) {
+      return found;
+    }
+    return found.with(
+        verdict.link().part() == Part.ETCD && verdict.link().state() == State.CRASHING
+            ? ProcessState.CRASHES
+            : ProcessState.STOPPED);
+  }
+
+  /** The rules for stopped members decide whether a kubelet may start etcd. */
+  private static Optional<Cause> ofSupervisor(MemberLook look, Verdict verdict) {
+    boolean kubelet = verdict.link().part() == Part.KUBELET;
+    if (look.process() == ProcessState.NOT_INSTALLED
+        || (kubelet && verdict.basis() == Verdict.Basis.STOPPED && !look.runs())) {
+      return Optional.empty();
+    }
+    Kind kind =
+        verdict.basis() == Verdict.Basis.SWAP
+            ? Kind.SWAP
+            : kubelet ? Kind.KUBELET_DOWN : Kind.RUNTIME_DOWN;
+    return Optional.of(cause(kind, verdict, verdict.cure()));
+  }
+
+  private Optional<Cause> ofEtcd(MemberLook look, Verdict verdict) {
+    boolean unnoticed =
+        look.quorum()
+            || (look.process() == ProcessState.STARTING
+                && roster.isSound(look)
+                && verdict.basis() == Verdict.Basis.SYMPTOM);
+    if (!(verdict.basis() == Verdict.Basis.SETUP || unnoticed)
+        || !roster.hasOwnData(look)
+        || !look.causes().stream().map(Cause::kind).allMatch(VAGUE::contains)) {
+      return Optional.empty();
+    }
+    String start =
+        look.service().controls().start().stream()
+            .map(command -> "'" + String.join(" ", command.words()) + "'")
+            .collect(Collectors.joining(" and "));
+    String then =
+        look.runs()
+            ? " etcd reads changed settings only when it starts."
+            : " Then run %s.".formatted(start);
+    return Optional.of(
+        cause(
+            Kind.ETCD_DOWN,
+            verdict,
+            verdict.cure()
+                + (roster.isSound(look) && !look.quorum()
+                    ? then + " etcd's data there is sound."
+                    : "")));
+  }
+
+  private static Cause aboveEtcd(Verdict verdict) {
+    Link link = verdict.link();
+    if (link.state() == State.STARTING) {
+      return cause(
+          Kind.STARTING, verdict, "The control plane is still starting. Give it a minute.");
+    }
+    if (link.state() == State.UNKNOWN) {
+      return cause(
+          Kind.BROKEN_LINK,
+          verdict,
+          link.part() == Part.HOST
+              ? "Check that the host is on, and that commands by SSH end there."
+              : "After a time-out, look at the host's load. If the login fails, name a kubeconfig that works as 'kubeconfig' under 'kubernetes' in a site file.");
+    }
+    if (link.part() == Part.ENDPOINT) {
+      return cause(
+          Kind.DEAD_ENDPOINT,
+          verdict,
+          "Correct the load balancer, DNS record or virtual address, so that the endpoint leads to a master that works. If the address itself is wrong, correct the kubelet's kubeconfig.");
+    }
+    return cause(
+        link.part() == Part.API_SERVER ? Kind.API_DOWN : Kind.BROKEN_LINK, verdict, verdict.cure());
+  }
+
+  private static Cause cause(Kind kind, Verdict verdict, String cure) {
+    String host = verdict.link().host();
+    return new Cause(
+        kind,
+        host,
+        String.join(" ", verdict.link().evidence()),
+        cure,
+        verdict.command().isEmpty()
+            ? List.of()
+            : List.of(new HostCommand(host, verdict.command())));
+  }
+}

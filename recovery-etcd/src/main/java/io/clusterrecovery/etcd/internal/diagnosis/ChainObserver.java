@@ -1,0 +1,165 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Link.Part;
+import io.clusterrecovery.Link.State;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.internal.chain.HostSurvey;
+import io.clusterrecovery.etcd.internal.chain.HostWalk;
+import io.clusterrecovery.etcd.internal.chain.Verdict;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
+import io.clusterrecovery.internal.shared.Concurrently;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+
+/**
+ * Walks the chain of proof on all hosts. It surveys a host and asks Kubernetes while the members
+ * are looked at, and looks closer when etcd's state is known. For one diagnosis. Changes nothing.
+ */
+public final class ChainObserver {
+  private static final Duration API_LIMIT = Duration.ofSeconds(3);
+  private static final Duration SLOW_API_LIMIT = Duration.ofSeconds(8);
+
+  /** Those of kubeadm, Kubespray, and the packages of Debian and Red Hat. */
+  private static final List<String> USUAL_DATA =
+      List.of("/var/lib/etcd", "/var/lib/etcd/default", "/var/lib/etcd/default.etcd");
+
+  private final EtcdService service;
+  private final List<HostToObserve> hosts;
+  private final BiFunction<String, Duration, List<Link>> kubernetes;
+  private final Map<String, Visit> visits = new ConcurrentHashMap<>();
+
+  private record Visit(HostSurvey survey, List<Link> proofs) {}
+
+  public ChainObserver(
+      EtcdService service,
+      List<HostToObserve> hosts,
+      BiFunction<String, Duration, List<Link>> kubernetes) {
+    this.service = service;
+    this.hosts = hosts;
+    this.kubernetes = kubernetes;
+  }
+
+  /** {@return the hosts, so that a look at one also surveys it} */
+  public List<HostToObserve> surveyed() {
+    return hosts.stream()
+        .map(each -> new HostToObserve(each.name(), each.member(), each.host(), () -> visit(each)))
+        .toList();
+  }
+
+  private List<Cause> visit(HostToObserve each) {
+    CompletableFuture<HostSurvey> survey =
+        Concurrently.start(() -> HostSurvey.read(each.host(), service.unitName()));
+    List<Link> proofs = kubernetes.apply(each.name(), API_LIMIT);
+    visits.put(each.name(), new Visit(Concurrently.join(survey), proofs));
+    return each.more().get();
+  }
+
+  /** {@return the verdicts of all hosts, in their order} */
+  public List<Verdict> walk(ClusterLook seen) {
+    Roster roster = Roster.of(seen.members());
+    return Concurrently.map(hosts, each -> walk(each, roster)).stream()
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private List<Verdict> walk(HostToObserve each, Roster roster) {
+    Optional<MemberLook> look =
+        roster.those(one -> one.name().equals(each.name())).stream().findFirst();
+    Visit visit = visits.get(each.name());
+    if (visit == null || look.filter(one -> one.host() != MemberHealth.Host.ANSWERS).isPresent()) {
+      return look.isPresent()
+          ? unseen(each)
+          : unseen(each, "The SDK cannot look at this host by SSH.");
+    }
+    try {
+      List<Link> proofs = new ArrayList<>(visit.proofs());
+      // Only beside a serving etcd is a slow API server worth more time.
+      if (look.map(MemberLook::quorum).orElse(roster.hasQuorum())
+          && proofs.size() == 1
+          && proofs.get(0).state() == State.UNKNOWN) {
+        proofs = new ArrayList<>(kubernetes.apply(each.name(), SLOW_API_LIMIT));
+      }
+      boolean explained = look.filter(one -> isExplained(one, roster)).isPresent();
+      look.map(one -> Link.of(one.name(), Part.ETCD, stateOf(one, explained)))
+          .ifPresent(proofs::add);
+      return new HostWalk(each.name(), each.host(), visit.survey(), proofs)
+          .walk(roster.hasQuorum(), explained).stream()
+              .map(verdict -> withLeftData(verdict, each.host()))
+              .toList();
+    } catch (RecoveryException e) {
+      if (e.code() == Code.INTERRUPTED) {
+        throw e;
+      }
+      return unseen(each, e.found());
+    }
+  }
+
+  private static List<Verdict> unseen(HostToObserve each, String... why) {
+    return List.of(Verdict.of(Link.of(each.name(), Part.HOST, State.UNKNOWN, why)));
+  }
+
+  /** A host with data and no unit was not installed again: it only lacks the unit. */
+  private Verdict withLeftData(Verdict verdict, RemoteHost host) {
+    Link link = verdict.link();
+    if (link.part() != Part.ETCD
+        || verdict.basis() != Verdict.Basis.ABSENT
+        || service.unitName().isEmpty()) {
+      return verdict;
+    }
+    return USUAL_DATA.stream()
+        .filter(folder -> !(HostData.on(host, folder) instanceof HostData.None))
+        .findFirst()
+        .map(
+            folder ->
+                new Verdict(
+                    Link.of(
+                        link.host(),
+                        link.part(),
+                        link.state(),
+                        link.evidence().get(0),
+                        "%s still has data of etcd.".formatted(folder)),
+                    Verdict.Basis.SETUP,
+                    verdict.cure(),
+                    List.of()))
+        .orElse(verdict);
+  }
+
+  private static boolean isExplained(MemberLook look, Roster roster) {
+    boolean tooFew =
+        roster
+                .those(
+                    one ->
+                        roster.votes(one)
+                            && (one.runs() || one.host() == MemberHealth.Host.NO_LOGIN))
+                .size()
+            < roster.needed();
+    return look.process() == ProcessState.FENCED
+        || (look.data().isBroken() && look.data() != MemberHealth.Data.NONE)
+        || (look.runs() && !look.quorum() && tooFew && !look.has(Cause.Kind.NO_ACCESS));
+  }
+
+  private static State stateOf(MemberLook look, boolean explained) {
+    return switch (look.process()) {
+      case SERVES -> State.PROVEN;
+      case ANSWERS, RUNS -> look.mayServe() && !explained ? State.UNKNOWN : State.NOT_READY;
+      case STARTING -> State.STARTING;
+      case CRASHES -> State.CRASHING;
+      case STOPPED, FENCED -> State.NOT_STARTED;
+      case NOT_INSTALLED -> State.UNDEFINED;
+      case UNKNOWN -> State.UNKNOWN;
+    };
+  }
+}

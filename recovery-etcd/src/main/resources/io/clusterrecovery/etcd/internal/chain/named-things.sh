@@ -1,0 +1,18 @@
+# shellcheck shell=sh
+# Prints the host's addresses, its listening ports, the sockets of container runtimes, and then for
+# each argument: of a path its size, time of change and type; of a name its addresses.
+export LC_ALL=C
+echo "addresses=$(own_addresses)"
+(PATH=$PATH:/usr/sbin:/sbin && ss -Hltnp 2> /dev/null) | sed 's/^/listener=/'
+for socket in /run/containerd/containerd.sock /run/crio/crio.sock /run/cri-dockerd.sock; do
+  [ ! -S "$socket" ] || echo "socket=$socket"
+done
+i=0
+for thing in "$@"; do
+  case $thing in
+    /*) stat -L -c "$i=%s %Y %F" -- "$thing" 2> /dev/null ;;
+    *) echo "$i=$(timeout 2 getent ahosts -- "$thing" | cut -d ' ' -f 1 | sort -u | tr '\n' ' ')" & ;;
+  esac
+  i=$((i + 1))
+done
+wait

@@ -1,0 +1,144 @@
+package io.clusterrecovery.k8s;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.gson.JsonObject;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.k8s.internal.api.ApiFailure;
+import io.clusterrecovery.k8s.internal.api.JsonDocument;
+import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.api.Pages;
+import io.clusterrecovery.k8s.internal.nodes.LeaseProofs;
+import io.clusterrecovery.k8s.internal.nodes.NodeState;
+import io.kubernetes.client.openapi.ApiClient;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Asks one master's API server for proof that Kubernetes works. {@code ClusterDiagnoser} in {@code
+ * recovery-site} uses it. Changes nothing. Immutable and thread-safe.
+ */
+public final class ApiProofs {
+  private static final String NODES = "/api/v1/nodes";
+  private static final String MOST_WORKERS = "500";
+
+  private final ApiClient client;
+  private final KubeApi api;
+  private final Master master;
+  private final RemoteHost host;
+
+  private ApiProofs(ApiClient client, Master master, RemoteHost host) {
+    this.client = client;
+    this.api = KubeApi.of(client);
+    this.master = requireNonNull(master, "master");
+    this.host = requireNonNull(host, "host");
+  }
+
+  /**
+   * {@return the proofs of a master} Does no I/O.
+   *
+   * @param client reaches that master's own API server; it is not changed or closed
+   */
+  public static ApiProofs on(ApiClient client, Master master, RemoteHost host) {
+    return new ApiProofs(client, master, host);
+  }
+
+  /**
+   * {@return the link of the API server; if that is ready, also those of endpoint, controller
+   * manager, scheduler and Node}
+   *
+   * @param limit how long the API server may take to say whether it is ready
+   */
+  public List<Link> prove(Duration limit) {
+    Link ready = api.proveReady(master.name(), limit);
+    if (!ready.isProven()) {
+      return List.of(ready);
+    }
+    CompletableFuture<Optional<Link>> endpoint =
+        Concurrently.start(
+            () ->
+                EndpointCheck.on(client, master, List.of(host), List.of())
+                    .tries()
+                    .prove(master.name()));
+    LeaseProofs leases = new LeaseProofs(api, master);
+    List<Link> holders =
+        Concurrently.<Supplier<Link>, Link>map(
+            List.of(leases::controllerManager, leases::scheduler, leases::node), Supplier::get);
+    return Stream.of(Stream.of(ready), Concurrently.join(endpoint).stream(), holders.stream())
+        .flatMap(links -> links)
+        .toList();
+  }
+
+  /**
+   * {@return the webhooks that reject the control plane's own writes, if the client may list them}
+   */
+  public List<ApiHealth.BlockingWebhook> findBlockingWebhooks() {
+    return ApiHealth.webhooks(api);
+  }
+
+  /**
+   * {@return the Nodes with a master's label besides these masters, and whether each is Ready}
+   *
+   * @throws RefusedException if the Nodes cannot be listed
+   */
+  public Map<Master, Boolean> findOtherMasters(List<Master> known) {
+    return others(
+        known,
+        () ->
+            NodeState.ROLES.stream()
+                .flatMap(role -> Pages.all(api, NODES, "labelSelector", role).stream())
+                .toList());
+  }
+
+  /**
+   * {@return the first 500 Nodes without such a label, likewise}
+   *
+   * @throws RefusedException if the Nodes cannot be listed
+   */
+  public Map<Master, Boolean> findWorkers(List<Master> known) {
+    String selector = "!" + String.join(",!", NodeState.ROLES);
+    return others(
+        known,
+        () ->
+            JsonDocument.objects(
+                api.get(NODES, "labelSelector", selector, "limit", MOST_WORKERS).body(), "items"));
+  }
+
+  private static Map<Master, Boolean> others(List<Master> known, Supplier<List<JsonObject>> nodes) {
+    Map<Master, Boolean> ready = new LinkedHashMap<>();
+    try {
+      nodes.get().stream()
+          .map(NodeState::of)
+          .filter(node -> known.stream().noneMatch(node::isOf))
+          .forEach(
+              node ->
+                  ready.put(
+                      new Master(node.name(), node.internalIps().stream().findFirst().orElse("")),
+                      node.isReady()));
+    } catch (ApiFailure e) {
+      throw Refusals.refused(
+          e.denied() ? Code.API_ACCESS_DENIED : Code.API_UNREACHABLE,
+          e.said() + ".",
+          "Check that the SDK's kubeconfig may list Nodes.",
+          e);
+    }
+    return ready;
+  }
+
+  @Override
+  public String toString() {
+    return "ApiProofs of " + master;
+  }
+}

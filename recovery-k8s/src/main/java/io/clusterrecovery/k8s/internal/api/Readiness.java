@@ -1,0 +1,60 @@
+package io.clusterrecovery.k8s.internal.api;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Link.Part;
+import io.clusterrecovery.Link.State;
+import io.clusterrecovery.internal.shared.LogQuotes;
+import java.io.InterruptedIOException;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/** Judges the answer of an API server's {@code /readyz}. */
+final class Readiness {
+  private static final int MOST_CHECKS = 3;
+
+  private Readiness() {}
+
+  /** A failed check has a line "[-]NAME failed" (k8s.io/apiserver, pkg/server/healthz). */
+  static Link of(String host, int status, String text) {
+    if (status == 200) {
+      return Link.of(host, Part.API_SERVER, State.PROVEN);
+    }
+    if (status < 500) {
+      return unknown(host, "/readyz answers the SDK's login with " + status);
+    }
+    String checks =
+        text.lines()
+            .filter(line -> line.startsWith("[-]"))
+            .limit(MOST_CHECKS)
+            .map(line -> line.replaceAll("^\\[-]| .*", ""))
+            .collect(Collectors.joining(", "));
+    return Link.of(
+        host,
+        Part.API_SERVER,
+        State.NOT_READY,
+        "/readyz answers with %s%s."
+            .formatted(
+                status, checks.isEmpty() ? "" : "; failing checks: " + LogQuotes.clean(checks)));
+  }
+
+  static Link of(String host, Exception failure, Duration limit) {
+    if (failure instanceof InterruptedIOException) {
+      return unknown(host, "/readyz has not answered within %s s".formatted(limit.toSeconds()));
+    }
+    if (failure instanceof SSLPeerUnverifiedException
+        || failure.getCause() instanceof CertificateException) {
+      return unknown(host, "the SDK's kubeconfig does not accept the server's certificate");
+    }
+    return Link.of(host, Part.API_SERVER, State.NOT_READY, "The connection to /readyz fails.");
+  }
+
+  private static Link unknown(String host, String why) {
+    return Link.of(
+        host,
+        Part.API_SERVER,
+        State.UNKNOWN,
+        "The SDK cannot tell whether kube-apiserver is ready: %s.".formatted(why));
+  }
+}

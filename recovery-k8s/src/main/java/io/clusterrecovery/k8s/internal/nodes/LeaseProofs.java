@@ -1,0 +1,122 @@
+package io.clusterrecovery.k8s.internal.nodes;
+
+import com.google.gson.JsonElement;
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Link.Part;
+import io.clusterrecovery.Link.State;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.internal.shared.LogQuotes;
+import io.clusterrecovery.k8s.internal.api.ApiFailure;
+import io.clusterrecovery.k8s.internal.api.JsonDocument;
+import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.api.Pages;
+import io.clusterrecovery.k8s.internal.api.Reply;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.function.Supplier;
+
+/** Takes a lease that has not run out as the proof that its holder works. Only reads. */
+public record LeaseProofs(KubeApi api, Master master) {
+  public Link controllerManager() {
+    return asked(
+        Part.CONTROLLER_MANAGER,
+        () -> leader(Part.CONTROLLER_MANAGER, "kube-controller-manager", "kube-system"));
+  }
+
+  /** OpenShift's namespace is in cluster-kube-scheduler-operator's {@code defaultconfig.yaml}. */
+  public Link scheduler() {
+    return asked(
+        Part.SCHEDULER,
+        () -> leader(Part.SCHEDULER, "kube-scheduler", "kube-system", "openshift-kube-scheduler"));
+  }
+
+  public Link node() {
+    return asked(
+        Part.NODE,
+        () ->
+            NodeState.find(api, master.name())
+                .or(
+                    () ->
+                        Pages.all(api, "/api/v1/nodes").stream()
+                            .map(NodeState::of)
+                            .filter(node -> node.isOf(master))
+                            .max(Comparator.comparing(NodeState::isReady)))
+                .map(this::prove)
+                .orElseGet(
+                    () ->
+                        link(
+                            Part.NODE,
+                            State.UNDEFINED,
+                            "Kubernetes has no Node with this name or address.")));
+  }
+
+  private Link prove(NodeState node) {
+    if (!node.isReady()) {
+      return link(
+          Part.NODE,
+          State.NOT_READY,
+          "The Node %s is not Ready: \"%s\""
+              .formatted(node.name(), LogQuotes.clean(node.reason())));
+    }
+    return LeaderLock.find(api, "kube-node-lease", node.name())
+        .map(lease -> judge(Part.NODE, lease))
+        .orElseGet(
+            () ->
+                link(
+                    Part.NODE,
+                    State.NOT_READY,
+                    "The Node %s has no lease.".formatted(node.name())));
+  }
+
+  private Link leader(Part part, String name, String... namespaces) {
+    Link proof = link(part, State.UNDEFINED, "Kubernetes has no lease %s.".formatted(name));
+    for (int i = 0; i < namespaces.length && !proof.isProven(); i++) {
+      proof =
+          LeaderLock.find(api, namespaces[i], name).map(lease -> judge(part, lease)).orElse(proof);
+    }
+    return proof;
+  }
+
+  /** A leader calls itself HOSTNAME_UUID (cmd/kube-controller-manager/app/controllermanager.go). */
+  private Link judge(Part part, Reply lease) {
+    LeaderLock lock = LeaderLock.ofLease(lease.body());
+    String name = JsonDocument.namespace(lease.body()) + "/" + JsonDocument.name(lease.body());
+    if (lock.holder().isEmpty() || lock.renewed().isEmpty()) {
+      return link(part, State.NOT_READY, "Nobody holds the lease %s.".formatted(name));
+    }
+    long age =
+        Duration.between(lock.renewed().get(), lease.date().orElseGet(Instant::now)).toSeconds();
+    long lasts =
+        JsonDocument.at(lease.body(), "spec", "leaseDurationSeconds")
+            .map(JsonElement::getAsLong)
+            .orElse(0L);
+    if (age > lasts) {
+      return link(
+          part,
+          State.NOT_READY,
+          "The lease %s lasts %s s, and was last renewed %s s ago.".formatted(name, lasts, age));
+    }
+    Link proven = link(part, State.PROVEN);
+    boolean own =
+        part == Part.NODE || shortName(lock.holder()).equalsIgnoreCase(shortName(master.name()));
+    return own ? proven.withRenewal(lock.renewed().get()) : proven;
+  }
+
+  private static String shortName(String name) {
+    return name.replaceFirst("[._].*", "");
+  }
+
+  private Link asked(Part part, Supplier<Link> proof) {
+    try {
+      return proof.get();
+    } catch (ApiFailure e) {
+      return link(
+          part, State.UNKNOWN, "The SDK cannot ask: %s.".formatted(LogQuotes.clean(e.said())));
+    }
+  }
+
+  private Link link(Part part, State state, String... evidence) {
+    return Link.of(master.name(), part, state, evidence);
+  }
+}
