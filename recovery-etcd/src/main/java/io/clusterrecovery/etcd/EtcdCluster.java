@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdConnector;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.client.EtcdTls;
 import io.clusterrecovery.etcd.internal.client.JetcdClient;
+import io.clusterrecovery.etcd.internal.client.PasswordLogin;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,16 +64,23 @@ public final class EtcdCluster {
     return new Builder(ClientUrls.listed(endpoints));
   }
 
+  private static EndpointRoute route(URI endpoint, @Nullable RemoteHost host) {
+    return host == null ? EndpointRoute.direct(endpoint) : EndpointRoute.through(host, endpoint);
+  }
+
   private static EtcdClient connect(
-      URI endpoint, @Nullable RemoteHost host, @Nullable EtcdTls tls, Duration callLimit) {
+      URI endpoint,
+      @Nullable RemoteHost host,
+      @Nullable EtcdTls tls,
+      @Nullable PasswordLogin login,
+      Duration callLimit) {
     if (host instanceof EtcdConnector own) {
       return own.connect(endpoint);
     }
-    EndpointRoute way =
-        host == null ? EndpointRoute.direct(endpoint) : EndpointRoute.through(host, endpoint);
+    EndpointRoute way = route(endpoint, host);
     boolean connected = false;
     try {
-      EtcdClient client = JetcdClient.connect(way, tls, callLimit);
+      EtcdClient client = JetcdClient.connect(way, tls, login, callLimit);
       connected = true;
       return client;
     } finally {
@@ -92,6 +101,7 @@ public final class EtcdCluster {
     private @Nullable RemoteHost host;
     private @Nullable EtcdTls tls;
     private @Nullable Secret keyPassword;
+    private PasswordLogin.@Nullable User user;
     private @Nullable Duration callLimit;
 
     private Builder(List<URI> endpoints) {
@@ -155,6 +165,25 @@ public final class EtcdCluster {
     }
 
     /**
+     * Sets a user of etcd's own authentication, in place of the certificate's common name. It needs
+     * the role {@code root}. etcd checks a password only while it has a leader.
+     *
+     * @throws IllegalArgumentException if the name is blank
+     * @throws IllegalStateException if a user was given already
+     */
+    public Builder user(String name, Secret password) {
+      if (name.isBlank()) {
+        throw new IllegalArgumentException("the name of etcd's user is blank");
+      }
+      this.user =
+          SetOnce.value(
+              "user",
+              this.user,
+              new PasswordLogin.User(name, requireNonNull(password, "password")));
+      return this;
+    }
+
+    /**
      * Connects to every endpoint through a tunnel from a host, for endpoints that only this host
      * can reach. The host resolves the names. The servers' certificates must match the names and
      * addresses of the endpoints. Each connection opens and closes its own tunnel; the connection
@@ -192,12 +221,23 @@ public final class EtcdCluster {
           endpoints.stream().map(url -> ClientUrls.withScheme(url, withTls != null)).toList();
       urls.stream().filter(Urls::isHttps).forEach(this::requireVerifiable);
       RemoteHost from = host;
+      PasswordLogin.User as = user;
+      Supplier<String> certified =
+          () -> withTls == null ? "" : ClientCertificate.of(withTls).commonName();
       Duration limit = callLimit == null ? DEFAULT_CALL_LIMIT : callLimit;
       return new EtcdCluster(
           new EtcdEndpoints(
               urls,
-              endpoint -> connect(endpoint, from, withTls, limit),
-              () -> withTls == null ? "" : ClientCertificate.of(withTls).commonName()));
+              endpoint ->
+                  connect(
+                      endpoint,
+                      from,
+                      withTls,
+                      as == null
+                          ? null
+                          : new PasswordLogin(as, withTls, urls, url -> route(url, from)),
+                      limit),
+              as == null ? certified : as::name));
     }
 
     private void requireVerifiable(URI endpoint) {

@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.internal.diagnosis.HostToObserve;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
+import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.nio.file.Path;
@@ -86,6 +87,11 @@ public final class EtcdDiagnoser {
    * @param links takes each link of each host, the most basic first
    */
   public EtcdDiagnosis diagnose(
+      BiFunction<String, Duration, List<Link>> kubernetes, Consumer<Link> links) {
+    return QuickLook.run(() -> lookAndDecide(kubernetes, links));
+  }
+
+  private EtcdDiagnosis lookAndDecide(
       BiFunction<String, Duration, List<Link>> kubernetes, Consumer<Link> links) {
     EtcdService service =
         SupervisedEtcd.serviceOf(method)

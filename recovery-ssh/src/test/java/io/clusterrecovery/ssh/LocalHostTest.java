@@ -9,7 +9,9 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.Tunnel;
+import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.ssh.internal.Quietly;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -96,5 +98,19 @@ class LocalHostTest {
 
     assertThat(most.wholeOut()).hasSize(4 << 20);
     assertThatThrownBy(more::wholeOut).hasMessageContaining("FILE_TOO_LARGE");
+  }
+
+  @Test
+  void run_hangsInAQuickLook_endsTheHostsOtherCommandsUntilTheLookEnds() {
+    QuickLook.run(
+        Duration.ofMillis(200),
+        () -> {
+          assertThatThrownBy(() -> host.run(Command.of("sleep", "60")))
+              .isInstanceOf(TimedOutException.class);
+          return assertThatThrownBy(() -> host.run(Command.of("true")))
+              .hasMessageContaining("sleep");
+        });
+
+    assertThat(host.run(Command.of("true")).succeeded()).isTrue();
   }
 }

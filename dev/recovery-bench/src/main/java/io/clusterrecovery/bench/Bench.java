@@ -20,6 +20,8 @@ public final class Bench {
               new BackupBench(),
               "csr",
               new CsrBench(),
+              "diagnose",
+              new DiagnoseBench(),
               "expand",
               new ExpandBench(),
               "inspect",

@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
           backup   a backup into a folder, against etcdctl snapshot save, zstd and age;
                    and the heap for taking and for verifying one
           csr      six certificate requests of ours among 2,000, against kubectl
+          diagnose recover diagnose with two silent hosts, and with a hanging command
           expand   one member more, from its add to its vote, against etcdctl and a
                    start by hand
           inspect  a snapshot of etcd, against etcdutl snapshot status and sha256sum

@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterDiagnoser;
 import io.clusterrecovery.site.Diagnosis;
@@ -56,6 +57,10 @@ final class DiagnoseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    return QuickLook.run(this::diagnose);
+  }
+
+  private int diagnose() {
     Optional<Path> file = RemedyArguments.snapshot(snapshot);
     if (file.filter(ClusterBackups::isBackup).isPresent()) {
       throw new IllegalArgumentException(

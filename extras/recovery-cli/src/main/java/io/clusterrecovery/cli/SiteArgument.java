@@ -1,7 +1,6 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.backup.ClusterBackups;
-import io.clusterrecovery.cli.platform.CliPlatforms;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Files;
@@ -22,7 +21,7 @@ public record SiteArgument(String typed, Path path) {
    */
   public static ClusterDescription open(String typed) {
     return new SiteArgument(typed, OptionValues.path(typed))
-        .open(CliPlatforms.reader(), Optional.empty());
+        .open(new SshOptions().reader(), Optional.empty());
   }
 
   /** A file that does not exist is still a file if its name says so. */

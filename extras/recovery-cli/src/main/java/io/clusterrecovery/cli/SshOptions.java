@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 /** How hosts are reached. A password is never an argument. */
 final class SshOptions {
   private static final String KEY_PASSWORD = "RECOVER_ETCD_KEY_PASSWORD";
+  private static final String USER_PASSWORD = "RECOVER_ETCD_PASSWORD";
 
   @Option(
       names = "--ssh-config",
@@ -34,8 +35,17 @@ final class SshOptions {
               + " instead.")
   boolean askKey;
 
+  @Option(
+      names = "--ask-etcd-password",
+      description =
+          "Ask for the password of etcd's user in the site file. A script sets "
+              + USER_PASSWORD
+              + " instead.")
+  boolean askUser;
+
   private @Nullable Secret sudo;
   private @Nullable Secret key;
+  private @Nullable Secret user;
 
   /** {@return a reader of descriptions whose hosts are reached in this way} */
   ClusterReader reader() {
@@ -43,6 +53,7 @@ final class SshOptions {
     Optional.ofNullable(config).ifPresent(reader::sshConfig);
     sudo().ifPresent(reader::sudoPassword);
     keyPassword().ifPresent(reader::etcdKeyPassword);
+    userPassword().ifPresent(reader::etcdPassword);
     return reader;
   }
 
@@ -62,14 +73,23 @@ final class SshOptions {
   }
 
   private Optional<Secret> keyPassword() {
-    Optional<Secret> set =
-        Optional.ofNullable(System.getenv(KEY_PASSWORD))
-            .filter(text -> !text.isEmpty())
-            .map(Secret::of);
+    Optional<Secret> set = variable(KEY_PASSWORD);
     if (set.isEmpty() && askKey && key == null) {
       key = ask("--ask-key-password", "Password of etcd's client key: ");
     }
     return set.or(() -> Optional.ofNullable(key));
+  }
+
+  private Optional<Secret> userPassword() {
+    Optional<Secret> set = variable(USER_PASSWORD);
+    if (set.isEmpty() && askUser && user == null) {
+      user = ask("--ask-etcd-password", "Password of etcd's user: ");
+    }
+    return set.or(() -> Optional.ofNullable(user));
+  }
+
+  private static Optional<Secret> variable(String name) {
+    return Optional.ofNullable(System.getenv(name)).filter(text -> !text.isEmpty()).map(Secret::of);
   }
 
   private static Secret ask(String option, String question) {

@@ -16,6 +16,7 @@ final class ManyWords {
       List.of(
           words("see --verbose", "see 'bin/many ID plan CLUSTER'"),
           words("(?<!Leave.out.)--hold-controllers", "'recover run --hold-controllers'"),
+          words("--ask-etcd-password, or in the variable", "the worker's variable"),
           words("--ask-key-password", "the worker's variable RECOVER_ETCD_KEY_PASSWORD"),
           words("'recover resume RUN (--new \\S+)'", "$1 at the cluster's next start"),
           words("'recover resume RUN[^']*'", "'bin/many ID start FILE'"),

@@ -9,7 +9,11 @@ import java.util.function.Consumer;
  * What the caller says for one use of a description, besides the way to its hosts.
  *
  * @param keyPassword of the key with which clients reach etcd
+ * @param password of etcd's user
  * @param dns more settings for Route 53
  */
 record CallerSettings(
-    Optional<Secret> keyPassword, Consumer<DnsUpdaterBuilder> dns, WaitLimits limits) {}
+    Optional<Secret> keyPassword,
+    Optional<Secret> password,
+    Consumer<DnsUpdaterBuilder> dns,
+    WaitLimits limits) {}

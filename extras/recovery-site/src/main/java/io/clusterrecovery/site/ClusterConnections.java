@@ -2,11 +2,14 @@ package io.clusterrecovery.site;
 
 import static io.clusterrecovery.internal.shared.IpAddresses.bracketed;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdSetup;
+import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.k8s.ApiTunnel;
 import io.clusterrecovery.k8s.KubeAccess;
 import io.kubernetes.client.openapi.ApiClient;
@@ -163,7 +166,20 @@ final class ClusterConnections implements AutoCloseable {
             .through(host);
     files.ifPresent(tls -> etcd.tlsFrom(credentials(master), tls.get(0), tls.get(1), tls.get(2)));
     files.flatMap(tls -> caller.keyPassword()).ifPresent(etcd::keyPassword);
+    settings.optional("user").ifPresent(user -> etcd.user(user, passwordOf(user)));
     return etcd;
+  }
+
+  private Secret passwordOf(String user) {
+    return caller
+        .password()
+        .orElseThrow(
+            () ->
+                Refusals.refused(
+                    Code.ETCD_ACCESS_DENIED,
+                    "The site file names etcd's user '%s', and no password was given."
+                        .formatted(user),
+                    "Give it with etcdPassword(secret)."));
   }
 
   /** The files that the site names, or the platform's, unless this host has others of its own. */

@@ -29,6 +29,7 @@ public final class ClusterReader {
   private Function<String, @Nullable RemoteHost> hosts = target -> null;
 
   private @Nullable Secret keyPassword;
+  private @Nullable Secret userPassword;
   private Consumer<DnsUpdaterBuilder> dns = updater -> {};
   private WaitLimits limits = WaitLimits.DEFAULTS;
 
@@ -49,6 +50,12 @@ public final class ClusterReader {
   /** Sets the password of the key with which clients reach etcd, if that key is encrypted. */
   public ClusterReader etcdKeyPassword(Secret password) {
     keyPassword = SetOnce.value("etcdKeyPassword", keyPassword, password);
+    return this;
+  }
+
+  /** Sets the password of the user that the site file names under {@code etcd}. */
+  public ClusterReader etcdPassword(Secret password) {
+    userPassword = SetOnce.value("etcdPassword", userPassword, password);
     return this;
   }
 
@@ -217,7 +224,11 @@ public final class ClusterReader {
         site,
         source,
         new ClusterConnections(
-            site, access, new CallerSettings(Optional.ofNullable(keyPassword), dns, limits), open));
+            site,
+            access,
+            new CallerSettings(
+                Optional.ofNullable(keyPassword), Optional.ofNullable(userPassword), dns, limits),
+            open));
   }
 
   @Override

@@ -31,7 +31,7 @@ record SiteDocument(
   static final List<String> MASTER =
       List.of("address", "alsoAt", "member", "roles", "ssh", "peerUrl", "dns", "instance");
   static final List<String> SSH = List.of("user", "port", "identity", "knownHosts", "config");
-  static final List<String> ETCD = List.of("port", "tls", "ca", "certificate", "key");
+  static final List<String> ETCD = List.of("port", "tls", "ca", "certificate", "key", "user");
   static final List<String> KUBERNETES =
       List.of("port", "kubeconfig", "context", "kubeconfigOnMaster");
   static final List<String> AWS =
@@ -108,7 +108,13 @@ record SiteDocument(
       throw top.wrong("masters", "no master has the role etcd");
     }
     top.section("ssh").only(SSH);
-    top.section("etcd").only(ETCD);
+    SiteSection etcd = top.section("etcd");
+    if (etcd.keys().contains("password")) {
+      throw etcd.wrong(
+          "password",
+          "a password cannot be in a site file. Set RECOVER_ETCD_PASSWORD, or use --ask-etcd-password");
+    }
+    etcd.only(ETCD).optional("user");
     top.section("kubernetes").only(KUBERNETES);
     SiteSection aws = top.section("aws").only(AWS);
     aws.flag("publicZone");

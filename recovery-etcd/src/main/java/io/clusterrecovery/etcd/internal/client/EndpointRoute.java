@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.client;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.etcd.internal.Urls;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,10 @@ public final class EndpointRoute implements AutoCloseable {
    */
   String target() {
     return dialled.getHost() == null ? "ip:///" + dialled.getAuthority() : dialled.toString();
+  }
+
+  InetSocketAddress address() {
+    return new InetSocketAddress(Urls.host(dialled), Urls.port(dialled));
   }
 
   /** {@return whom the server must prove to be, whatever is connected to} */

@@ -6,16 +6,78 @@ import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
-/** What etcd's failures mean. */
+/** Waits for etcd's answers, and tells what its failures mean. */
 final class EtcdAnswers {
+  /** Netty's and gRPC's texts for a broken connection, with plain words for each. */
+  private static final List<Map.Entry<Pattern, String>> CONNECTION =
+      List.of(
+          plain("Connection refused", "the connection was refused"),
+          plain("No route to host|Network is unreachable", "there is no route to the host"),
+          plain("connection timed out", "the connection timed out"),
+          plain("not an SSL/TLS record", "the endpoint does not use TLS"),
+          plain("First received frame was not SETTINGS", "the endpoint does not speak gRPC"),
+          plain(
+              "Network closed|Connection (was )?(closed|reset)|channel closed|Broken pipe",
+              "the connection was closed"));
+
   private EtcdAnswers() {}
+
+  private static Map.Entry<Pattern, String> plain(String raw, String words) {
+    return Map.entry(Pattern.compile(raw, Pattern.CASE_INSENSITIVE), words);
+  }
+
+  /** Makes a call, and waits for its answer. */
+  static <T> T await(
+      EndpointRoute way, String name, Duration limit, Supplier<? extends Future<T>> call) {
+    long started = System.nanoTime();
+    Future<T> answer = call.get();
+    long millis = AnswerLimit.of(limit, Duration.ofNanos(System.nanoTime() - started)).toMillis();
+    try {
+      return answer.get(millis, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      String why = "no answer within " + millis + " ms";
+      throw new EtcdCallException(EtcdCallException.Kind.NO_ANSWER, way.endpoint(), name, why, e);
+    } catch (ExecutionException e) {
+      throw failure(way.endpoint(), name + way.remark(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new EtcdCallException(
+          EtcdCallException.Kind.NO_ANSWER, way.endpoint(), name, "interrupted", e);
+    }
+  }
 
   static EtcdCallException failure(URI endpoint, String call, ExecutionException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    return new EtcdCallException(kind(cause), endpoint, call, FailureText.of(cause), failure);
+    return new EtcdCallException(kind(cause), endpoint, call, words(cause), failure);
+  }
+
+  /** Leaves out gRPC's status and Netty's handlers; the cause keeps them. */
+  private static String words(Throwable cause) {
+    String raw = FailureText.of(cause);
+    return CONNECTION.stream()
+        .filter(known -> known.getKey().matcher(raw).find())
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElseGet(
+            () ->
+                Stream.of(raw.replaceAll("Channel Pipeline: \\[[^]]*]", "").split(": ", -1))
+                    .map(String::strip)
+                    .filter(part -> !part.isEmpty() && !part.equals(code(cause).name()))
+                    .distinct()
+                    .reduce((first, next) -> first + ": " + next)
+                    .orElse(raw));
   }
 
   private static EtcdCallException.Kind kind(Throwable cause) {

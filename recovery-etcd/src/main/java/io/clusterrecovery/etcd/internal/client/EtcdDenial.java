@@ -1,19 +1,26 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the denials of etcd's own authentication (api/v3rpc/rpctypes/error.go). */
 public final class EtcdDenial {
   private static final Pattern NO_USER =
       Pattern.compile(
           "(etcdserver|auth): (user name is empty|user (name )?not found|permission denied|invalid auth token)");
-  private static final String WRONG_PASSWORD = "authentication failed";
+  private static final String WRONG_PASSWORD = "etcdserver: authentication failed";
 
   private EtcdDenial() {}
 
   /** {@return whether a failure is about the user, and not about the connection} */
   static boolean isOfUser(String failure) {
     return NO_USER.matcher(failure).find() || failure.contains(WRONG_PASSWORD);
+  }
+
+  /** {@return whether a new login can help} */
+  static boolean isOfToken(String failure) {
+    return Stream.of("invalid auth token", "revision of auth store is old", "user name is empty")
+        .anyMatch(failure::contains);
   }
 
   /** {@return the cure for a denied user, or else the given one} */

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  *
  * @param urls client URLs, at least one
  * @param connector connects to one of them
- * @param user gives the common name in the client's certificate, which etcd takes for its user; it
- *     is empty without a certificate
+ * @param user gives etcd's user: the named one, or the common name in the client's certificate;
+ *     empty without both
  */
 public record EtcdEndpoints(
     List<URI> urls, Function<URI, EtcdClient> connector, Supplier<String> user) {

@@ -33,9 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,16 +45,20 @@ public final class JetcdClient implements EtcdClient {
   private final EndpointRoute way;
   private final URI endpoint;
   private final Client client;
+  private final @Nullable PasswordLogin login;
   private final Duration limit;
 
-  private JetcdClient(EndpointRoute way, Client client, Duration limit) {
+  private JetcdClient(
+      EndpointRoute way, Client client, @Nullable PasswordLogin login, Duration limit) {
     this.way = way;
     this.endpoint = way.endpoint();
     this.client = client;
+    this.login = login;
     this.limit = limit;
   }
 
-  public static EtcdClient connect(EndpointRoute way, @Nullable EtcdTls tls, Duration limit) {
+  public static EtcdClient connect(
+      EndpointRoute way, @Nullable EtcdTls tls, @Nullable PasswordLogin login, Duration limit) {
     ClientBuilder builder =
         Client.builder()
             .target(way.target())
@@ -71,10 +72,13 @@ public final class JetcdClient implements EtcdClient {
     if (tls != null) {
       builder.sslContext(sslContext(way.endpoint(), tls));
     }
-    return new JetcdClient(way, builder.build(), limit);
+    if (login != null) {
+      builder.interceptor(login);
+    }
+    return new JetcdClient(way, builder.build(), login, limit);
   }
 
-  private static SslContext sslContext(URI endpoint, EtcdTls tls) {
+  static SslContext sslContext(URI endpoint, EtcdTls tls) {
     try {
       return tls.context();
     } catch (IOException | IllegalArgumentException e) {
@@ -94,7 +98,7 @@ public final class JetcdClient implements EtcdClient {
 
   @Override
   public EtcdClient withLimit(Duration least) {
-    return least.compareTo(limit) > 0 ? new JetcdClient(way, client, least) : this;
+    return least.compareTo(limit) > 0 ? new JetcdClient(way, client, login, least) : this;
   }
 
   @Override
@@ -154,9 +158,12 @@ public final class JetcdClient implements EtcdClient {
 
   @Override
   public SentSnapshot snapshot(Duration stalled) {
-    SnapshotDownload download = new SnapshotDownload(endpoint, stalled);
-    client.getMaintenanceClient().snapshot(download);
-    return download.begun();
+    return loggedIn(
+        () -> {
+          SnapshotDownload download = new SnapshotDownload(endpoint, stalled);
+          client.getMaintenanceClient().snapshot(download);
+          return download.begun();
+        });
   }
 
   @Override
@@ -313,25 +320,11 @@ public final class JetcdClient implements EtcdClient {
   }
 
   private <T> T call(String name, Supplier<CompletableFuture<T>> call) {
-    long started = System.nanoTime();
-    CompletableFuture<T> answer = call.get();
-    long millis = AnswerLimit.of(limit, Duration.ofNanos(System.nanoTime() - started)).toMillis();
-    try {
-      return answer.get(millis, TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
-      String why = "no answer within " + millis + " ms";
-      throw new EtcdCallException(EtcdCallException.Kind.NO_ANSWER, endpoint, name, why, e);
-    } catch (ExecutionException e) {
-      throw EtcdAnswers.failure(endpoint, name + way.remark(), e);
-    } catch (InterruptedException e) {
-      throw interrupted(name, e);
-    }
+    return loggedIn(() -> EtcdAnswers.await(way, name, limit, call));
   }
 
-  private EtcdCallException interrupted(String name, InterruptedException cause) {
-    Thread.currentThread().interrupt();
-    return new EtcdCallException(
-        EtcdCallException.Kind.NO_ANSWER, endpoint, name, "interrupted", cause);
+  private <T> T loggedIn(Supplier<T> call) {
+    return login == null ? call.get() : login.call(way, limit, call);
   }
 
   private static EtcdMember member(Member member) {

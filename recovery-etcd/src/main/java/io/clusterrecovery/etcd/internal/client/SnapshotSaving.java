@@ -101,10 +101,7 @@ public final class SnapshotSaving {
     }
     return e.kind() == EtcdCallException.Kind.ACCESS_DENIED
         ? Refusals.refused(
-            Code.ETCD_ACCESS_DENIED,
-            found,
-            "Check the certificates, and the permissions of etcd's user.",
-            e)
+            Code.ETCD_ACCESS_DENIED, found, EtcdDenial.cure(found, "Check the certificates."), e)
         : Refusals.refused(
             Code.ETCD_UNREACHABLE, found, "Check the endpoint, and look at etcd's log.", e);
   }

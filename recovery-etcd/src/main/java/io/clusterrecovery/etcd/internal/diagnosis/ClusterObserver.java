@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.RestoreMethod;
@@ -16,6 +17,7 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.QuickLook;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +36,7 @@ public record ClusterObserver(
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(3);
 
   /** For a host that is known to be on. */
-  private static final Duration SLOW_LOGIN_LIMIT = Duration.ofSeconds(30);
+  private static final Duration SLOW_LOGIN_LIMIT = QuickLook.LIMIT;
 
   /** For each call of a second look; above the 7 s after which etcd itself gives a read up. */
   private static final Duration SLOW_CALL_LIMIT = Duration.ofSeconds(8);
@@ -141,12 +143,17 @@ public record ClusterObserver(
   }
 
   private static Report failed(HostToObserve each, RecoveryException why) {
-    return new Report(
-        each,
-        Optional.empty(),
-        Map.of(),
-        List.of(HostCauses.noAccess(each.name(), why)),
-        Optional.empty());
+    Cause cause =
+        why instanceof TimedOutException late
+            ? new Cause(
+                Cause.Kind.NO_ACCESS,
+                each.name(),
+                "A command hangs. The SDK has waited %s s for %s."
+                    .formatted(late.limit().toSeconds(), late.waitingFor()),
+                "Look for a dead mount, a failing disk or a stuck systemd, such as with 'dmesg' and 'ps axo stat,cmd'.",
+                List.of())
+            : HostCauses.noAccess(each.name(), why);
+    return new Report(each, Optional.empty(), Map.of(), List.of(cause), Optional.empty());
   }
 
   private Report report(HostToObserve each, MemberObserver observer) {

@@ -2,7 +2,9 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.HostState;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.ClusterIdentity;
@@ -84,7 +86,7 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
 
     List<Cause> causes = new ArrayList<>(state.causes());
     Stream.of(
-            expired.or(() -> seen.reply().denied().filter(why -> open).map(rules::denied)),
+            expired.or(() -> denied(seen.reply(), rules).filter(why -> open)),
             rules.disk(),
             open ? rules.slowDisk() : rules.takenPort(),
             answer.filter(LiveAnswer::quorum).flatMap(live -> rules.noSpace(live, client)),
@@ -110,6 +112,14 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             Duration.between(sent.plus(half), rules.now()), half.plusSeconds(1)),
         client.settings(),
         LiveAnswer.names(client.settings(), answer));
+  }
+
+  /** A refusal of the credentials, such as for a missing password, has its own advice. */
+  private static Optional<Cause> denied(StatusObservation.Reply reply, HostCauses rules) {
+    return reply.failure().orElse(null) instanceof RefusedException refusal
+            && refusal.code() == Code.ETCD_ACCESS_DENIED
+        ? Optional.of(HostCauses.noAccess(rules.host(), refusal))
+        : reply.denied().map(rules::denied);
   }
 
   private static List<String> evidence(StatusObservation seen, HostAnswers printed) {

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException.Kind;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
@@ -51,7 +52,7 @@ public final class MembershipObserver {
       return new Refusal(
           Code.ETCD_ACCESS_DENIED,
           "etcd does not accept this client: " + seen + ".",
-          "Check the certificates given with tls(ca, cert, key). If etcd's authentication is on, give a certificate whose common name is a user with the role root: the SDK does not log in by password.");
+          EtcdDenial.cure(seen, "Check the certificates given with tls(ca, cert, key)."));
     }
     return new Refusal(
         Code.ETCD_UNREACHABLE,

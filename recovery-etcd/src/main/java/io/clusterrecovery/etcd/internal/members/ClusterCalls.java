@@ -5,6 +5,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import java.net.URI;
 import java.util.List;
@@ -51,7 +52,9 @@ public final class ClusterCalls implements AutoCloseable {
         close();
         if (e.kind() == EtcdCallException.Kind.ACCESS_DENIED) {
           return Poll.never(
-              Code.ETCD_ACCESS_DENIED, FailureText.of(e) + ".", "Check the certificates.");
+              Code.ETCD_ACCESS_DENIED,
+              FailureText.of(e) + ".",
+              EtcdDenial.cure(FailureText.of(e), "Check the certificates."));
         }
         seen = FailureText.of(e);
       }

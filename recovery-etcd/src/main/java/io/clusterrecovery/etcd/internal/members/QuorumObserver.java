@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
@@ -130,7 +131,8 @@ public record QuorumObserver(
         throw refused(
             Code.ETCD_ACCESS_DENIED,
             "etcd does not accept this client: " + FailureText.of(e) + ".",
-            "Check the certificates given with tls(ca, cert, key).",
+            EtcdDenial.cure(
+                FailureText.of(e), "Check the certificates given with tls(ca, cert, key)."),
             e);
       }
       return Optional.empty();

@@ -5,6 +5,8 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.client.PasswordLogin;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.TakenPort;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
@@ -86,7 +88,9 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
     if (seen.status().isEmpty()) {
       takenPort(settings.survivor()).ifPresent(refusals::add);
     }
-    if (restoration.serving() && seen.status().isEmpty()) {
+    if (restoration.serving()
+        && seen.status().isEmpty()
+        && !PasswordLogin.lacksLeader(EtcdEndpoints.of(settings.etcd()))) {
       refusals.add(RestoreRules.endpointSilent(settings.survivor().name(), settings.etcd()));
     } else {
       refusals.addAll(RestoreRules.sourceRefusals(seen, settings.snapshotsMembers()));

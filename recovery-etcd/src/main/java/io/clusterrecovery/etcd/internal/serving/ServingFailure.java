@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
+import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 
 /** What the answer of a freshly started etcd means: it may still come up, or waiting is no use. */
 public final class ServingFailure {
@@ -14,7 +15,7 @@ public final class ServingFailure {
       return Poll.never(
           Code.ETCD_ACCESS_DENIED,
           FailureText.of(failure) + ".",
-          "Check the certificates. If etcd has its own users, the certificate must be for one with the role root.");
+          EtcdDenial.cure(FailureText.of(failure), "Check the certificates."));
     }
     if (failure.says("database space exceeded")) {
       return Poll.never(

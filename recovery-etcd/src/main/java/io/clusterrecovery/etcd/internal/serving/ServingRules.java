@@ -60,7 +60,7 @@ public record ServingRules(String data, ServingState state) {
   /**
    * {@return the refusal of a client whom the restored etcd would not let in}
    *
-   * @param client the name in the client's certificate; empty if it has none
+   * @param client the client's user, or the name in its certificate; empty if it has none
    */
   public Optional<Refusal> client(String client) {
     return state
@@ -70,13 +70,14 @@ public record ServingRules(String data, ServingState state) {
             administrators ->
                 new Refusal(
                     Code.ETCD_ACCESS_DENIED,
-                    "%s has etcd's authentication enabled, so the restored etcd accepts only a client certificate of a user with the role root (%s). %s"
+                    "%s has etcd's authentication enabled, so the restored etcd accepts only a user with the role root (%s). %s"
                         .formatted(
                             data,
                             String.join(", ", administrators.stream().sorted().toList()),
                             client.isEmpty()
-                                ? "The client has no certificate."
-                                : "The given certificate is for '%s'.".formatted(client)),
-                    "Give a certificate with the common name of such a user with tls(…) or tlsFrom(…), signed by the same authority."));
+                                ? "The client has no certificate and no user."
+                                : "The client's certificate or password is for '%s'."
+                                    .formatted(client)),
+                    "Give a certificate with the common name of such a user with tls(…) or tlsFrom(…), signed by the same authority. Or name the user with user(name, password)."));
   }
 }

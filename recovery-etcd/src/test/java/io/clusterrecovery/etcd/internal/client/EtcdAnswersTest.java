@@ -20,7 +20,7 @@ class EtcdAnswersTest {
 
   @ParameterizedTest
   @CsvSource({
-    "UNAVAILABLE, Network closed for unknown reason, NO_ANSWER",
+    "UNAVAILABLE, the server is going away, NO_ANSWER",
     "UNAVAILABLE, etcdserver: unhealthy cluster, REFUSED",
     "UNAVAILABLE, etcdserver: request timed out, REFUSED",
     "DEADLINE_EXCEEDED, deadline exceeded after 5s, NO_ANSWER",
@@ -71,6 +71,27 @@ class EtcdAnswersTest {
       assertThat(EtcdAnswers.failure(ENDPOINT, "status", new ExecutionException(cut)).kind())
           .as(cause.toString())
           .isEqualTo(Kind.NO_ANSWER);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "finishConnect(..) failed: Connection refused: /127.0.0.1:4, the connection was refused",
+    "recvAddress(..) failed: Connection reset by peer, the connection was closed",
+    "not an SSL/TLS record: 0000060400, the endpoint does not use TLS",
+    "Received fatal alert: unknown_ca, Received fatal alert: unknown_ca"
+  })
+  void failure_ofTheConnection_hasPlainWords(String raw, String words) {
+    Exception netty =
+        Status.UNAVAILABLE
+            .withDescription(
+                "io exception\nChannel Pipeline: [SslHandler#0, DefaultChannelPipeline$TailContext#0]")
+            .withCause(new IOException(raw))
+            .asRuntimeException();
+
+    for (Throwable cause : new Throwable[] {netty, EtcdExceptionFactory.toEtcdException(netty)}) {
+      assertThat(EtcdAnswers.failure(ENDPOINT, "status", new ExecutionException(cause)))
+          .hasMessage("status at https://a:2379: " + words);
     }
   }
 }

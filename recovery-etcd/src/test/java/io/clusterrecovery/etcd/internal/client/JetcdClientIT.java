@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.clusterrecovery.ApiServerLease;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdProcess;
@@ -208,6 +209,25 @@ class JetcdClientIT {
   }
 
   private static EtcdClient connect(URI endpoint) {
-    return JetcdClient.connect(EndpointRoute.direct(endpoint), null, LIMIT);
+    return JetcdClient.connect(EndpointRoute.direct(endpoint), null, null, LIMIT);
+  }
+
+  @Test
+  void calls_withAUser_workWhileAuthenticationIsSwitchedOnAndOff(@TempDir Path folder)
+      throws Exception {
+    try (EtcdProcess own = EtcdProcess.start(folder);
+        EtcdClient client =
+            EtcdEndpoints.of(EtcdCluster.at(own.endpoint()).user("root", Secret.of("test")).build())
+                .connect(own.endpoint())) {
+      client.writeTest("before");
+      own.etcdctl("user", "add", "root:test");
+      own.etcdctl("user", "grant-role", "root", "root");
+      own.etcdctl("auth", "enable");
+      client.writeTest("with-token");
+      own.etcdctl("--user=root:test", "auth", "disable");
+      own.etcdctl("auth", "enable");
+
+      assertThat(client.writtenSince(1)).containsExactly("before", "with-token");
+    }
   }
 }

@@ -24,9 +24,12 @@ import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Operator;
 import io.clusterrecovery.etcd.internal.status.MemberStatus;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
+import io.clusterrecovery.internal.shared.LockEntry;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -386,6 +389,62 @@ class DiagnosisRulesTest {
                         List.of(a), List.of(), Set.of(), newer, false, Optional.empty()))
                 .situation())
         .isEqualTo(Situation.EMPTY_CLUSTER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "damaged, /s/cluster-recovery/runs/20260101-120000/journal, recover resume 20260101-120000",
+    "foreign, /own/20260101-120000/journal, recover resume /own/20260101-120000",
+    "full, /s/cluster-recovery/runs/20260101-120000/rollback-journal, recover rollback 20260101-120000",
+    "serves, /program/journal, ''",
+    "stopped, , ''"
+  })
+  void decide_runHoldsLocks_advisesOnlyToFinishIt(
+      String state, @Nullable String journal, String command) {
+    String lock = new LockEntry("r1", "alice", "laptop", "7", Instant.EPOCH, journal, null).text();
+
+    EtcdDiagnosis found =
+        DiagnosisRules.decide(
+            new ClusterLook(
+                List.of(look("a", "serves"), look("b", "serves"), look("c", state)),
+                List.of(),
+                Set.of(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                0,
+                new RunLocks(Map.of("a", lock, "c", lock))));
+
+    assertThat(found.causes().get(0).evidence()).contains("r1 of alice has locked a and c");
+    assertThat(found.advice()).extracting(Advice::action).containsExactly(Advice.Action.RESUME);
+    assertThat(
+            found.advice().get(0).commands().stream()
+                .flatMap(one -> one.words().stream())
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(command);
+  }
+
+  @Test
+  void decide_silentMemberHasNeverStarted_doubtsItsAddress() {
+    EtcdMember added =
+        new EtcdMember("b", "", List.of(peerUrl("b")), List.of(), EtcdMember.Role.VOTER);
+    View two =
+        new View(
+            new WalHead("a", "c1"),
+            List.of(MEMBERS.get(0), added),
+            Optional.empty(),
+            9,
+            false,
+            true,
+            1);
+
+    EtcdDiagnosis found =
+        decide(
+            answering("a", ProcessState.ANSWERS, Data.SOUND, Optional.of(two)),
+            look("b", "silent"));
+
+    assertThat(found.advice().get(0).text())
+        .contains("added at https://b.test:2380", "do not reach");
   }
 
   private static Optional<View> live(String member, long revision, boolean bare, boolean complete) {

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.status;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LiveAnswerTest {
   private final EtcdCallException late =
@@ -49,6 +52,18 @@ class LiveAnswerTest {
     when(etcd.value("/registry/role")).thenThrow(late);
 
     assertThat(ask()).returns(false, LiveAnswer::bare).returns(false, LiveAnswer::complete);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"request timed out, false", "leader changed, false", "no leader, true"})
+  void of_etcdRefusesTheRead_isANoOnlyWithoutALeader(String words, boolean complete) {
+    doThrow(
+            EtcdCallException.refused(
+                URI.create("https://a.test:2379"), "read", "etcdserver: " + words))
+        .when(etcd)
+        .linearizableRead();
+
+    assertThat(ask()).returns(false, LiveAnswer::quorum).returns(complete, LiveAnswer::complete);
   }
 
   private LiveAnswer ask() {

@@ -6,6 +6,7 @@ import io.clusterrecovery.PrintedLine;
 import io.clusterrecovery.PrintedLine.Stream;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TimedOutException;
+import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.StillRunning;
 import io.clusterrecovery.ssh.internal.Failures;
@@ -87,6 +88,11 @@ public final class Runner {
   }
 
   private Finished run(Task task, Tail out, Tail err, Awaiting awaiting) {
+    return QuickLook.runCommand(
+        failures.host(), task.command().limit(), limit -> run(task, out, err, awaiting, limit));
+  }
+
+  private Finished run(Task task, Tail out, Tail err, Awaiting awaiting, Duration limit) {
     Duration start = clock.elapsed();
     ReadOnlyCommand reading = ReadOnlyWork.isActive() ? new ReadOnlyCommand(task) : null;
     Exec exec = starter.start(reading == null ? task : reading.marked(), out, err);
@@ -95,7 +101,6 @@ public final class Runner {
       if (stdin != null) {
         exec.feed(stdin.reveal());
       }
-      Duration limit = task.command().limit();
       if (!awaiting.ended(exec, limit)) {
         throw timedOut(task.what(), limit, reading);
       }

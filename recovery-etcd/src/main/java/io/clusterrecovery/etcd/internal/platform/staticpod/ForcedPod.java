@@ -12,6 +12,7 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.CopyLock;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
@@ -91,7 +92,10 @@ record ForcedPod(RemoteHost host, StaticPodFiles files, StaticPodHost pods, Etcd
       return members == 1 ? Poll.done(true) : Poll.notYet("etcd has " + members + " members");
     } catch (EtcdCallException e) {
       return e.kind() == EtcdCallException.Kind.ACCESS_DENIED
-          ? Poll.never(Code.ETCD_ACCESS_DENIED, FailureText.of(e) + ".", "Check the certificates.")
+          ? Poll.never(
+              Code.ETCD_ACCESS_DENIED,
+              FailureText.of(e) + ".",
+              EtcdDenial.cure(FailureText.of(e), "Check the certificates."))
           : Poll.notYet(FailureText.of(e));
     }
   }

@@ -1,0 +1,71 @@
+package io.clusterrecovery.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterrecovery.drill.Tool;
+import io.clusterrecovery.testkit.Fault;
+import io.clusterrecovery.testkit.Lab;
+import io.clusterrecovery.testkit.LabBuilder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * {@code recover diagnose HOST} from its start to its end, on three hosts with etcd under systemd.
+ */
+final class DiagnoseBench implements Benchmark {
+  private static final Figure HEALTHY = new Figure("diagnosis of a healthy etcd", "s", Goal.none());
+  private static final Figure HANGING =
+      new Figure("diagnosis with a hanging command", "s", Goal.most(30));
+  private static final Figure SILENT =
+      new Figure("diagnosis with two silent hosts", "s", Goal.most(10));
+
+  /** Comes before the real one in the path, and hangs as that does on a dead mount. */
+  private static final String DF = "/usr/local/bin/df";
+
+  @Override
+  public List<Measurement> run(BenchOptions options, Consumer<String> tell) throws Exception {
+    List<Measurement> measured = new ArrayList<>();
+    try (Lab lab = Lab.builder().hosts("a", "b", "c").etcd(LabBuilder.ETCD_VERSION).start()) {
+      if (options.wants(HEALTHY.name())) {
+        measured.add(new Duel(HEALTHY, options.rounds(), tell).alone(diagnosis(lab, "HEALTHY")));
+      }
+      if (options.wants(HANGING.name())) {
+        lab.host("b").write(DF, "#!/bin/sh\nexec sleep 600\n".getBytes(UTF_8), "755");
+        measured.add(
+            new Duel(HANGING, options.rounds(), tell).alone(diagnosis(lab, "A command hangs")));
+        lab.host("b").run("rm", DF).orThrow();
+      }
+      if (options.wants(SILENT.name())) {
+        lab.host("b").inject(Fault.NETWORK_CUT);
+        lab.host("c").inject(Fault.NETWORK_CUT);
+        measured.add(new Duel(SILENT, options.rounds(), tell).alone(diagnosis(lab, "QUORUM_LOST")));
+      }
+    }
+    return measured;
+  }
+
+  /** A round counts only if the diagnosis is right. Its exit status 1 is no failure. */
+  private static Timed diagnosis(Lab lab, String expected) {
+    Path recover =
+        Path.of(
+            System.getProperty("bench.root", "."),
+            "extras/recovery-cli/target/cluster-recovery/bin/recover");
+    Tool shell = new Tool(Path.of("/bin/sh"), Map.of());
+    return Timed.seconds(
+        () -> {
+          String printed =
+              shell.run(
+                  "-c",
+                  "\"$0\" diagnose a --json --ssh-config \"$1\" || [ $? = 1 ]",
+                  recover.toString(),
+                  lab.sshConfig().toString());
+          if (!printed.contains(expected)) {
+            throw new IllegalStateException(
+                "the diagnosis lacks '%s': %s".formatted(expected, printed));
+          }
+        });
+  }
+}

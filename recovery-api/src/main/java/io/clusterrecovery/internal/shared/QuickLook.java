@@ -1,0 +1,88 @@
+package io.clusterrecovery.internal.shared;
+
+import io.clusterrecovery.Command;
+import io.clusterrecovery.TimedOutException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Marks {@link ReadOnlyWork} for which a person waits, such as a diagnosis. A command that should
+ * be quick gets {@link #LIMIT}. After one has reached it, the other commands of that host fail at
+ * once, so that a hanging host costs this time only once.
+ */
+public final class QuickLook {
+  public static final Duration LIMIT = Duration.ofSeconds(20);
+
+  /**
+   * A command with a longer limit of its own is known to be slow, such as the search of a database.
+   */
+  private static final Duration LONGEST_QUICK = Duration.ofSeconds(30);
+
+  private static final ThreadLocal<QuickLook> CURRENT = new InheritableThreadLocal<>();
+
+  private final Duration limit;
+  private final Map<String, TimedOutException> hanging = new ConcurrentHashMap<>();
+  private volatile boolean ended;
+
+  private QuickLook(Duration limit) {
+    this.limit = limit;
+  }
+
+  /** Does the work; inside another look, as a part of that one. */
+  public static <T> T run(Supplier<T> work) {
+    return run(LIMIT, work);
+  }
+
+  /** Likewise, with another limit. */
+  public static <T> T run(Duration limit, Supplier<T> work) {
+    if (current().isPresent()) {
+      return work.get();
+    }
+    QuickLook look = new QuickLook(limit);
+    CURRENT.set(look);
+    try {
+      return ReadOnlyWork.run(work);
+    } finally {
+      look.ended = true;
+      CURRENT.remove();
+    }
+  }
+
+  /**
+   * Runs a host's command.
+   *
+   * @param own the command's limit, which holds outside a look
+   * @param command takes the limit that applies
+   */
+  public static <T> T runCommand(String host, Duration own, Function<Duration, T> command) {
+    Optional<QuickLook> look = current();
+    return look.isPresent() ? look.get().runLimited(host, own, command) : command.apply(own);
+  }
+
+  private <T> T runLimited(String host, Duration own, Function<Duration, T> command) {
+    TimedOutException earlier = hanging.get(host);
+    if (earlier != null) {
+      throw earlier;
+    }
+    boolean quick =
+        own.compareTo(LONGEST_QUICK) <= 0
+            || own.equals(Duration.ofMinutes(Command.DEFAULT_LIMIT_MINUTES));
+    if (!quick || own.compareTo(limit) < 0) {
+      return command.apply(own);
+    }
+    try {
+      return command.apply(limit);
+    } catch (TimedOutException e) {
+      hanging.putIfAbsent(host, e);
+      throw e;
+    }
+  }
+
+  private static Optional<QuickLook> current() {
+    return Optional.ofNullable(CURRENT.get()).filter(look -> !look.ended);
+  }
+}
