@@ -17,7 +17,6 @@ import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
@@ -34,7 +33,7 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
  * (including roles and single sign-on), container, instance. The region is the given one, or that
  * of the default chain. {@code AWS_ENDPOINT_URL}, {@code AWS_ENDPOINT_URL_ROUTE_53}, {@code
  * AWS_ENDPOINT_URL_ELASTIC_LOAD_BALANCING_V2} and {@code endpoint_url} in the profile are used,
- * unless {@link Builder#endpoint(URI)} is set.
+ * unless {@link Builder#endpoint(URI)} is set. For a proxy or a private CA, see {@link AwsHttp}.
  *
  * <p>A connection may take 2 seconds and an answer 10 seconds; after that, the operation repeats
  * the call. Thread-safe. Closing this object closes both clients.
@@ -59,11 +58,7 @@ public final class AwsClients implements AutoCloseable {
     this.region = region(settings);
     this.provider = credentials(profile);
     this.credentials = (SdkAutoCloseable) provider;
-    this.http =
-        UrlConnectionHttpClient.builder()
-            .connectionTimeout(CONNECTION_LIMIT)
-            .socketTimeout(SOCKET_LIMIT)
-            .build();
+    this.http = AwsHttp.client(profile, CONNECTION_LIMIT, SOCKET_LIMIT);
     this.route53 = set(Route53Client.builder()).build();
     this.loadBalancing = set(ElasticLoadBalancingV2Client.builder()).build();
   }

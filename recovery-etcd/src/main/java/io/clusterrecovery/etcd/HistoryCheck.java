@@ -62,6 +62,15 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
   }
 
   /**
+   * {@return the members of the cluster that has provably taken the place of all others on the
+   * hosts} Each other one was superseded by a restore, or founded empty. The list is empty if there
+   * is only one cluster, or no such proof.
+   */
+  public List<String> findPrevailing() {
+    return guard.observe(List.of()).prevailing();
+  }
+
+  /**
    * Checks a change that gives no data up, and only restarts these members.
    *
    * @throws RefusedException if their start could bring a second cluster to life

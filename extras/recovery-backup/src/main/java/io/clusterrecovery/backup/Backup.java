@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param length its bytes in the store
  * @param stale whether it comes from a member that could not prove that its data was current
  * @param gaps how many things a recovery needs that it does not hold
- * @param problem why it is not known to be a backup of this cluster; empty if a pinned signer has
- *     signed it, and it has the signed length
+ * @param problem why it does not count as a backup of this cluster; empty if a pinned signer has
+ *     signed it, it has the signed length, and its date is not in the future
  */
 public record Backup(
     String name,
@@ -33,7 +33,9 @@ public record Backup(
                   case BACKUP_UNSIGNED -> "unsigned";
                   case BACKUP_SIGNATURE_REJECTED -> "bad signature";
                   case SNAPSHOT_OF_OTHER_CLUSTER -> "other cluster";
-                  default -> "damaged";
+                  case BACKUP_DAMAGED -> "damaged";
+                  case CLOCK_SKEW -> "dated in the future";
+                  default -> "unreadable";
                 })
         .orElse(stale ? "possibly stale" : gaps > 0 ? "signed, gaps" : "signed");
   }

@@ -7,6 +7,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.internal.archive.BackupName;
@@ -75,9 +76,9 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
 
   @Override
   public Prepared<List<String>> prepare(RunContext run) {
-    Catalog catalog = backups.catalog();
+    Catalog catalog = backups.catalog(run.clock().now());
     BackupStore store = catalog.store();
-    Instant now = run.clock().now();
+    Instant now = catalog.now();
     Plan.Builder plan = Plan.of(operation(), store.toString());
     List<StoredBackup> own = catalog.own().toList();
     Backup good = newestGood(catalog, own, plan, run);
@@ -123,18 +124,25 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
 
   private static Backup newestGood(
       Catalog catalog, List<StoredBackup> own, Plan.Builder plan, RunContext run) {
+    List<Refusal> unread = new ArrayList<>();
     for (StoredBackup stored : own) {
       if (stored.backup().problem().isEmpty() && !stored.backup().stale()) {
         try {
           stored.copyTo(OutputStream.nullOutputStream(), run);
           return stored.backup();
         } catch (RefusedException e) {
-          if (e.code() != Code.BACKUP_DAMAGED) {
+          if (!StoredBackup.isOfOneFile(e)) {
             throw e;
           }
           plan.warn(e.found());
+          if (e.code() != Code.BACKUP_DAMAGED) {
+            unread.addAll(e.refusals());
+          }
         }
       }
+    }
+    if (!unread.isEmpty()) {
+      throw new RefusedException(unread.get(0), null);
     }
     throw own.isEmpty()
         ? catalog.empty()
@@ -164,7 +172,7 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
   }
 
   private void verify(Backup good, List<String> deleted, RunContext run) {
-    Catalog after = backups.catalog();
+    Catalog after = backups.catalog(run.clock().now());
     List<String> left = deleted.stream().filter(name -> after.finished(name).isPresent()).toList();
     if (!left.isEmpty() || after.finished(good.name()).isEmpty()) {
       throw run.failure(

@@ -5,11 +5,13 @@ import io.clusterrecovery.backup.internal.archive.Envelope;
 import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.site.SiteSection;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -78,9 +80,23 @@ record BackupSettings(SiteSection section, List<String> recipients, Trust trust,
       endpoint.ifPresent(s3::endpoint);
       section.optional("region").ifPresent(s3::region);
       section.optional("profile").ifPresent(s3::profile);
+      set("addressingStyle", s3::addressingStyle);
+      set("serverSideEncryption", s3::serverSideEncryption);
+      set("kmsKeyId", s3::kmsKeyId);
       return s3.build();
+    } catch (InvalidSiteException e) {
+      throw e;
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw section.wrong("store", FailureText.of(e));
+    }
+  }
+
+  private void set(String key, Consumer<String> setter) {
+    Optional<String> value = section.optional(key);
+    try {
+      value.ifPresent(setter);
+    } catch (IllegalArgumentException e) {
+      throw section.wrong(key, FailureText.of(e));
     }
   }
 }

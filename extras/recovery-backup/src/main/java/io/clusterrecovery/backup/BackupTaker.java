@@ -29,10 +29,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.security.DigestOutputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.commons.io.output.CountingOutputStream;
 
@@ -52,6 +54,9 @@ import org.apache.commons.io.output.CountingOutputStream;
  * <p>Immutable and thread-safe. Each run takes a new backup.
  */
 public final class BackupTaker implements RecoveryStep<TakenBackup> {
+  private static final String NOT_COMPARED =
+      "etcd's revision is not compared with that of the previous backup. ";
+
   private final ClusterDescription cluster;
   private final BackupSettings settings;
   private final BackupStore store;
@@ -103,7 +108,8 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
     Optional<SigningKey> key = settings.section().path("signingKey").map(SigningKey::read);
     BackupLook look = BackupLook.at(cluster, settings);
     SenderRules rules = look.senders().rules();
-    Optional<Backup> previous = previous();
+    List<String> warnings = new ArrayList<>(rules.warnings());
+    Optional<Backup> previous = previous(run.clock().now(), warnings::add);
     Optional<Refusal> loss =
         previous.flatMap(backup -> rules.lossSince(backup.name(), backup.revision()));
     List<Refusal> refusals = refusals(key);
@@ -128,7 +134,7 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
             .change(change);
 
     loss.ifPresent(any -> plan.forced("acceptLowerRevision()"));
-    Stream.concat(rules.warnings().stream(), manifest.gaps().stream()).forEach(plan::warn);
+    Stream.concat(warnings.stream(), manifest.gaps().stream()).forEach(plan::warn);
     return new Prepared<>(
         plan.build(),
         acting -> {
@@ -143,13 +149,18 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
    * The store may be unreadable, as a folder is before the first backup. That must not cost this
    * backup.
    */
-  private Optional<Backup> previous() {
+  Optional<Backup> previous(Instant now, Consumer<String> warn) {
     try {
-      return Catalog.of(store, settings.trust()).newestSigned();
+      Catalog catalog = Catalog.of(store, settings.trust(), now);
+      catalog.doubtsOfNewer().stream()
+          .findFirst()
+          .ifPresent(why -> warn.accept(NOT_COMPARED + why));
+      return catalog.newestSigned();
     } catch (RefusedException e) {
       if (e.code() == Code.INTERRUPTED) {
         throw e;
       }
+      warn.accept(NOT_COMPARED + e.found());
       return Optional.empty();
     }
   }
@@ -220,7 +231,7 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
   }
 
   private InputStream metered(InputStream snapshot, long length, RunContext run) {
-    return new Meter(run, "the snapshot", store.toString(), length).reading(snapshot);
+    return new Meter(run, "the snapshot", "the archive", length).reading(snapshot);
   }
 
   /** The signature file comes first, so that nobody ever finds the backup without it. */
@@ -255,7 +266,7 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
 
   private Backup published(Manifest manifest, RunContext run) {
     Optional<Backup> found =
-        Catalog.of(store, settings.trust())
+        Catalog.of(store, settings.trust(), run.clock().now())
             .named(manifest.name().toString())
             .map(StoredBackup::backup);
     return found

@@ -69,6 +69,43 @@ public record BackupVerdict(
   }
 
   /**
+   * {@return whether the check could not be finished, so that the backup may be good or bad} The
+   * store, the temporary folder or the host of the scratch etcd has failed.
+   */
+  public boolean isUndecided() {
+    return problem
+        .filter(
+            why ->
+                switch (why.code()) {
+                  case CLOUD_UNREACHABLE,
+                      CLOUD_BUSY,
+                      CLOUD_ACCESS_DENIED,
+                      CLOUD_CREDENTIALS_EXPIRED,
+                      CLOUD_REQUEST_INVALID,
+                      FILE_UNREADABLE,
+                      FILE_UNWRITABLE,
+                      DISK_FULL,
+                      READ_ONLY,
+                      TOOL_MISSING,
+                      HOST_UNREACHABLE,
+                      JUMP_HOST_UNREACHABLE,
+                      HOST_ACCESS_DENIED,
+                      HOST_KEY_UNKNOWN,
+                      HOST_KEY_CHANGED,
+                      HOST_KEY_REVOKED,
+                      HOST_CERTIFICATE_REJECTED,
+                      HOST_LOCKED,
+                      CONNECTION_LOST,
+                      TUNNEL_REFUSED ->
+                      true;
+                  // S3 refuses a listing that was signed at the wrong time.
+                  case CLOCK_SKEW -> backup.isEmpty();
+                  default -> false;
+                })
+        .isPresent();
+  }
+
+  /**
    * {@return this verdict}
    *
    * @throws RefusedException if the wanted level does not hold
@@ -88,6 +125,7 @@ public record BackupVerdict(
   public String toMetrics() {
     StringBuilder text = new StringBuilder();
     gauge(text, "verified", "Whether the wanted level holds.", holds() ? 1 : 0);
+    gauge(text, "undecided", "Whether the check could not be finished.", isUndecided() ? 1 : 0);
     gauge(
         text,
         "proven_level",
@@ -128,7 +166,10 @@ public record BackupVerdict(
         Stream.of(
                 Stream.of(
                     "%s, level %s: %s"
-                        .formatted(holds() ? "VERIFIED" : "FAILED", proven, proven.phrase())),
+                        .formatted(
+                            holds() ? "VERIFIED" : isUndecided() ? "UNDECIDED" : "FAILED",
+                            proven,
+                            proven.phrase())),
                 backup.stream().map(Backup::toString),
                 gaps.stream(),
                 problem.stream()

@@ -34,15 +34,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Proves that a backup would bring the cluster back, as far as the given key allows: see {@link
  * BackupVerdict.Level}. By default it checks the newest backup whose name fits the cluster. An
- * older one that is good does not make up for that one.
+ * older one that is good does not make up for that one. One with a date in the future is checked
+ * only if there is no other.
  *
  * <p>Immutable and thread-safe.
  */
 public final class BackupVerifier {
   /** A nightly backup, with time to spare. */
   private static final Duration USUAL_AGE = Duration.ofHours(26);
-
-  private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
   private final ClusterBackups backups;
   private final Optional<String> named;
@@ -107,11 +106,12 @@ public final class BackupVerifier {
   }
 
   private void prove(Proof proof, Instant now, RunContext run) {
-    StoredBackup stored = named.map(backups::find).orElseGet(this::newest);
+    StoredBackup stored = named.map(backups::find).orElseGet(() -> newest(now));
     proof.backup = Optional.of(stored.backup());
     stored
         .backup()
         .problem()
+        .or(() -> Catalog.futureDate(stored.backup().name(), stored.backup().time(), now))
         .or(() -> notYoung(stored.backup(), now, maxAge))
         .ifPresent(
             why -> {
@@ -138,22 +138,19 @@ public final class BackupVerifier {
     }
   }
 
-  private StoredBackup newest() {
-    Catalog catalog = backups.catalog();
-    return catalog.own().findFirst().orElseThrow(catalog::empty);
+  private StoredBackup newest(Instant now) {
+    Catalog catalog = backups.catalog(now);
+    StoredBackup newest = catalog.own().findFirst().orElseThrow(catalog::empty);
+    catalog
+        .passedOver(newest.backup())
+        .forEach(LoggerFactory.getLogger(BackupVerifier.class)::warn);
+    return newest;
   }
 
   /** A member that is cut off gives a new backup of the same old data each night. */
   static Optional<Refusal> notYoung(Backup backup, Instant now, Optional<Duration> maxAge) {
     Duration age = Duration.between(backup.time(), now);
-    if (age.plus(CLOCK_SKEW).isNegative()) {
-      return Optional.of(
-          new Refusal(
-              Code.CLOCK_SKEW,
-              "The backup %s is dated %s in the future, so its age is unknown."
-                  .formatted(backup.name(), Sizes.words(age.negated())),
-              "Correct the clock of this machine, or of the one that takes the backups."));
-    }
+
     if (maxAge.isPresent() && age.compareTo(maxAge.get()) > 0) {
       return Optional.of(
           new Refusal(

@@ -3,8 +3,11 @@ package io.clusterrecovery.backup;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.backup.internal.archive.BackupName;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +15,13 @@ import java.util.stream.Stream;
 
 /**
  * The files of a store at one moment, as backups. A signature file is read only when its backup is
- * needed.
+ * needed. Backups with a date in the future come last, so that they hide no other.
  */
-record Catalog(BackupStore store, Trust trust, List<BackupStore.Entry> entries) {
-  static Catalog of(BackupStore store, Trust trust) {
-    return new Catalog(store, trust, List.copyOf(store.list()));
+record Catalog(BackupStore store, Trust trust, List<BackupStore.Entry> entries, Instant now) {
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
+
+  static Catalog of(BackupStore store, Trust trust, Instant now) {
+    return new Catalog(store, trust, List.copyOf(store.list()), now);
   }
 
   /**
@@ -26,7 +31,7 @@ record Catalog(BackupStore store, Trust trust, List<BackupStore.Entry> entries) 
   Stream<StoredBackup> own() {
     return backups()
         .filter(file -> isOwn(file.name()))
-        .map(this::judge)
+        .map(this::judgeWithDate)
         .filter(
             stored ->
                 stored
@@ -41,16 +46,26 @@ record Catalog(BackupStore store, Trust trust, List<BackupStore.Entry> entries) 
     return own().map(StoredBackup::backup).filter(backup -> backup.problem().isEmpty()).findFirst();
   }
 
+  /** {@return why backups that are newer than {@link #newestSigned} do not count} */
+  List<String> doubtsOfNewer() {
+    return own()
+        .map(stored -> stored.backup().problem())
+        .takeWhile(Optional::isPresent)
+        .flatMap(Optional::stream)
+        .map(Refusal::found)
+        .toList();
+  }
+
   /**
    * {@return all backups, the newest first} Those of other clusters are known by their names alone.
    */
   List<Backup> all() {
     return backups()
-        .map(file -> isOwn(file.name()) ? judge(file).backup() : foreign(file))
+        .map(file -> isOwn(file.name()) ? judgeWithDate(file).backup() : foreign(file))
         .toList();
   }
 
-  /** {@return the file of that name, whatever its name is} */
+  /** {@return the file of that name, whatever its name and date are} */
   Optional<StoredBackup> named(String name) {
     return finished(name).map(this::judge);
   }
@@ -80,11 +95,59 @@ record Catalog(BackupStore store, Trust trust, List<BackupStore.Entry> entries) 
     return entries.stream()
         .filter(entry -> !entry.unfinished() && BackupName.parse(entry.name()).isPresent())
         .sorted(
-            Comparator.comparing((BackupStore.Entry entry) -> parts(entry).time())
+            Comparator.comparing((BackupStore.Entry entry) -> !isMisdated(entry))
+                .thenComparing(entry -> parts(entry).time())
                 .thenComparing(entry -> parts(entry).revision())
                 .reversed())
         .toList()
         .stream();
+  }
+
+  /** {@return the signed backups of this cluster that are dated in the future} */
+  List<Backup> misdated() {
+    return backups()
+        .filter(file -> isOwn(file.name()) && isMisdated(file))
+        .map(file -> judge(file).backup())
+        .filter(backup -> backup.problem().isEmpty())
+        .toList();
+  }
+
+  /** {@return why a backup's date cannot be true, if it cannot} */
+  static Optional<Refusal> futureDate(String name, Instant time, Instant now) {
+    return !time.isAfter(now.plus(CLOCK_SKEW))
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.CLOCK_SKEW,
+                "The backup %s is dated %s in the future, so its age is unknown."
+                    .formatted(name, Sizes.words(Duration.between(now, time))),
+                "Correct the clock of this machine, or of the one that takes the backups."));
+  }
+
+  /**
+   * {@return a sentence for each misdated backup besides the chosen one} This machine's clock may
+   * be the wrong one.
+   */
+  List<String> passedOver(Backup chosen) {
+    return misdated().stream()
+        .filter(other -> !other.name().equals(chosen.name()))
+        .map(
+            other ->
+                "The backup %s is dated in the future, and does not count.%s"
+                    .formatted(
+                        other.name(),
+                        other.revision() > chosen.revision()
+                            ? " It has a higher revision, so check the clocks: it may be the newest."
+                            : ""))
+        .toList();
+  }
+
+  private boolean isMisdated(BackupStore.Entry file) {
+    return futureDate(file.name(), parts(file).time(), now).isPresent();
+  }
+
+  private StoredBackup judgeWithDate(BackupStore.Entry file) {
+    return judge(file).doubted(futureDate(file.name(), parts(file).time(), now));
   }
 
   private StoredBackup judge(BackupStore.Entry file) {

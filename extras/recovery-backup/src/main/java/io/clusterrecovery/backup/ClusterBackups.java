@@ -11,6 +11,7 @@ import io.clusterrecovery.site.InvalidSiteException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -72,7 +73,7 @@ public final class ClusterBackups {
    * @throws RefusedException if the store cannot be read
    */
   public List<Backup> list() {
-    return catalog().all();
+    return catalog(Instant.now()).all();
   }
 
   /** {@return a builder of the proof of a backup} */
@@ -105,7 +106,7 @@ public final class ClusterBackups {
             ? Optional.of(FolderStore.at(requireNonNull(file.getParent())))
             : hasStore() ? Optional.of(store()) : Optional.empty();
     return place
-        .flatMap(found -> Catalog.of(found, settings.trust()).named(name))
+        .flatMap(found -> Catalog.of(found, settings.trust(), Instant.now()).named(name))
         .orElseThrow(
             () ->
                 refused(
@@ -128,8 +129,8 @@ public final class ClusterBackups {
     }
   }
 
-  Catalog catalog() {
-    return Catalog.of(store(), settings.trust());
+  Catalog catalog(Instant now) {
+    return Catalog.of(store(), settings.trust(), now);
   }
 
   synchronized boolean hasStore() {

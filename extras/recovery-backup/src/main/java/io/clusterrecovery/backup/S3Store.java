@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.backup.internal.store.S3Bucket;
 import io.clusterrecovery.backup.internal.store.S3Connection;
 import io.clusterrecovery.backup.internal.store.S3Download;
+import io.clusterrecovery.backup.internal.store.S3Encryption;
 import io.clusterrecovery.backup.internal.store.S3Location;
 import io.clusterrecovery.backup.internal.store.S3Locks;
 import io.clusterrecovery.backup.internal.store.S3Unfinished;
@@ -32,10 +33,12 @@ import software.amazon.awssdk.services.s3.S3Client;
  */
 public final class S3Store implements BackupStore {
   private final S3Bucket bucket;
+  private final S3Encryption encryption;
   private final Runnable closing;
 
-  private S3Store(S3Bucket bucket, Runnable closing) {
+  private S3Store(S3Bucket bucket, S3Encryption encryption, Runnable closing) {
     this.bucket = bucket;
+    this.encryption = encryption;
     this.closing = closing;
   }
 
@@ -59,7 +62,7 @@ public final class S3Store implements BackupStore {
   public static S3Store on(S3Client client, URI location) {
     requireNonNull(client, "client");
     S3Location parsed = S3Location.of(requireNonNull(location, "location"));
-    return new S3Store(new S3Bucket(() -> client, parsed), () -> {});
+    return new S3Store(new S3Bucket(() -> client, parsed), S3Encryption.OF_BUCKET, () -> {});
   }
 
   @Override
@@ -78,7 +81,7 @@ public final class S3Store implements BackupStore {
 
   @Override
   public Draft create(String name) {
-    return S3Upload.create(bucket, StoreNames.require(name));
+    return S3Upload.create(bucket, StoreNames.require(name), encryption);
   }
 
   /**
@@ -124,14 +127,17 @@ public final class S3Store implements BackupStore {
     private final SetOnce<URI> endpoint = new SetOnce<>("endpoint");
     private final SetOnce<String> region = new SetOnce<>("region");
     private final SetOnce<String> profile = new SetOnce<>("profile");
+    private final SetOnce<String> addressingStyle = new SetOnce<>("addressingStyle");
+    private final SetOnce<String> serverSideEncryption = new SetOnce<>("serverSideEncryption");
+    private final SetOnce<String> kmsKeyId = new SetOnce<>("kmsKeyId");
 
     private Builder(S3Location location) {
       this.location = location;
     }
 
     /**
-     * Sends the requests to this server, with the bucket in the path. The region is then {@code
-     * us-east-1}, unless {@link #region}, the environment or the profile sets one.
+     * Sends the requests to this server, by default with the bucket in the path. The region is then
+     * {@code us-east-1}, unless {@link #region}, the environment or the profile sets one.
      *
      * @throws IllegalArgumentException unless it is an HTTP or HTTPS address without a user
      */
@@ -164,13 +170,62 @@ public final class S3Store implements BackupStore {
     }
 
     /**
+     * Sets where requests name the bucket. The default is the profile's {@code addressing_style},
+     * or else {@code auto}.
+     *
+     * @param style {@code path}; {@code virtual} for the host name; or {@code auto}, which is the
+     *     path if there is an endpoint
+     * @throws IllegalArgumentException for another style
+     */
+    public Builder addressingStyle(String style) {
+      addressingStyle.set(oneOf(style, "path", "virtual", "auto"));
+      return this;
+    }
+
+    /**
+     * Asks the server to encrypt each upload, as a bucket policy may demand.
+     *
+     * @param algorithm {@code AES256}, {@code aws:kms} or {@code aws:kms:dsse}
+     * @throws IllegalArgumentException for another algorithm
+     */
+    public Builder serverSideEncryption(String algorithm) {
+      serverSideEncryption.set(oneOf(algorithm, "AES256", "aws:kms", "aws:kms:dsse"));
+      return this;
+    }
+
+    /** Sets the key for a {@link #serverSideEncryption} by KMS: its id, alias or ARN. */
+    public Builder kmsKeyId(String key) {
+      kmsKeyId.set(key);
+      return this;
+    }
+
+    private static String oneOf(String given, String... valid) {
+      return Stream.of(valid)
+          .filter(given::equalsIgnoreCase)
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  new IllegalArgumentException(
+                      "'%s' is unknown. Valid: %s".formatted(given, String.join(", ", valid))));
+    }
+
+    /**
      * {@return the store} Reads no file and sends no request. The store's first call refuses if the
      * profile, the region or the credentials are missing.
+     *
+     * @throws IllegalStateException if there is a KMS key, but no encryption by KMS
      */
     public S3Store build() {
       S3Connection connection =
-          new S3Connection(endpoint.optional(), region.optional(), profile.optional());
-      return new S3Store(new S3Bucket(connection, location), connection::close);
+          new S3Connection(
+              endpoint.optional(),
+              region.optional(),
+              profile.optional(),
+              addressingStyle.optional());
+      S3Encryption encryption =
+          new S3Encryption(
+              serverSideEncryption.optional().orElse(null), kmsKeyId.optional().orElse(null));
+      return new S3Store(new S3Bucket(connection, location), encryption, connection::close);
     }
 
     @Override

@@ -2,12 +2,9 @@ package io.clusterrecovery.backup;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.EventListener;
-import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.SnapshotSender;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -63,22 +60,13 @@ record Senders(SenderRules rules, Map<String, SnapshotSender> byHost) {
         rules.isSplit() ? new SenderRules(answers, together, kept(cluster), trust) : rules, byHost);
   }
 
-  /**
-   * The comparison warns of each side that it finds obsolete. Without a warning, it has proved
-   * nothing.
-   */
   private static List<String> kept(ClusterDescription cluster) {
-    RunContext run = RunContext.builder().listener(EventListener.NONE).build();
-    Prepared<List<String>> compared;
+    List<String> members;
     try {
-      compared = ClusterOperations.of(cluster).historyCheck().build().prepare(run);
+      members = ClusterOperations.of(cluster).historyCheck().build().findPrevailing();
     } catch (RefusedException noConnection) {
       return List.of();
     }
-    if (!compared.plan().refusals().isEmpty() || compared.plan().warnings().isEmpty()) {
-      return List.of();
-    }
-    List<String> members = compared.act().apply(run);
     return cluster.hosts().stream()
         .filter(host -> members.contains(host.member()))
         .map(ClusterHost::name)

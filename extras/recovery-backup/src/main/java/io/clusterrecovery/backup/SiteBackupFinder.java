@@ -8,6 +8,8 @@ import io.clusterrecovery.site.BackupFinder;
 import io.clusterrecovery.site.ClusterDescription;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,10 +26,11 @@ public final class SiteBackupFinder implements BackupFinder {
     if (!backups.hasStore()) {
       return Optional.empty();
     }
-    Catalog catalog = backups.catalog();
+    Catalog catalog = backups.catalog(Instant.now());
     Backup newest =
         catalog
             .newestSigned()
+            .or(() -> catalog.misdated().stream().findFirst())
             .orElseThrow(
                 () ->
                     catalog
@@ -41,15 +44,25 @@ public final class SiteBackupFinder implements BackupFinder {
             newest.name(),
             newest.time(),
             newest.revision(),
-            "The newest backup in %s is %s, %s old%s."
-                .formatted(
-                    catalog.store(),
-                    newest.name(),
-                    Sizes.words(Duration.between(newest.time(), Instant.now())),
-                    newest.stale()
-                        ? ", and possibly stale"
-                        : newest.gaps() > 0 ? ", and has gaps" : ""),
+            describe(newest, catalog),
             FirstMasters.supports(cluster)));
+  }
+
+  private static String describe(Backup newest, Catalog catalog) {
+    Duration age = Duration.between(newest.time(), catalog.now());
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        "The newest backup in %s is %s, %s%s."
+            .formatted(
+                catalog.store(),
+                newest.name(),
+                age.toMinutes() < 0 ? "dated in the future" : Sizes.words(age) + " old",
+                newest.stale()
+                    ? ", and possibly stale"
+                    : newest.gaps() > 0 ? ", and has gaps" : ""));
+    catalog.doubtsOfNewer().stream().limit(1).forEach(sentences::add);
+    catalog.passedOver(newest).stream().limit(1).forEach(sentences::add);
+    return String.join(" ", sentences);
   }
 
   @Override

@@ -34,11 +34,7 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
   static StoredBackup of(
       BackupStore store, BackupStore.Entry file, boolean hasSignature, Trust trust) {
     String name = file.name();
-    Trust.Judged judged =
-        trust.judge(
-            name,
-            file.length(),
-            hasSignature ? Optional.of(signatureFile(store, name)) : Optional.empty());
+    Trust.Judged judged = judge(store, file, hasSignature, trust);
     Optional<BackupName> parts = judged.signed().map(SignatureFile::name);
     Optional<BackupName> named = BackupName.parse(name);
     // An old backup under a new name must not pass for a young one.
@@ -63,6 +59,45 @@ record StoredBackup(BackupStore store, Backup backup, Optional<SignatureFile> si
             judged.signed().map(SignatureFile::gaps).orElse(0),
             problem),
         judged.signed());
+  }
+
+  private static Trust.Judged judge(
+      BackupStore store, BackupStore.Entry file, boolean hasSignature, Trust trust) {
+    try {
+      return trust.judge(
+          file.name(),
+          file.length(),
+          hasSignature ? Optional.of(signatureFile(store, file.name())) : Optional.empty());
+    } catch (RefusedException e) {
+      if (!isOfOneFile(e)) {
+        throw e;
+      }
+      return new Trust.Judged(Optional.empty(), Optional.of(e.refusals().get(0)));
+    }
+  }
+
+  /** {@return whether other files of the store may be readable after this failure} */
+  static boolean isOfOneFile(RefusedException failure) {
+    return switch (failure.code()) {
+      case INTERRUPTED, CLOUD_BUSY, CLOUD_UNREACHABLE, CLOUD_CREDENTIALS_EXPIRED, CLOCK_SKEW ->
+          false;
+      default -> true;
+    };
+  }
+
+  /** {@return this with a further problem, unless it has one} */
+  StoredBackup doubted(Optional<Refusal> why) {
+    return new StoredBackup(
+        store,
+        new Backup(
+            backup.name(),
+            backup.time(),
+            backup.revision(),
+            backup.length(),
+            backup.stale(),
+            backup.gaps(),
+            backup.problem().or(() -> why)),
+        signed);
   }
 
   private static byte[] signatureFile(BackupStore store, String name) {

@@ -94,11 +94,10 @@ class BackupVerifierTest extends SiteFixture {
 
   @Test
   void verify_staleOrFromTheFuture_isNotYoung() throws IOException {
-    site.add(site.contents(UID, 1, true, List.of()), site.signing);
-    assertFails(verify(), Level.NONE, Code.BACKUP_STALE);
-
     site.add(-5);
     assertFails(verify(), Level.NONE, Code.CLOCK_SKEW);
+    site.add(site.contents(UID, 1, true, List.of()), site.signing);
+    assertFails(verify(), Level.NONE, Code.BACKUP_STALE);
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.clusterrecovery.backup.AgeKey;
 import io.clusterrecovery.backup.BackupVerdict;
 import io.clusterrecovery.backup.BackupVerifier;
 import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.internal.json.Json;
 import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.ssh.SshHost;
 import java.io.IOException;
@@ -31,10 +32,11 @@ import picocli.CommandLine.Parameters;
       "  STORED  without a key: there, young, signed and unchanged",
       "  WHOLE   with a key: each file is there, and signed for this cluster",
       "  SERVED  with a key: a scratch etcd on a host has served it",
-      "The exit status is 0 if the level holds, and 1 otherwise."
+      "The exit status is 0 if the level holds, 1 if the backup is bad or missing, and 4 if the check could not be finished."
     })
 final class BackupVerifyCommand extends BackupSubcommand {
   private static final int FAILED = 1;
+  private static final int UNDECIDED = 4;
 
   @Parameters(
       index = "1",
@@ -92,7 +94,7 @@ final class BackupVerifyCommand extends BackupSubcommand {
       BackupVerdict verdict = verifier.build().verify(run());
       output.print(facts(verdict));
       Optional.ofNullable(metrics).ifPresent(file -> write(file, verdict.toMetrics()));
-      return verdict.holds() ? 0 : FAILED;
+      return verdict.holds() ? 0 : verdict.isUndecided() ? UNDECIDED : FAILED;
     }
   }
 
@@ -105,7 +107,10 @@ final class BackupVerifyCommand extends BackupSubcommand {
                 verdict.holds(),
                 verdict.holds()
                     ? "VERIFIED at level " + verdict.proven()
-                    : "FAILED; level %s was wanted".formatted(verdict.wanted()))
+                    : verdict.isUndecided()
+                        ? "UNDECIDED; the check could not be finished"
+                        : "FAILED; level %s was wanted".formatted(verdict.wanted()))
+            .field("undecided", verdict.isUndecided())
             .field("wanted", verdict.wanted())
             .add(
                 "proven",

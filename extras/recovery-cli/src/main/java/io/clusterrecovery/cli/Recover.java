@@ -6,6 +6,7 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.aws.AwsHttp;
 import io.clusterrecovery.cli.prompt.LibraryLogs;
 import io.clusterrecovery.cli.site.SiteFileException;
 import io.clusterrecovery.etcd.Snapshot;
@@ -70,6 +71,7 @@ public final class Recover {
   /** Runs the command; its exit status is one of those that {@code --help} lists. */
   public static void main(String[] arguments) {
     LibraryLogs.onlyWarnings();
+    AwsHttp.installAsDefault();
     if (!System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux")) {
       System.err.println("recover: tested on Linux only");
     }

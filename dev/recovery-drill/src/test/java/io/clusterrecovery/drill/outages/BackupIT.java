@@ -204,7 +204,7 @@ class BackupIT {
                 """
         set -e
         useradd cluster-backup; mkdir -p /opt/cluster-recovery/bin; install -d -o cluster-backup /etc/cluster-backup
-        printf '#!/bin/sh\\necho "$*" >> calls\\n[ "$2" != take ]\\n' > /opt/cluster-recovery/bin/recover; chmod 755 /opt/cluster-recovery/bin/recover
+        printf '#!/bin/sh\\necho "AWS_PROFILE=$AWS_PROFILE recover $*" >> calls\\n[ "$2" != take ]\\n' > /opt/cluster-recovery/bin/recover; chmod 755 /opt/cluster-recovery/bin/recover
         systemd-analyze verify /etc/systemd/system/cluster-backup.*
         systemctl start cluster-backup.timer; systemctl list-timers | grep -q ' 02:.*cluster-backup.service'
         systemctl start cluster-backup.service; cat /etc/cluster-backup/calls
@@ -212,7 +212,7 @@ class BackupIT {
             .orThrow()
             .lines()
             .toList();
-    assertThat(commands).hasSize(3);
+    assertThat(commands).hasSize(4);
 
     try (SeaweedServer s3 = SeaweedServer.start(server)) {
       s3.createBucket("nightly");
@@ -224,22 +224,32 @@ class BackupIT {
           s3.environment().entrySet().stream()
               .map(each -> each.getKey() + "=" + each.getValue() + " ")
               .collect(Collectors.joining());
-      for (String command : commands) {
-        BackupSite.typed(
-            lab,
-            environment
-                + "recover "
-                + command
-                    .replace("site.yaml", "s3.yaml")
-                    .replace("/var/lib/prometheus/node-exporter/", "")
-                + (command.contains("take") ? " --ssh-config " + lab.lab().sshConfig() : ""));
-      }
+      Files.copy(lab.folder().resolve("key.txt"), lab.folder().resolve("verify-key.txt"));
+      assertThat(
+              commands.stream()
+                  .map(
+                      command ->
+                          command
+                                  .replace("site.yaml", "s3.yaml")
+                                  .replace("/var/lib/prometheus/node-exporter/", "")
+                              + (command.contains("prune")
+                                  ? ""
+                                  : " --ssh-config " + lab.lab().sshConfig()))
+                  .map(command -> lab.type(environment + command).status()))
+          .as("the first pruning finds an empty store")
+          .containsExactly(4, 0, 0, 0);
+      assertThat(commands)
+          .map(command -> BackupCommands.find(command, "AWS_PROFILE=(\\S+)"))
+          .allSatisfy(
+              profile ->
+                  assertThat(Checkout.file("docs/permissions/" + profile + "-policy.json"))
+                      .exists());
       assertThat(BackupSite.typed(lab, environment + "recover backup list s3.yaml"))
           .containsPattern("etcd-lab-.* signed");
     }
     assertThat(lab.folder().resolve("cluster-backup.prom"))
         .content()
-        .contains("cluster_recovery_backup_verified{cluster_uid=\"etcd-lab\",wanted=\"stored\"} 1");
+        .contains("cluster_recovery_backup_verified{cluster_uid=\"etcd-lab\",wanted=\"served\"} 1");
   }
 
   private static String state(String host) {

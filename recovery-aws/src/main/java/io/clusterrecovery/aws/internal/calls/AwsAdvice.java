@@ -56,9 +56,10 @@ record AwsAdvice(Code code, String next) {
       return new AwsAdvice(
           Code.CLOUD_UNREACHABLE,
           "The name of the AWS endpoint cannot be resolved on this machine. Check the client's"
-              + " region and endpoint and this machine's DNS resolver, then run the step again.");
+              + " region and endpoint and this machine's DNS resolver, or set HTTPS_PROXY, then run the step again.");
     }
-    return unreachable();
+    return new AwsAdvice(
+        Code.CLOUD_UNREACHABLE, AwsConnections.adviceOn(failure) + " Then run the step again.");
   }
 
   private static AwsAdvice expired() {

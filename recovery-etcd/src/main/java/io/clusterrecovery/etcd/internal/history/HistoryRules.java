@@ -82,6 +82,23 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                     .formatted(side.words(), through.name())));
   }
 
+  /**
+   * {@return the members of the side beside which all others are obsolete; empty with one side, or
+   * without such a proof}
+   */
+  public List<String> prevailing() {
+    for (MemberHistory through : candidates()) {
+      List<Side> sides = Histories.sidesFrom(through, histories());
+      Side kept = sides.get(0);
+      if (sides.size() > 1
+          && mismatches(through.members()).isEmpty()
+          && sides.stream().skip(1).allMatch(other -> other.whyObsoleteBeside(kept).isPresent())) {
+        return kept.names();
+      }
+    }
+    return List.of();
+  }
+
   /** {@return the members that stay, the best one to work through first} */
   public List<MemberHistory> candidates() {
     return hosts.stream()

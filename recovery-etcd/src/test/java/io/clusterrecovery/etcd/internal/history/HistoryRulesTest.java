@@ -109,6 +109,22 @@ class HistoryRulesTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          b serves abc 9, c serves abc 9, a serves a 6 restored=bc | a
+          a serves a 1, b serves abc 9, c serves abc 9             | bc
+          b serves abc 9, c serves abc 9, a serves a 5             | ''
+          b serves abc 9, a serves a 5 leaves                      | ''
+          a serves abc 9, b serves abc 9                           | ''
+          """)
+  void prevailing_table(String given, String members) {
+    assertThat(String.join("", new HistoryRules(hosts(given), Optional.empty()).prevailing()))
+        .isEqualTo(members);
+  }
+
+  @ParameterizedTest
   @EnumSource(Part.class)
   void decide_hostCannotBeAsked_refusesOnlyIfItIsToChange(Part part) {
     Refusal broken = new Refusal(Code.CONNECTION_LOST, "The connection broke.", "Plan again.");

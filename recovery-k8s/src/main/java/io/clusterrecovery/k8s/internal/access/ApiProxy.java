@@ -1,16 +1,12 @@
 package io.clusterrecovery.k8s.internal.access;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.clusterrecovery.internal.shared.ProxyUrl;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import okhttp3.Credentials;
+import java.util.Optional;
 import okhttp3.OkHttpClient;
 
 /**
@@ -33,25 +29,18 @@ final class ApiProxy {
   static void set(
       OkHttpClient.Builder http, String url, URI server, Map<String, String> environment)
       throws IOException {
-    if (!url.isEmpty()) {
-      use(http, url, "proxy-url");
-      return;
-    }
-    boolean secure = "https".equalsIgnoreCase(server.getScheme());
-    String name = secure ? "HTTPS_PROXY" : "HTTP_PROXY";
-    String value = either(environment, name);
-    if (!value.isEmpty() && !new NoProxy(either(environment, "NO_PROXY")).covers(server)) {
-      use(http, value.contains("://") ? value : "http://" + value, name);
+    Optional<ProxyUrl> proxy =
+        url.isEmpty()
+            ? ProxyUrl.forServer(server, environment)
+            : Optional.of(ProxyUrl.parse("proxy-url", url));
+    if (proxy.isPresent()) {
+      use(http, proxy.get());
     }
   }
 
-  private static String either(Map<String, String> environment, String name) {
-    String value = environment.getOrDefault(name, "");
-    return value.isEmpty() ? environment.getOrDefault(name.toLowerCase(Locale.ROOT), "") : value;
-  }
-
-  private static void use(OkHttpClient.Builder http, String url, String field) throws IOException {
-    URI proxy = address(url);
+  private static void use(OkHttpClient.Builder http, ProxyUrl url) throws IOException {
+    URI proxy = url.uri();
+    String field = url.setting();
     boolean socks = List.of("socks5", "socks5h").contains(String.valueOf(proxy.getScheme()));
     String user = proxy.getRawUserInfo();
     boolean known = socks || "http".equals(proxy.getScheme());
@@ -61,31 +50,15 @@ final class ApiProxy {
     if (socks && user != null) {
       throw new IOException(field + " names a user for a SOCKS proxy, which is not supported");
     }
-    int port = proxy.getPort() > 0 ? proxy.getPort() : socks ? SOCKS : HTTP;
-    String host = proxy.getHost().replaceAll("[\\[\\]]", "");
     Proxy.Type type = socks ? Proxy.Type.SOCKS : Proxy.Type.HTTP;
-    http.proxy(new Proxy(type, new InetSocketAddress(host, port)));
+    http.proxy(new Proxy(type, url.address(socks ? SOCKS : HTTP)));
     if (user != null) {
-      String[] login = (user + ":").split(":", -1);
-      String basic = Credentials.basic(decoded(login[0]), decoded(login[1]), UTF_8);
+      String basic = url.authorization().orElseThrow();
       http.proxyAuthenticator(
           (route, response) ->
               response.request().header(AUTHORIZATION) != null
                   ? null
                   : response.request().newBuilder().header(AUTHORIZATION, basic).build());
     }
-  }
-
-  private static URI address(String url) {
-    try {
-      return URI.create(url);
-    } catch (IllegalArgumentException e) {
-      // What Java says quotes the address, which may hold a password.
-      return URI.create("");
-    }
-  }
-
-  private static String decoded(String part) {
-    return URLDecoder.decode(part.replace("+", "%2B"), UTF_8);
   }
 }

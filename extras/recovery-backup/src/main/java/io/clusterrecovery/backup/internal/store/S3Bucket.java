@@ -1,5 +1,9 @@
 package io.clusterrecovery.backup.internal.store;
 
+import io.clusterrecovery.Clock;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.RefusedException;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -9,10 +13,19 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** A store's place in S3, with the client that reaches it. Thread-safe. */
 public final class S3Bucket {
+  /** The pauses for a busy server double from one second up to this one. */
+  private static final Duration LAST_PAUSE = Duration.ofSeconds(16);
+
   private final Supplier<S3Client> client;
   private final S3Location location;
+  private final Clock clock;
 
   public S3Bucket(Supplier<S3Client> client, S3Location location) {
+    this(client, location, Clock.system());
+  }
+
+  S3Bucket(Supplier<S3Client> client, S3Location location, Clock clock) {
+    this.clock = clock;
     this.client = client;
     this.location = location;
   }
@@ -30,17 +43,30 @@ public final class S3Bucket {
   }
 
   /**
-   * Sends requests, and turns their failure into a refusal.
+   * Sends requests, and turns their failure into a refusal. Waits for a busy server, because the
+   * AWS SDK gives up within seconds.
    *
    * @param verb how the message begins, such as "Reading"
    * @param file the file concerned; empty for the whole store
    * @param permission what IAM calls the request
    */
   <T> T call(String verb, String file, String permission, Function<S3Client, T> request) {
-    try {
-      return request.apply(client.get());
-    } catch (SdkException e) {
-      throw S3Failures.of(verb + " " + path(file), permission, e);
+    String action = verb + " " + path(file);
+    for (Duration pause = Duration.ofSeconds(1); ; pause = pause.multipliedBy(2)) {
+      try {
+        return request.apply(client.get());
+      } catch (SdkException e) {
+        RefusedException failure = S3Failures.of(action, permission, e);
+        if (failure.code() != Code.CLOUD_BUSY || pause.compareTo(LAST_PAUSE) > 0) {
+          throw failure;
+        }
+      }
+      try {
+        clock.pause(pause);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw S3Failures.interrupted(action);
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package io.clusterrecovery.backup.internal.store;
 
+import io.clusterrecovery.aws.AwsHttp;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,8 +14,8 @@ import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
@@ -35,14 +36,20 @@ public final class S3Connection implements Supplier<S3Client> {
   private final Optional<URI> endpoint;
   private final Optional<String> region;
   private final Optional<String> profile;
+  private final Optional<String> addressingStyle;
   private final List<SdkAutoCloseable> opened = new ArrayList<>();
   private @Nullable S3Client client;
   private boolean closed;
 
-  public S3Connection(Optional<URI> endpoint, Optional<String> region, Optional<String> profile) {
+  public S3Connection(
+      Optional<URI> endpoint,
+      Optional<String> region,
+      Optional<String> profile,
+      Optional<String> addressingStyle) {
     this.endpoint = endpoint;
     this.region = region;
     this.profile = profile;
+    this.addressingStyle = addressingStyle;
   }
 
   @Override
@@ -82,17 +89,28 @@ public final class S3Connection implements Supplier<S3Client> {
             .credentialsProvider(explained(credentials))
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-            .httpClientBuilder(
-                UrlConnectionHttpClient.builder()
-                    .connectionTimeout(CONNECTION_LIMIT)
-                    .socketTimeout(SOCKET_LIMIT))
+            .httpClient(AwsHttp.client(profile, CONNECTION_LIMIT, SOCKET_LIMIT))
             .overrideConfiguration(
                 settings -> {
                   settings.apiCallAttemptTimeout(ATTEMPT_LIMIT);
                   profile.ifPresent(settings::defaultProfileName);
                 });
-    endpoint.ifPresent(uri -> builder.endpointOverride(uri).forcePathStyle(true));
-    return builder;
+    endpoint.ifPresent(builder::endpointOverride);
+    return builder.forcePathStyle(hasBucketInPath());
+  }
+
+  private boolean hasBucketInPath() {
+    return addressingStyle
+        .or(this::styleOfProfile)
+        .filter(style -> !style.equals("auto"))
+        .map("path"::equals)
+        .orElse(endpoint.isPresent());
+  }
+
+  private Optional<String> styleOfProfile() {
+    return ProfileFile.defaultProfileFile()
+        .profile(profile.orElseGet(ProfileFileSystemSetting.AWS_PROFILE::getStringValueOrThrow))
+        .flatMap(found -> found.property("s3.addressing_style"));
   }
 
   /** With an endpoint, the instance is not asked: its region says nothing of another server. */

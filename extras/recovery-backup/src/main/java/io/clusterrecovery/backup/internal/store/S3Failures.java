@@ -5,11 +5,10 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.aws.AwsHttp;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
-import javax.net.ssl.SSLHandshakeException;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
@@ -110,7 +109,8 @@ final class S3Failures {
       case "NoSuchBucket" ->
           new Advice(
               Code.CLOUD_REQUEST_INVALID,
-              "Correct the name of the bucket or the store's endpoint, or create the bucket.");
+              "Correct the name of the bucket or the store's endpoint, or create the bucket."
+                  + settingFor(permission));
       case "PermanentRedirect",
           "AuthorizationHeaderMalformed",
           "IllegalLocationConstraintException" ->
@@ -131,15 +131,37 @@ final class S3Failures {
       case 301, 307 -> onRegion(answer);
       case 401, 403 ->
           new Advice(
-              Code.CLOUD_ACCESS_DENIED, "Allow %s for these credentials.".formatted(permission));
+              Code.CLOUD_ACCESS_DENIED,
+              "Allow %s for these credentials.".formatted(permission) + settingFor(permission));
+      case 407 ->
+          new Advice(
+              Code.CLOUD_ACCESS_DENIED,
+              "Give the proxy's login: HTTPS_PROXY=http://USER:PASSWORD@HOST:PORT.");
       case 429, 503 -> new Advice(Code.CLOUD_BUSY, "Wait until the server accepts requests.");
-      case 507 -> new Advice(Code.DISK_FULL, "Free space on the server.");
+      case 507 ->
+          new Advice(
+              Code.DISK_FULL, "Free space on the server, for example by pruning old backups.");
       case 500, 502, 504 ->
           new Advice(Code.CLOUD_UNREACHABLE, "Check the health and the free space of the server.");
       default ->
           new Advice(
               Code.CLOUD_REQUEST_INVALID,
-              "Correct what the server names, and check that the endpoint is that of its S3 API.");
+              "Correct what the server names, and check that the endpoint is that of its S3 API."
+                  + settingFor(permission));
+    };
+  }
+
+  /**
+   * A server's answer does not tell these causes from a missing permission. Each use of a store
+   * begins with a listing.
+   */
+  private static String settingFor(String permission) {
+    return switch (permission) {
+      case "s3:ListBucketVersions" ->
+          " If the server wants the bucket in the host name, give the store 'addressingStyle: virtual', and an endpoint without the bucket.";
+      case "s3:PutObject" ->
+          " If the bucket policy demands encryption, give the store 'serverSideEncryption: AES256', or 'aws:kms' with a 'kmsKeyId'.";
+      default -> "";
     };
   }
 
@@ -157,14 +179,7 @@ final class S3Failures {
     if (Thread.currentThread().isInterrupted()) {
       return new Advice(Code.INTERRUPTED, "Find out what has interrupted the program.");
     }
-    boolean handshake =
-        Stream.<Throwable>iterate(failure, each -> each != null, Throwable::getCause)
-            .anyMatch(SSLHandshakeException.class::isInstance);
-    return new Advice(
-        Code.CLOUD_UNREACHABLE,
-        handshake
-            ? "Check the certificate of the server, and add its CA to Java's trust store."
-            : "Check the store's endpoint and region, and the network of this machine.");
+    return new Advice(Code.CLOUD_UNREACHABLE, AwsHttp.adviceOn(failure));
   }
 
   private static String said(Exception failure) {

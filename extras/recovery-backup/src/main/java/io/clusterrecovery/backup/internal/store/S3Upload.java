@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ public final class S3Upload implements BackupStore.Draft {
 
   private final S3Bucket bucket;
   private final String name;
+  private final S3Encryption encryption;
   private final OutputStream stream = new Content();
   private final List<CompletedPart> parts = new ArrayList<>();
   private final ByteArrayOutputStream digests = new ByteArrayOutputStream();
@@ -55,14 +57,15 @@ public final class S3Upload implements BackupStore.Draft {
   /** False after a failed part too, since the content then has a gap. */
   private boolean writable = true;
 
-  private S3Upload(S3Bucket bucket, String name) {
+  private S3Upload(S3Bucket bucket, String name, S3Encryption encryption) {
     this.bucket = bucket;
     this.name = name;
+    this.encryption = encryption;
   }
 
   /** {@return a new draft} Finds a wrong bucket or key before any content is made. */
-  public static S3Upload create(S3Bucket bucket, String name) {
-    S3Upload upload = new S3Upload(bucket, name);
+  public static S3Upload create(S3Bucket bucket, String name, S3Encryption encryption) {
+    S3Upload upload = new S3Upload(bucket, name, encryption);
     upload.requireFreeName();
     return upload;
   }
@@ -116,9 +119,15 @@ public final class S3Upload implements BackupStore.Draft {
     byte[] md5 = filling.md5();
     giveName(
         HexFormat.of().formatHex(md5),
-        s3 ->
+        (s3, condition) ->
             s3.putObject(
-                r -> r.bucket(bucket.name()).key(key()).contentMD5(base64(md5)).ifNoneMatch("*"),
+                r ->
+                    r.bucket(bucket.name())
+                        .key(key())
+                        .serverSideEncryption(encryption.algorithm())
+                        .ssekmsKeyId(encryption.kmsKeyId())
+                        .contentMD5(base64(md5))
+                        .ifNoneMatch(condition.orElse(null)),
                 filling.body()));
   }
 
@@ -126,24 +135,30 @@ public final class S3Upload implements BackupStore.Draft {
     byte[] md5 = Md5Utils.computeMD5Hash(digests.toByteArray());
     giveName(
         HexFormat.of().formatHex(md5) + "-" + parts.size(),
-        s3 ->
+        (s3, condition) ->
             s3.completeMultipartUpload(
                 r ->
                     r.bucket(bucket.name())
                         .key(key())
                         .uploadId(uploadId)
                         .multipartUpload(all -> all.parts(parts))
-                        .ifNoneMatch("*")));
+                        .ifNoneMatch(condition.orElse(null))));
   }
 
   /**
    * If an answer is lost, the AWS SDK repeats the request, and the file is in its own way. The ETag
    * tells this case apart, unless the bucket encrypts with KMS.
    */
-  private void giveName(String etag, Function<S3Client, Object> request) {
+  private void giveName(String etag, BiFunction<S3Client, Optional<String>, Object> request) {
     requireFreeName();
     try {
-      write(request);
+      // A server without conditional writes answers 501. The listing above then guards the name
+      // alone.
+      write(
+          s3 ->
+              S3Bucket.orElse(
+                  () -> request.apply(s3, Optional.of("*")),
+                  () -> request.apply(s3, Optional.empty())));
     } catch (RefusedException failure) {
       Optional<S3Version> there;
       try {
@@ -176,7 +191,15 @@ public final class S3Upload implements BackupStore.Draft {
     }
     if (uploadId == null) {
       uploadId =
-          write(s3 -> s3.createMultipartUpload(r -> r.bucket(bucket.name()).key(key())).uploadId());
+          write(
+              s3 ->
+                  s3.createMultipartUpload(
+                          r ->
+                              r.bucket(bucket.name())
+                                  .key(key())
+                                  .serverSideEncryption(encryption.algorithm())
+                                  .ssekmsKeyId(encryption.kmsKeyId()))
+                      .uploadId());
     }
     String id = uploadId;
     int number = parts.size() + 1;

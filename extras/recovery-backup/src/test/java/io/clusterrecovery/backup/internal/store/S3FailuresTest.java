@@ -110,7 +110,8 @@ class S3FailuresTest {
   private static S3Client clientOfNoServer(AwsCredentialsProvider credentials) throws IOException {
     try (ServerSocket ended = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       URI endpoint = URI.create("http://127.0.0.1:" + ended.getLocalPort());
-      return new S3Connection(Optional.of(endpoint), Optional.empty(), Optional.empty())
+      return new S3Connection(
+              Optional.of(endpoint), Optional.empty(), Optional.empty(), Optional.empty())
           .builder(Region.US_EAST_1, credentials)
           .build();
     }

@@ -51,7 +51,11 @@ final class Seaweed implements AutoCloseable {
 
   S3Client client(String key, String secret, ExecutionInterceptor... interceptors) {
     S3ClientBuilder builder =
-        new S3Connection(Optional.of(server.endpoint()), Optional.empty(), Optional.empty())
+        new S3Connection(
+                Optional.of(server.endpoint()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())
             .builder(
                 Region.of(SeaweedServer.REGION),
                 StaticCredentialsProvider.create(AwsBasicCredentials.create(key, secret)));

@@ -1,6 +1,5 @@
-package io.clusterrecovery.k8s.internal.access;
+package io.clusterrecovery.internal.shared;
 
-import io.clusterrecovery.internal.shared.IpAddresses;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.URI;

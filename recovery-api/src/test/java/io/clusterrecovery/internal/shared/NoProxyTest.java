@@ -1,4 +1,4 @@
-package io.clusterrecovery.k8s.internal.access;
+package io.clusterrecovery.internal.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
