@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
 import io.clusterrecovery.HostState;
+import io.clusterrecovery.Link;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
@@ -16,6 +17,7 @@ import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
+import io.clusterrecovery.etcd.internal.chain.Verdict;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
@@ -254,6 +256,37 @@ class DiagnosisRulesTest {
     return new HostState.ClockReading(Duration.ofSeconds(-seconds), Duration.ofSeconds(1));
   }
 
+  /** The link is broken on a. */
+  @ParameterizedTest
+  @CsvSource({
+    "ETCD, SETUP, stopped serves serves, CURE",
+    "ETCD, SYMPTOM, stopped serves serves, START",
+    "ETCD, SETUP, stopped stopped silent, CURE",
+    "ETCD, SETUP, stopped damaged damaged, RESTORE_OWN_DATA",
+    "KUBELET, STOPPED, serves serves serves, CURE",
+    "KUBELET, STOPPED, stopped serves serves, START",
+    "KUBELET, STOPPED, damaged serves serves, REPLACE",
+    "SCHEDULER, SETUP, serves serves serves, CURE",
+    "SCHEDULER, SETUP, serves serves damaged, REPLACE"
+  })
+  void decide_brokenLink_isCuredFirstOnlyIfEtcdGainsByIt(
+      Link.Part part, Verdict.Basis basis, String states, Advice.Action first) {
+    List<MemberLook> looks =
+        NAMES.stream().map(name -> look(name, states.split(" ", -1)[NAMES.indexOf(name)])).toList();
+    ClusterLook seen =
+        new ClusterLook(looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty());
+    Verdict broken =
+        new Verdict(
+            Link.of("a", part, Link.State.NOT_STARTED, "It is so."), basis, "Mend it.", List.of());
+
+    assertThat(
+            DiagnosisRules.decide(ChainCauses.add(seen, List.of(broken), true))
+                .advice()
+                .get(0)
+                .action())
+        .isEqualTo(first);
+  }
+
   private static EtcdDiagnosis decide(MemberLook... looks) {
     return DiagnosisRules.decide(
         new ClusterLook(
@@ -320,6 +353,7 @@ class DiagnosisRulesTest {
     "SWAP, NONE, stop cure",
     "RUNTIME_DOWN, LOG_DAMAGED, stop cure",
     "PORT_TAKEN, NONE, stop cure",
+    "ETCD_DOWN, NONE, stop cure",
     "LEFTOVER, SOUND, cure"
   })
   void decide_cureWouldLetEtcdStart_stopsTheSupervisorUnlessTheDataIsSound(

@@ -1,0 +1,64 @@
+package io.clusterrecovery.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Link.Part;
+import io.clusterrecovery.Link.State;
+import io.clusterrecovery.Master;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ChainTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      a API_SERVER CRASHING, b API_SERVER PROVEN | degraded: the API server on a crashes
+      a SCHEDULER UNDEFINED, a API_SERVER PROVEN | down: the scheduler on a is missing
+      a API_SERVER CRASHING, b HOST UNKNOWN      | degraded: the API server on a crashes
+      a NODE NOT_READY, b KUBELET NOT_STARTED    | degraded: the kubelet on b does not run
+      a API_SERVER UNKNOWN                       | not proven healthy: the SDK cannot ask the API server on a
+      a SCHEDULER STARTING                       | not proven healthy: the scheduler on a is starting
+      """)
+  void headline_namesTheMostBasicLink_andSaysDownOnlyIfNoHostServes(String links, String expected) {
+    Chain chain =
+        new Chain(
+            Stream.of(links.split(", ", -1))
+                .map(link -> link.split(" ", -1))
+                .map(words -> Link.of(words[0], Part.valueOf(words[1]), State.valueOf(words[2])))
+                .toList());
+
+    assertThat(chain.headline(false)).startsWith("The control plane is " + expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 5, 0, 0", "2, 2, 1, 0", "3, 6, 1, 0", "3, 5, 0, 1"})
+  void otherNodes_deadWorkers_areANoteUnlessTheyAreMost(int dead, int all, int notes, int causes) {
+    Map<Master, Boolean> workers =
+        IntStream.range(0, all)
+            .boxed()
+            .collect(Collectors.toMap(i -> new Master("w" + i, ""), i -> i >= dead));
+
+    OtherNodes found = OtherNodes.judge("a", Map.of(), workers, true, "a");
+
+    assertThat(found.notes()).hasSize(notes);
+    assertThat(found.causes()).hasSize(causes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true, ETCD", "true, true, ETCD", "false, false, NODE", "true, false, ''"})
+  void otherNodes_masterWithoutAMember_failsUnlessItIsReadyAndEtcdIsApart(
+      boolean ready, boolean stacked, String part) {
+    OtherNodes found =
+        OtherNodes.judge("a", Map.of(new Master("m2", "10.0.0.2"), ready), Map.of(), stacked, "a");
+
+    assertThat(found.links().stream().map(link -> link.part().name()).collect(Collectors.joining()))
+        .isEqualTo(part);
+  }
+}

@@ -1,0 +1,205 @@
+package io.clusterrecovery.etcd.internal.chain;
+
+import static io.clusterrecovery.etcd.internal.chain.PrintedMaster.NOW;
+import static io.clusterrecovery.etcd.internal.chain.PrintedMaster.journal;
+import static io.clusterrecovery.etcd.internal.chain.PrintedMaster.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Link.Part;
+import io.clusterrecovery.Link.State;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HostWalkTest {
+  private static final String API = "kube-apiserver";
+  private static final String SCHEDULER = "kube-scheduler";
+  private static final String ERROR = "E0101 00:00:00.1 1 a.go:1] ";
+
+  private final PrintedMaster master = new PrintedMaster();
+
+  @Test
+  void walk_allIsProvenAndSteady_readsNoLog() {
+    assertThat(master.walk()).hasSize(8).allMatch(verdict -> verdict.link().isProven());
+    assertThat(master.host.commands()).hasSize(1);
+  }
+
+  /** Ages are in seconds; the run has ended 20 s ago. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      # process | API  | count | ending                        | line                   | state    | evidence
+                | 3000 | 4     | ExitCode:1 Reason:Error       | Error: unknown flag: x | CRASHING | 4 restarts, and last ended with status 1: "Error: unknown flag: x"
+      2         | 3000 | 4     | ExitCode:1 Reason:Error       | Error: no such file    | CRASHING | no such file
+                | 3000 | 4     | ExitCode:137 Reason:OOMKilled | some other line        | CRASHING | with signal 9, out of memory.
+                | 3000 | 4     | ''                            | its last words         | CRASHING | its last words
+                | 10   | 4     | ExitCode:1 Reason:Error       | leaderelection lost    | STARTING | is starting
+                | 3000 | 4     | ExitCode:1 Reason:Error       | leaderelection lost    | CRASHING | leaderelection lost
+      30        | 3000 | 0     | ExitCode:0 Reason:            | E0101 0:0 1 a:1] no    | STARTING | error of kube-scheduler is: "no"
+      61        | 3000 | 0     | ExitCode:0 Reason:            | E0101 0:0 1 a:1] no    | NOT_READY | error of kube-scheduler is: "no"
+                | 3000 | 0     | ExitCode:0 Reason:            | the wrapper waits      | NOT_STARTED | the wrapper waits
+      """)
+  void walk_podWithoutProof_namesTheStageInItsOwnWords(
+      Integer process,
+      int api,
+      int count,
+      String ending,
+      String line,
+      State state,
+      String evidence) {
+    master.proof(Part.SCHEDULER, State.NOT_READY);
+    master.ages.compute(SCHEDULER, (name, old) -> process);
+    master.ages.put(API, api);
+    master.runs.put(SCHEDULER, run(SCHEDULER, count, 20, ending, line));
+
+    assertFirst(Part.SCHEDULER, state, evidence);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"59, STARTING", "61, NOT_STARTED"})
+  void walk_noProcessComes_isStartingOnlyForAWhile_andOlderRunsDoNotCount(
+      int changed, State state) {
+    master.ages.remove(SCHEDULER);
+    master.runs.put(
+        SCHEDULER,
+        "changed="
+            + (NOW - changed)
+            + "\n"
+            + run(SCHEDULER, 5, 70, "ExitCode:1 Reason:Error", "Error: old"));
+
+    assertFirst(Part.SCHEDULER, state, "some-image");
+  }
+
+  @Test
+  void walk_sandboxOrInitContainerFails_quotesTheirWords_andTheRestWaits() {
+    master.ages.remove("etcd");
+    master.proofs.keySet().forEach(part -> master.proof(part, State.NOT_READY));
+    master.runs.put(
+        "etcd", journal("supervisor", 5, ERROR + "Error syncing pod: no sandbox image"));
+    assertFirst(Part.ETCD, State.NOT_STARTED, "no sandbox image");
+
+    master.runs.put("etcd", run("check", 3, 5, "exitCode:1 reason:Error", "wrong node address"));
+    assertFirst(Part.ETCD, State.NOT_STARTED, "init container check fails: \"wrong node address\"");
+    assertThat(master.walk().stream().skip(4))
+        .hasSize(4)
+        .allMatch(verdict -> verdict.link().state() == State.WAITING);
+  }
+
+  @Test
+  void walk_manifestIsInvalidOrGone_isUndefined_unlessTheSiteNeverHadIt() {
+    master.ages.remove(SCHEDULER);
+    master.manifests.put(SCHEDULER, "a: b\n password: hush: x");
+    assertThat(assertFirst(Part.SCHEDULER, State.UNDEFINED, "line 2").toString())
+        .doesNotContain("hush");
+
+    master.manifests.remove(SCHEDULER);
+    assertFirst(Part.SCHEDULER, State.UNDEFINED, "kube-scheduler.yaml is missing");
+
+    master.proof(Part.SCHEDULER, State.UNDEFINED);
+    assertThat(master.walk()).hasSize(7).allMatch(verdict -> verdict.link().isProven());
+  }
+
+  @Test
+  void walk_leaseIsOlderThanTheProcess_provesNothing() {
+    master.ages.put(SCHEDULER, 5);
+    master.proofs.compute(
+        Part.SCHEDULER, (part, proof) -> proof.withRenewal(Instant.ofEpochSecond(NOW - 9)));
+
+    assertFirst(Part.SCHEDULER, State.STARTING, "is starting");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      --tls-cert-file=/pki/gone             | /pki/gone (on the host /srv/pki/gone), which does not exist
+      --tls-cert-file=/pki/empty            | which is empty
+      --audit-policy-file=/etc/policy       | on the host, but no volume
+      --bind-address=10.0.0.9               | has the address 10.0.0.9. The host has only 10.0.0.1
+      --etcd-servers=https://a:hush@gone:1  | https://gone:1, and the host cannot resolve
+      --etcd-servers=https://10.0.0.1:2399  | 2399, which accepts no connection. On this host, etcd listens on *:2379
+      --etcd-servers=https://10.0.0.1:2379  | etcd listens on port 2379, and the host cannot connect
+      --secure-port=2379                    | listens on its port 2379
+      """)
+  void walk_settingDisagreesWithTheHost_showsBoth(String flag, String evidence) {
+    master.pod(API, flag);
+    master.ages.remove(API);
+    master.proof(Part.API_SERVER, State.NOT_READY);
+    master.things.putAll(
+        Map.of("/srv/pki/empty", "0 1 regular empty file", "/etc/policy", "9 1 regular file"));
+    master.listeners =
+        "listener=LISTEN 0 4096 *:2379 *:* users:((\"etcd\",pid=%s,fd=3))\n"
+            .formatted(PrintedMaster.pid("etcd"));
+
+    assertThat(assertFirst(Part.API_SERVER, State.NOT_STARTED, evidence).basis())
+        .isEqualTo(Verdict.Basis.SETUP);
+  }
+
+  @Test
+  void walk_credentialsAreNewerThanARejectedProcess_advisesItsRestart() {
+    master.pod(SCHEDULER, "--kubeconfig=/pki/conf");
+    master.things.put("/srv/pki/conf", "9 " + (NOW - 5) + " regular file");
+    master.proof(Part.SCHEDULER, State.NOT_READY);
+    master.runs.put(
+        SCHEDULER,
+        run(
+            SCHEDULER,
+            0,
+            2,
+            "",
+            ERROR + "Unauthorized 1",
+            ERROR + "Unauthorized 2",
+            ERROR + "rare"));
+
+    assertThat(assertFirst(Part.SCHEDULER, State.NOT_READY, "Unauthorized 2").command())
+        .containsExactly("kill", "" + PrintedMaster.pid(SCHEDULER));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "running with swap on is not supported, KUBELET, CRASHING, swap is on",
+    "failed to load config file, KUBELET, CRASHING, 7 restarts",
+    "unknown service runtime.v1.RuntimeService, RUNTIME, NOT_READY, CRI"
+  })
+  void walk_kubeletIsActiveBetweenTwoCrashes_isNotProven(
+      String error, Part part, State state, String evidence) {
+    master.unit("kubelet", "active", "NRestarts=7");
+    master.ages.put("kubelet", 0);
+    master.runs.put(
+        "kubelet",
+        "swap=yes\n"
+            + journal("log", 10, ERROR + "command failed: " + error)
+            + journal("supervisor", 10, "Main process exited, code=exited, status=1/FAILURE")
+            + journal("supervisor", 10, "Failed with result 'exit-code'."));
+
+    assertFirst(part, state, evidence);
+  }
+
+  @Test
+  void walk_runtimeWaitsForAnotherUnit_namesThatUnit_andAdvisesNoStart() {
+    master.units.remove("containerd");
+    master.runs.put("crio", "blocker=nodeip-configuration.service is activating\n");
+    master.unit("crio", "inactive", "");
+    assertThat(assertFirst(Part.RUNTIME, State.NOT_STARTED, "is stopped").command())
+        .containsExactly("systemctl", "start", "crio");
+
+    master.unit("crio", "inactive", "Job=12");
+    assertThat(assertFirst(Part.RUNTIME, State.NOT_STARTED, "nodeip-configuration").command())
+        .isEmpty();
+  }
+
+  private Verdict assertFirst(Part part, State state, String evidence) {
+    Verdict first =
+        master.walk().stream()
+            .filter(verdict -> !verdict.link().isProven())
+            .findFirst()
+            .orElseThrow();
+    assertThat(first.link().toString()).startsWith(part + " on m0: " + state).contains(evidence);
+    return first;
+  }
+}

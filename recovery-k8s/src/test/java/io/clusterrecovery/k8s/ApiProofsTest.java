@@ -1,0 +1,110 @@
+package io.clusterrecovery.k8s;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonParser;
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Link.State;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.csr.FakeApi;
+import io.clusterrecovery.k8s.internal.nodes.LeaseProofs;
+import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.FakeHost;
+import io.kubernetes.client.openapi.ApiClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ApiProofsTest {
+  private static final Master MASTER = new Master("m0", "10.0.0.1");
+
+  private final FakeApi api = new FakeApi(new FakeClock());
+  private final ApiProofs proofs = ApiProofs.on(api.client(), MASTER, FakeHost.named("m0"));
+  private final LeaseProofs leases = new LeaseProofs(KubeApi.of(api.client()), MASTER);
+
+  @AfterEach
+  void stop() {
+    api.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"401, UNKNOWN", "403, UNKNOWN", "429, UNKNOWN", "500, NOT_READY", "-1, NOT_READY"})
+  void prove_readyzFails_tellsADenialFromANo(int status, State state) {
+    api.fault = call -> status;
+
+    assertThat(proofs.prove(Duration.ofSeconds(30))).extracting(Link::state).containsExactly(state);
+  }
+
+  @Test
+  void prove_serverStaysSilent_isUnknown() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      ApiClient client = new ApiClient().setBasePath("http://127.0.0.1:" + silent.getLocalPort());
+
+      assertThat(ApiProofs.on(client, MASTER, FakeHost.named("m0")).prove(Duration.ofMillis(50)))
+          .extracting(Link::state)
+          .containsExactly(State.UNKNOWN);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kube-system, m0.example_1, 15, PROVEN, true",
+    "kube-system, m01_1, 15, PROVEN, false",
+    "kube-system, m0_1, 16, NOT_READY, false",
+    "kube-system, '', 1, NOT_READY, false",
+    "openshift-kube-scheduler, m1_1, 1, PROVEN, false",
+    "elsewhere, m0_1, 1, UNDEFINED, false"
+  })
+  void scheduler_isProvenByALeaseThatHasNotRunOut(
+      String namespace, String holder, int age, State state, boolean own) {
+    putLease(namespace, "kube-scheduler", holder, age);
+
+    assertThat(leases.scheduler().state()).isEqualTo(state);
+    assertThat(leases.scheduler().renewed().isPresent()).isEqualTo(own);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"True, 1, PROVEN", "True, 99, NOT_READY", "False, 1, NOT_READY"})
+  void node_underAnotherName_needsReadyAndALease(String ready, int age, State state) {
+    put(
+        "/api/v1/nodes/other",
+        "{metadata: {name: other}, status: {conditions: [{type: Ready, status: '%s'}], addresses: [{type: InternalIP, address: '10.0.0.1'}]}}"
+            .formatted(ready));
+    putLease("kube-node-lease", "other", "other", age);
+
+    assertThat(leases.node().state()).isEqualTo(state);
+  }
+
+  @Test
+  void findOtherMasters_withoutPermission_isRefusedUntilItIsGiven() {
+    put("/api/v1/nodes/m2", "{metadata: {name: m2}}");
+    api.fault = call -> 403;
+    assertThatThrownBy(() -> proofs.findOtherMasters(List.of(MASTER)))
+        .hasMessageContaining("may list Nodes");
+    assertThat(leases.node().state()).isEqualTo(State.UNKNOWN);
+
+    api.fault = call -> null;
+    assertThat(proofs.findOtherMasters(List.of(MASTER)))
+        .isEqualTo(Map.of(new Master("m2", ""), false));
+  }
+
+  private void putLease(String namespace, String name, String holder, int age) {
+    put(
+        "/apis/coordination.k8s.io/v1/namespaces/%s/leases/%s".formatted(namespace, name),
+        "{spec: {holderIdentity: '%s', leaseDurationSeconds: 15, renewTime: '%s'}}"
+            .formatted(holder, FakeClock.START.minusSeconds(age)));
+  }
+
+  private void put(String path, String json) {
+    api.objects.put(path, JsonParser.parseString(json).getAsJsonObject());
+  }
+}
