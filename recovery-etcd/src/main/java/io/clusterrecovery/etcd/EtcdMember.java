@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.growth.MembershipObserver;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.etcd.internal.survivor.UsualData;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -54,6 +55,14 @@ public record EtcdMember(
           "Check that this host is a master, and that its etcd has data.");
     }
     return data.members();
+  }
+
+  /**
+   * {@return the members that data in {@code /var/lib/etcd} lists; none without readable data} For
+   * a host that has lost etcd's settings. Changes nothing.
+   */
+  public static List<EtcdMember> listedInUsualFolder(RemoteHost host) {
+    return UsualData.readMembers(host);
   }
 
   /**

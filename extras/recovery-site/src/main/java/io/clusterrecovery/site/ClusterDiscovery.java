@@ -71,7 +71,7 @@ final class ClusterDiscovery {
 
   /** {@return the text of a site file} */
   String text() {
-    Optional<PlatformType> platform = platform(seed);
+    Optional<PlatformType> platform = platform(seed).or(this::withoutUnit);
     if (platform.isEmpty()) {
       return fromApiHost();
     }
@@ -91,6 +91,27 @@ final class ClusterDiscovery {
             own.setup(),
             MasterLook.at(seed, platform.get(), own.setup()))
         .text();
+  }
+
+  /**
+   * A host whose data lists it as a member has only lost its unit, unless its API server uses other
+   * hosts.
+   */
+  private Optional<PlatformType> withoutUnit() {
+    List<String> own = node(seed);
+    PlatformType systemd = new SystemdType();
+    if (EtcdMember.listedInUsualFolder(seed).stream()
+            .flatMap(member -> address(member).stream())
+            .noneMatch(own::contains)
+        || ForeignPlatforms.runsOn(seed)) {
+      return Optional.empty();
+    }
+    List<URI> used = EtcdSetup.on(seed, systemd.method()).etcdServers();
+    return Optional.of(systemd)
+        .filter(
+            any ->
+                used.isEmpty()
+                    || used.stream().anyMatch(url -> address(url).map(own::contains).orElse(true)));
   }
 
   /** The API server names the hosts of its etcd. */
@@ -154,8 +175,15 @@ final class ClusterDiscovery {
     CompletableFuture<List<String>> lines = start(() -> platform.describe(host));
     List<EtcdMember> members = listed(() -> EtcdMember.listedOn(host, platform.method()));
     EtcdSetup read = join(setup);
-    return new Told(
-        platform, read, members.isEmpty() ? listed(() -> asked(host, read)) : members, join(lines));
+    if (members.isEmpty()) {
+      members =
+          listed(
+              () ->
+                  read.member().isEmpty()
+                      ? EtcdMember.listedInUsualFolder(host)
+                      : asked(host, read));
+    }
+    return new Told(platform, read, members, join(lines));
   }
 
   /** The database of an etcd that writes all the time can rarely be read. */
@@ -289,7 +317,9 @@ final class ClusterDiscovery {
       addresses.put(member, address);
       targets.put(
           member,
-          itself || address.equals(seed.name())
+          itself
+                  || address.equals(seed.name())
+                  || (withSeed && own.setup().member().isEmpty() && node.contains(address))
               ? target
               : access.target(own.platform().masterName(member.name()), address));
     }

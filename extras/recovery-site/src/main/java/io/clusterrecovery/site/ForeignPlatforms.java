@@ -26,9 +26,17 @@ final class ForeignPlatforms {
 
   private ForeignPlatforms() {}
 
+  static boolean runsOn(RemoteHost host) {
+    return !nameOn(host).isEmpty();
+  }
+
+  private static String nameOn(RemoteHost host) {
+    return host.run(HostScripts.sh(SCRIPT).asRoot()).text();
+  }
+
   /** {@return why a host on which no known platform was found cannot be described} */
   static RuntimeException failure(RemoteHost host, List<PlatformType> known) {
-    String name = host.run(HostScripts.sh(SCRIPT).asRoot()).text();
+    String name = nameOn(host);
     String procedure = PROCEDURES.get(name);
     return procedure == null
         ? new IllegalArgumentException(

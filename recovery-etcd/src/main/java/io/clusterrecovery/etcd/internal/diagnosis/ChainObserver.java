@@ -12,8 +12,8 @@ import io.clusterrecovery.etcd.internal.chain.HostSurvey;
 import io.clusterrecovery.etcd.internal.chain.HostWalk;
 import io.clusterrecovery.etcd.internal.chain.Verdict;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
-import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
+import io.clusterrecovery.etcd.internal.survivor.UsualData;
 import io.clusterrecovery.internal.shared.Concurrently;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,10 +31,6 @@ import java.util.function.BiFunction;
 public final class ChainObserver {
   private static final Duration API_LIMIT = Duration.ofSeconds(3);
   private static final Duration SLOW_API_LIMIT = Duration.ofSeconds(8);
-
-  /** Those of kubeadm, Kubespray, and the packages of Debian and Red Hat. */
-  private static final List<String> USUAL_DATA =
-      List.of("/var/lib/etcd", "/var/lib/etcd/default", "/var/lib/etcd/default.etcd");
 
   private final EtcdService service;
   private final List<HostToObserve> hosts;
@@ -119,9 +115,7 @@ public final class ChainObserver {
         || service.unitName().isEmpty()) {
       return verdict;
     }
-    return USUAL_DATA.stream()
-        .filter(folder -> !(HostData.on(host, folder) instanceof HostData.None))
-        .findFirst()
+    return UsualData.findFolder(host)
         .map(
             folder ->
                 new Verdict(
