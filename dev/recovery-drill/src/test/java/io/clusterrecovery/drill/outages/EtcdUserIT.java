@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The diagnosis and the remedies on three hosts whose etcd demands a user with a password. */
-// Takes about 150 s: a replacement, a restore and a rewind.
+// Takes about 240 s: a replacement, a restore and a rewind.
 class EtcdUserIT {
   private static final String PASSWORD = "lab-only";
   private static final String USER = "--user=root:" + PASSWORD;

@@ -86,12 +86,8 @@ public record RunLocks(Map<String, String> byHost) {
     return run.entry()
         .map(
             lock ->
-                "The run %s of %s has locked %s since %s."
-                    .formatted(
-                        lock.run(),
-                        lock.owner(),
-                        hosts,
-                        lock.since().truncatedTo(ChronoUnit.SECONDS)))
+                "A run of %s has locked %s since %s."
+                    .formatted(lock.owner(), hosts, lock.since().truncatedTo(ChronoUnit.SECONDS)))
         .orElse("The lock file on %s cannot be read.".formatted(hosts));
   }
 
@@ -111,7 +107,7 @@ public record RunLocks(Map<String, String> byHost) {
         .filter(lock -> lock.journal() != null)
         .map(
             lock ->
-                "Finish that run first. If it still works, wait for it. If it has stopped, continue it on %s%s. Only if it can be neither continued nor rolled back, %s."
+                "Finish that run first. If it still works, wait for it. If it has stopped, continue it on the machine %s%s. Only if it can be neither continued nor rolled back, %s."
                     .formatted(
                         lock.machine(),
                         command(lock).isPresent()

@@ -18,13 +18,16 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
 import io.clusterrecovery.etcd.internal.chain.Verdict;
+import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Operator;
 import io.clusterrecovery.etcd.internal.status.MemberStatus;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
+import io.clusterrecovery.etcd.internal.status.StatusObservation;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.LockEntry;
 import java.net.URI;
@@ -449,7 +452,7 @@ class DiagnosisRulesTest {
                 0,
                 new RunLocks(Map.of("a", lock, "c", lock))));
 
-    assertThat(found.causes().get(0).evidence()).contains("r1 of alice has locked a and c");
+    assertThat(found.causes().get(0).evidence()).contains("run of alice has locked a and c");
     assertThat(found.advice()).extracting(Advice::action).containsExactly(Advice.Action.RESUME);
     assertThat(
             found.advice().get(0).commands().stream()
@@ -479,6 +482,35 @@ class DiagnosisRulesTest {
 
     assertThat(found.advice().get(0).text())
         .contains("added at https://b.test:2380", "do not reach");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mute, OPEN, true", "mute, SILENT, false", "stopped, OPEN, false"})
+  void deservesMoreTime_lateMember_onlyIfItCouldHaveQuorum(
+      String state, PeerPort peer, boolean again) {
+    List<HostToObserve> hosts = NAMES.stream().map(DiagnosisRulesTest::described).toList();
+    StatusObservation.Reply late =
+        new StatusObservation.Reply(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(EtcdCallException.noAnswer(peerUrl("a"), "status", "no answer")));
+    MemberObserver.Seen seen =
+        new MemberObserver.Seen(
+            look("a", state),
+            late,
+            Elections.of("a", EtcdLog.EMPTY, Instant.EPOCH),
+            behindBy(0),
+            Map.of(),
+            List.of());
+    HostReports.Report report =
+        new HostReports.Report(
+            hosts.get(0),
+            Optional.of(seen),
+            Map.of(peerUrl("a"), PeerPort.OPEN, peerUrl("b"), peer),
+            List.of(),
+            Optional.empty());
+
+    assertThat(HostReports.deservesMoreTime(report, hosts)).isEqualTo(again);
   }
 
   private static Optional<View> live(String member, long revision, boolean bare, boolean complete) {
