@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The drill: a control plane of three loses two hosts, and the SDK brings it back. */
 public final class Drill {
@@ -74,6 +75,10 @@ public final class Drill {
               ? Exit.HELD
               : Exit.CHECK_FAILED)
           .status();
+    }
+    Optional<FaultOptions> faults = typed.faultOptions();
+    if (faults.isPresent()) {
+      return faults.get().run(typed.reportFolder(), out).status();
     }
     if (typed.totalLoss().isPresent()) {
       return typed.totalLoss().get().run(typed, out).status();

@@ -30,6 +30,8 @@ import picocli.CommandLine.Option;
       "       bin/drill [--platform NAME] [--from SOURCE] --list-points",
       "       bin/drill --outage NAME,...|all [--report DIR]",
       "       bin/drill [--platform NAME] --lose all [--kill-at POINT|all]",
+      "       bin/drill [--platform NAME] --faults N [--seed S] [--except DIR]...",
+      "       bin/drill [--platform NAME] --fault ID,...",
       "       bin/drill --stop ID|all",
       "       bin/drill --processes [--etcd VERSION] [--report DIR] [--quiet]",
       "       bin/drill --clusters N [--labs M] [--kills K] [--seed S]",
@@ -60,7 +62,10 @@ public final class DrillArguments {
           "--continue",
           "--list-points",
           "--outage",
+          "--faults",
+          "--fault",
           "--lose");
+  private static final List<String> OF_FAULTS = List.of("--faults", "--fault", "--except");
   private static final List<String> OF_MANY =
       List.of("--clusters", "--labs", "--kills", "--seed", "--simulated");
   private static final String EXIT_STATUS =
@@ -141,7 +146,7 @@ public final class DrillArguments {
   @Option(
       names = "--seed",
       paramLabel = "S",
-      description = "what is killed, and when: the same with the same number")
+      description = "the same number gives the same kills, or the same faults")
   @Nullable Integer seed;
 
   @Option(
@@ -163,6 +168,27 @@ public final class DrillArguments {
       description =
           "take a backup, destroy all three masters, and recover on empty hosts with 'recover'")
   @Nullable String lose;
+
+  @Option(
+      names = "--faults",
+      paramLabel = "N",
+      description =
+          "break one thing of a master at a time, and judge what 'recover diagnose' says,"
+              + " until N faults have done harm")
+  @Nullable Integer faults;
+
+  @Option(
+      names = "--except",
+      paramLabel = "DIR",
+      description = "draw no fault that the drill with this report folder has tried")
+  List<Path> except = new ArrayList<>();
+
+  @Option(
+      names = "--fault",
+      split = ",",
+      paramLabel = "ID",
+      description = "try just these faults; catalog.txt in a report folder lists all")
+  List<String> faultIds = new ArrayList<>();
 
   @Option(names = "--keep", description = "leave the lab up, and print lab=ID")
   boolean keep;
@@ -251,6 +277,9 @@ public final class DrillArguments {
     if (arguments.lose != null) {
       TotalLossOptions.of(arguments, arguments.given);
     }
+    if (arguments.asksForFaults()) {
+      FaultOptions.of(arguments, arguments.given);
+    }
     Optional<String> ofALab = arguments.labOption();
     if (ofALab.isPresent() && (arguments.processes || arguments.many())) {
       throw new IllegalArgumentException(ofALab.get() + " needs a lab, not plain processes");
@@ -278,6 +307,20 @@ public final class DrillArguments {
     return Optional.ofNullable(lose).map(any -> TotalLossOptions.of(this, given));
   }
 
+  /** {@return the generated faults, if they are asked for} */
+  Optional<FaultOptions> faultOptions() {
+    return asksForFaults() ? Optional.of(FaultOptions.of(this, given)) : Optional.empty();
+  }
+
+  private boolean asksForFaults() {
+    return given.stream().anyMatch(OF_FAULTS::contains);
+  }
+
+  /** {@return the platform that is named, or else the default} */
+  ListedPlatform listedPlatform() {
+    return platform == null ? DrillPlatforms.all().get(0) : DrillPlatforms.named(platform);
+  }
+
   /** {@return the first option that plain processes cannot follow} */
   Optional<String> labOption() {
     return given.stream().filter(OF_A_LAB::contains).findFirst();
@@ -285,7 +328,7 @@ public final class DrillArguments {
 
   /** {@return whether many clusters are recovered} */
   boolean many() {
-    return given.stream().anyMatch(OF_MANY::contains);
+    return !asksForFaults() && given.stream().anyMatch(OF_MANY::contains);
   }
 
   public boolean quiet() {

@@ -54,8 +54,7 @@ public record DrillOptions(
   }
 
   static DrillOptions of(DrillArguments given) {
-    ListedPlatform platform =
-        given.platform == null ? DrillPlatforms.all().get(0) : DrillPlatforms.named(given.platform);
+    ListedPlatform platform = given.listedPlatform();
     String etcd = given.etcd == null ? platform.etcdVersions().get(0) : given.etcd;
     Source source = source(given.from);
     Path scripts = given.scripts == null ? null : given.scripts.toAbsolutePath();

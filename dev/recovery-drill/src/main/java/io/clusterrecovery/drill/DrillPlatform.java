@@ -89,6 +89,11 @@ interface DrillPlatform {
     return revision > 100_000_000;
   }
 
+  /** {@return its lab with one master for {@code --faults}} */
+  default Optional<Outage.Kind> faultLab() {
+    return Optional.empty();
+  }
+
   /** {@return its outages for {@code --outage}} */
   default List<Outage> outages() {
     return List.of();

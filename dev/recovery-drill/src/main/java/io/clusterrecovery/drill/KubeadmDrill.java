@@ -44,6 +44,11 @@ final class KubeadmDrill implements DrillPlatform {
   }
 
   @Override
+  public Optional<Outage.Kind> faultLab() {
+    return Optional.of(KubeadmOutages.ONE_MASTER);
+  }
+
+  @Override
   public Optional<TotalLoss> totalLoss() {
     return Optional.of(new KubeadmTotalLoss());
   }

@@ -41,6 +41,11 @@ final class SystemdDrill implements DrillPlatform {
   }
 
   @Override
+  public Optional<Outage.Kind> faultLab() {
+    return Optional.of(SystemdOutages.ONE_MASTER);
+  }
+
+  @Override
   public Optional<TotalLoss> totalLoss() {
     return Optional.of(new SystemdTotalLoss());
   }

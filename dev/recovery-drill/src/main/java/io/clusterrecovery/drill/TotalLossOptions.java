@@ -29,9 +29,8 @@ record TotalLossOptions(TotalLoss platform, List<String> killAt) {
               + String.join(", ", TAKEN.subList(1, TAKEN.size())));
     }
     TotalLoss platform =
-        (typed.platform == null
-                ? DrillPlatforms.all().get(0)
-                : DrillPlatforms.named(typed.platform))
+        typed
+            .listedPlatform()
             .parts()
             .totalLoss()
             .orElseThrow(

@@ -10,7 +10,7 @@ import java.util.List;
 /** The outages of a control plane that kubeadm has made. */
 public final class KubeadmOutages {
   static final Outage.Kind THREE_MASTERS = new Outage.Kind(3, lab -> lab.kubeadm(true), true, true);
-  static final Outage.Kind ONE_MASTER =
+  public static final Outage.Kind ONE_MASTER =
       new Outage.Kind(1, lab -> lab.kubeadm(true).aws(false), true, true);
   private static final String MANIFESTS = "/etc/kubernetes/manifests";
 

@@ -43,7 +43,7 @@ public record Outage(
       this(hosts, setUp, hasKubernetes, hasPods, OutageLab::saveSnapshot, List.of());
     }
 
-    Lab boot() {
+    public Lab boot() {
       return setUp
           .apply(
               Lab.builder()

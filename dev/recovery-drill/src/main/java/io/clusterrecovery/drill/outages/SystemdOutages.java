@@ -9,6 +9,8 @@ import java.util.List;
 public final class SystemdOutages {
   static final Outage.Kind THREE_MASTERS =
       new Outage.Kind(3, lab -> lab.kubernetes(true), true, false);
+  public static final Outage.Kind ONE_MASTER =
+      new Outage.Kind(1, lab -> lab.kubernetes(true).aws(false), true, false);
 
   private SystemdOutages() {}
 

@@ -49,7 +49,7 @@ public final class CertificateAuthority {
     this.certificate = certificate;
   }
 
-  static CertificateAuthority create(String commonName) {
+  public static CertificateAuthority create(String commonName) {
     X500Name name = name(commonName, List.of());
     KeyPair keys = newKeys();
     JcaX509v3CertificateBuilder builder = builder(name, name, keys);
