@@ -81,7 +81,7 @@ sealed interface Definition {
   }
 
   /** A unit or manifest that exists, and that its supervisor cannot use. */
-  record Invalid(String place, String why) implements Definition {}
+  record Invalid(String place, String why, String cure) implements Definition {}
 
   /** Neither exists; the place is where one is expected. */
   record Absent(String place) implements Definition {}

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.chain;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
@@ -49,9 +50,10 @@ public final class HostSurvey {
     return new HostSurvey(
         HostInventory.read(
             host,
+            // First, because the processes' times count from the start of the script.
+            HostInventory.Part.CLOCK,
             HostInventory.Part.servicesWith(names),
             HostInventory.Part.PODS,
-            HostInventory.Part.CLOCK,
             HostInventory.Part.PROCESSES),
         etcdUnit);
   }
@@ -142,7 +144,10 @@ public final class HostSurvey {
         .<Definition>flatMap(
             file ->
                 PodManifest.failureOf(file)
-                    .map(why -> new Definition.Invalid(file.path(), why))
+                    .map(
+                        why ->
+                            new Definition.Invalid(
+                                file.path(), why + ".", "Correct %s.".formatted(file.path())))
                     .stream())
         .findFirst();
   }
@@ -152,21 +157,21 @@ public final class HostSurvey {
     return inventory.units().stream()
         .filter(
             unit -> names.contains(unit.name()) && !unit.loadState().matches("loaded|not-found"))
-        .<Definition>map(
-            unit ->
-                new Definition.Invalid(
-                    "the unit %s.service".formatted(unit.name()),
-                    "systemd does not load %s: \"%s\""
-                        .formatted(
-                            inventory
-                                .properties(unit.name())
-                                .text("FragmentPath")
-                                .replaceFirst("^(/dev/null)?$", "its unit"),
-                            LogQuotes.clean(
-                                inventory
-                                    .properties(unit.name())
-                                    .text("LoadError")
-                                    .replaceAll("^\\S+ \"|\"$", "")))))
+        .<Definition>map(unit -> invalid(unit.name()))
         .findFirst();
+  }
+
+  private Definition.Invalid invalid(String unit) {
+    HostAnswers shown = inventory.properties(unit);
+    String file = shown.text("FragmentPath").replaceFirst("^(/dev/null)?$", "its unit");
+    String error = LogQuotes.clean(shown.text("LoadError").replaceAll("^\\S+ \"|\"$", ""));
+    String cure =
+        shown.text("LoadState").equals("masked")
+            ? "If the unit's file is empty, put it back. Otherwise run 'systemctl unmask %s'."
+            : "Correct the unit; 'systemctl status %s' shows the wrong line.";
+    return new Definition.Invalid(
+        file,
+        "systemd does not load %s: \"%s\"".formatted(file, error),
+        cure.formatted(unit) + " Then run 'systemctl daemon-reload'.");
   }
 }

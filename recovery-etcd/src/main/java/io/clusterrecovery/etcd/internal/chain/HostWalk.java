@@ -229,8 +229,11 @@ public final class HostWalk {
         installed.definition() instanceof Definition.Absent
             && component == Component.ETCD
             && proof.state() != State.UNDEFINED;
+    List<Mismatch> unset = proof.part() == component.part ? trial.findUnset(component) : List.of();
     if (unrecognized
-        || (works && !installed.hasStartedAfter(survey.now().minus(StageRules.STEADY)))) {
+        || (works
+            && unset.isEmpty()
+            && !installed.hasStartedAfter(survey.now().minus(StageRules.STEADY)))) {
       return Verdict.of(proof);
     }
     Optional<State> consequence =
@@ -239,6 +242,17 @@ public final class HostWalk {
       return Verdict.of(works ? proof : link(proof.part(), consequence.get()));
     }
     RecentRuns runs = RecentRuns.read(host, installed, survey.of(Component.KUBELET).started());
+    if (!unset.isEmpty() && works) {
+      return new StageRules(
+              installed,
+              link(proof.part(), State.NOT_READY),
+              runs,
+              unset,
+              List.of(),
+              Instant.EPOCH,
+              survey.now())
+          .decide();
+    }
     SettingsTrial.Result tried =
         works && runs.end().isEmpty()
             ? SettingsTrial.Result.NONE

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The history of a component since its supervisor was last told to start it.
@@ -31,6 +32,11 @@ record RecentRuns(
       new RecentRuns(Instant.EPOCH, 0, Optional.empty(), List.of(), Optional.empty(), false);
 
   private static final String SCRIPT = HostScripts.load(RecentRuns.class, "recent-runs.sh");
+
+  /** etcd (pkg/flags/flag.go) and the kubelet's lenient decoder only warn of a misspelt name. */
+  private static final Pattern IGNORED =
+      Pattern.compile(
+          "(?:unrecognized environment variable.*?(?=ETCD_)|unknown field \\\\*\")([\\w.]{1,80})");
 
   /**
    * The end of one run.
@@ -87,5 +93,22 @@ record RecentRuns(
   /** {@return the message of the last end; empty if there is none} */
   String lastWords() {
     return end.flatMap(End::words).map(LogLine::message).orElse("");
+  }
+
+  /**
+   * {@return a sentence with the names, never the values, of the settings that it does not know}
+   */
+  Optional<String> ignoredSettings() {
+    List<String> names =
+        LogErrors.between(log, since.minusSeconds(5), Instant.MAX).stream()
+            .flatMap(line -> IGNORED.matcher(line.text()).results())
+            .map(found -> found.group(1))
+            .distinct()
+            .limit(3)
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "It ignores settings that it does not know: %s.".formatted(String.join(", ", names)));
   }
 }

@@ -2,8 +2,11 @@ package io.clusterrecovery.etcd.internal.chain;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.host.HostPath;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
+import io.clusterrecovery.etcd.internal.setup.Setting;
+import io.clusterrecovery.etcd.internal.survivor.UsualData;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -75,9 +78,81 @@ final class SettingsTrial {
         NamedThings.read(host, Stream.concat(files.paths(), names).distinct().toList());
     List<Mismatch> found = files.check(there);
     if (found.isEmpty()) {
+      found = findUnset(component);
+    }
+    if (found.isEmpty()) {
       found = tryNetwork(installed, own.get(), there, outgoing, incoming);
     }
     return new Result(found.stream().distinct().limit(MOST_NAMED).toList(), files.newer(there));
+  }
+
+  /** {@return the absent settings without which a component runs well, and does the wrong work} */
+  List<Mismatch> findUnset(Component component) {
+    Optional<Mismatch> found =
+        switch (component) {
+          case KUBELET -> unreadManifest();
+          case ETCD -> unusedData();
+          default -> Optional.empty();
+        };
+    return found.stream().toList();
+  }
+
+  private Optional<Mismatch> unreadManifest() {
+    return Stream.of(Component.values())
+        .map(survey::of)
+        .filter(one -> !one.runs())
+        .flatMap(one -> one.pod().stream())
+        .findFirst()
+        .filter(
+            any ->
+                lacking(Component.KUBELET, "staticPodPath", "pod-manifest-path", "config-dir")
+                    .isPresent())
+        .map(
+            pod ->
+                new Mismatch(
+                    "Its settings have no staticPodPath, so it does not read %s."
+                        .formatted(pod.place()),
+                    "Set staticPodPath in the kubelet's configuration."));
+  }
+
+  /** Without the setting, etcd founds an empty cluster in NAME.etcd (server/etcdmain/etcd.go). */
+  private Optional<Mismatch> unusedData() {
+    return lacking(Component.ETCD, "data-dir")
+        .map(
+            own ->
+                own.invocation()
+                    .onHost()
+                    .apply(own.find("name").map(Setting::value).orElse("default") + ".etcd"))
+        .filter(used -> !used.startsWith("~"))
+        .flatMap(
+            used ->
+                UsualData.findFolder(host)
+                    .filter(folder -> !HostPath.isSame(folder, used))
+                    .map(
+                        folder ->
+                            new Mismatch(
+                                "Its settings have no data-dir, so it uses %s. %s has other data of etcd."
+                                    .formatted(used, folder),
+                                "Set data-dir to the folder with the cluster's data.")));
+  }
+
+  /**
+   * {@return the settings, if they are known to have none of these flags} A wrapper may add any.
+   */
+  private Optional<ProgramSettings> lacking(Component component, String... flags) {
+    return settingsOf(component)
+        .filter(own -> own.invocation().script().isEmpty() && own.invocation().failure().isEmpty())
+        .filter(
+            own ->
+                own.invocation().command().stream()
+                    .limit(1)
+                    .anyMatch(program -> program.endsWith(component.program())))
+        .filter(
+            own ->
+                own.find("config", "config-file")
+                    .filter(file -> own.in(file.value()).all().isEmpty())
+                    .isEmpty())
+        .filter(own -> own.find(flags).isEmpty());
   }
 
   private List<Mismatch> tryNetwork(

@@ -51,14 +51,15 @@ record StageRules(
   Verdict decide() {
     if (installed.definition() instanceof Definition.Invalid invalid) {
       return undefined(
-          "%s cannot start: %s.".formatted(installed.name(), invalid.why()),
-          "Correct %s.",
+          "%s cannot start: %s".formatted(installed.name(), invalid.why()),
+          invalid.cure(),
           Verdict.Basis.SETUP);
     }
     if (installed.definition() instanceof Definition.Absent absent && !installed.runs()) {
       return undefined(
           "%s cannot start: %s is missing.".formatted(installed.name(), absent.place()),
-          "Put %s back, from a backup or after the example of another master.",
+          "Put %s back, from a backup or after the example of another master."
+              .formatted(absent.place()),
           Verdict.Basis.ABSENT);
     }
     if (!installed.runs()) {
@@ -199,6 +200,15 @@ record StageRules(
   }
 
   private Verdict notReady() {
+    if (!mismatches.isEmpty()) {
+      return failed(
+          State.NOT_READY,
+          Verdict.Basis.SETUP,
+          Stream.concat(
+                  Stream.of(notReadyWords()),
+                  proof.evidence().stream().filter(any -> proof.state() != State.UNKNOWN))
+              .toList());
+    }
     Instant from =
         Collections.max(
             List.of(now.minus(RECENT), installed.started().orElseThrow().minusSeconds(1)));
@@ -210,20 +220,18 @@ record StageRules(
                 evidence.add(
                     "The most repeated error of %s is: %s"
                         .formatted(installed.name(), quoted(line))));
-    if (mismatches.isEmpty()) {
-      if (!newerFiles.isEmpty()
-          && !LogErrors.matching(recent, REJECTED).isEmpty()
-          && proof.part() != Part.ETCD) {
-        return withOldCredentials(evidence);
-      }
-      if (proof.state() == State.UNKNOWN) {
-        return new Verdict(link(State.UNKNOWN, evidence), Verdict.Basis.SYMPTOM, "", List.of());
-      }
-      if (isYoung()
-          || proof.isProven()
-          || serverStarted.isAfter(now.minus(installed.component().startLimit))) {
-        return starting(evidence);
-      }
+    if (!newerFiles.isEmpty()
+        && !LogErrors.matching(recent, REJECTED).isEmpty()
+        && proof.part() != Part.ETCD) {
+      return withOldCredentials(evidence);
+    }
+    if (proof.state() == State.UNKNOWN) {
+      return new Verdict(link(State.UNKNOWN, evidence), Verdict.Basis.SYMPTOM, "", List.of());
+    }
+    if (isYoung()
+        || proof.isProven()
+        || serverStarted.isAfter(now.minus(installed.component().startLimit))) {
+      return starting(evidence);
     }
     evidence.add(0, notReadyWords());
     return failed(State.NOT_READY, Verdict.Basis.SYMPTOM, evidence);
@@ -266,16 +274,15 @@ record StageRules(
   }
 
   private Verdict undefined(String evidence, String cure, Verdict.Basis basis) {
-    return new Verdict(
-        link(State.UNDEFINED, List.of(evidence)),
-        basis,
-        cure.formatted(installed.definition().place()),
-        List.of());
+    return new Verdict(link(State.UNDEFINED, List.of(evidence)), basis, cure, List.of());
   }
 
   private Verdict failed(State state, Verdict.Basis basis, List<String> evidence) {
     String definition =
         " %s is defined in %s.".formatted(installed.name(), installed.definition().place());
+    if (installed.runs() && proof.part() != Part.ETCD) {
+      definition += " It reads changed settings only when it starts.";
+    }
     String cure =
         mismatches.isEmpty()
             ? "Mend the cause; read more %s."
@@ -287,7 +294,12 @@ record StageRules(
     return new Verdict(
         link(
             state,
-            Stream.concat(evidence.stream(), mismatches.stream().map(Mismatch::found)).toList()),
+            Stream.of(
+                    evidence.stream(),
+                    mismatches.stream().map(Mismatch::found),
+                    runs.ignoredSettings().stream())
+                .flatMap(lines -> lines)
+                .toList()),
         mismatches.isEmpty() ? basis : Verdict.Basis.SETUP,
         cure + (installed.definition().start().isPresent() ? definition : ""),
         List.of());

@@ -2,9 +2,11 @@
 # Prints the recent runs and errors of a component for RecentRuns. Arguments: "unit" and its name; or
 # "pod", its manifest, NAMESPACE_NAME, and the names of its containers.
 
-# Leaves out routine lines, Go's stack traces, and the help that follows a wrong flag.
+# Leaves out routine lines, Go's stack traces, and the help that follows a wrong flag. The kubelet
+# logs a misspelt setting as routine.
 unusual() {
-  grep -avE ' I[0-9]{4} [0-9]|"level":"(info|debug)"|level=(info|debug)|^[^ ]+ [^ ]+ [^ ]+([[:space:]]{2}|[[:space:]]*$| --)|[.]go:[0-9]+ [+]0x' |
+  sed '/unknown field/s/ I\([0-9]\{4\} \)/ W\1/' |
+    grep -avE ' I[0-9]{4} [0-9]|"level":"(info|debug)"|level=(info|debug)|^[^ ]+ [^ ]+ [^ ]+([[:space:]]{2}|[[:space:]]*$| --)|[.]go:[0-9]+ [+]0x' |
     tail -n 200 | cut -c 1-1500
 }
 

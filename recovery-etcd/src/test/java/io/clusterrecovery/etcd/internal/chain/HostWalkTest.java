@@ -193,6 +193,19 @@ class HostWalkTest {
         .isEmpty();
   }
 
+  @Test
+  void walk_kubeletHasAMisspeltManifestFolder_namesTheKubelet() {
+    master.ages.remove(SCHEDULER);
+    master.units.compute(
+        "kubelet", (name, shown) -> shown.replace("--pod-manifest-path", "--config"));
+    master.host.file("/pods", "staticPodsPath: /etc/kubernetes/manifests");
+    master.runs.put(
+        "kubelet",
+        journal("log", 99, "strict decoding error: unknown field \\\"staticPodsPath\\\""));
+
+    assertFirst(Part.KUBELET, State.NOT_READY, "does not know: staticPodsPath.");
+  }
+
   private Verdict assertFirst(Part part, State state, String evidence) {
     Verdict first =
         master.walk().stream()

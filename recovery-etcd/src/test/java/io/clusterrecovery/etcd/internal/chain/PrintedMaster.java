@@ -42,7 +42,7 @@ final class PrintedMaster {
     unit("kubelet", "active", "");
     ages.put("kubelet", 3600);
     for (String program : PodManifest.PROGRAMS) {
-      pod(program, "--v=1");
+      pod(program, "--data-dir=/data");
       ages.put(program, 3000);
     }
     Stream.of(Part.ETCD, Part.API_SERVER, Part.CONTROLLER_MANAGER, Part.SCHEDULER, Part.NODE)
@@ -52,7 +52,9 @@ final class PrintedMaster {
 
   void unit(String name, String state, String more) {
     units.put(
-        name, "LoadState=loaded\nActiveState=%s\nExecStart=%s\n%s\n".formatted(state, name, more));
+        name,
+        "LoadState=loaded\nActiveState=%s\nExecStart=%s --pod-manifest-path=/pods\n%s\n"
+            .formatted(state, name, more));
   }
 
   void pod(String program, String flag) {

@@ -35,7 +35,8 @@ public record LeaseProofs(KubeApi api, Master master) {
     return asked(
         Part.NODE,
         () ->
-            NodeState.find(api, master.name())
+            ApiFailure.ifAllowed(() -> NodeState.find(api, master.name()))
+                .flatMap(node -> node)
                 .or(
                     () ->
                         Pages.all(api, "/api/v1/nodes").stream()
