@@ -175,15 +175,12 @@ final class ClusterDiscovery {
     CompletableFuture<List<String>> lines = start(() -> platform.describe(host));
     List<EtcdMember> members = listed(() -> EtcdMember.listedOn(host, platform.method()));
     EtcdSetup read = join(setup);
-    if (members.isEmpty()) {
-      members =
-          listed(
-              () ->
-                  read.member().isEmpty()
-                      ? EtcdMember.listedInUsualFolder(host)
-                      : asked(host, read));
-    }
-    return new Told(platform, read, members, join(lines));
+    // Without its settings, etcd may have founded a cluster in another folder.
+    List<EtcdMember> left =
+        read.member().isEmpty() ? EtcdMember.listedInUsualFolder(host) : List.of();
+    List<EtcdMember> stored = left.isEmpty() ? members : left;
+    return new Told(
+        platform, read, stored.isEmpty() ? listed(() -> asked(host, read)) : stored, join(lines));
   }
 
   /** The database of an etcd that writes all the time can rarely be read. */

@@ -5,25 +5,21 @@ import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.client.PeerConnection;
-import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
 import io.clusterrecovery.etcd.internal.setup.Setting;
 import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.LogQuotes;
 import java.net.URI;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Walks the chain on one host, from the runtime up. A part with a proof and a steady process costs
  * no further look, and neither does one that waits for a more basic part. Changes nothing.
  */
 public final class HostWalk {
-  private static final String CONTAINERD_SETTINGS = "/etc/containerd/config.toml";
 
   private final String name;
   private final RemoteHost host;
@@ -66,7 +62,22 @@ public final class HostWalk {
                     proof,
                     lacking(Part.ETCD)
                         .or(() -> Optional.of(State.WAITING).filter(any -> !quorum))));
+    List.copyOf(verdicts.values()).forEach(this::blameRuntime);
     return List.copyOf(verdicts.values());
+  }
+
+  /** A sandbox is the runtime's work, whichever pod it is for. */
+  private void blameRuntime(Verdict pod) {
+    Optional<String> words =
+        pod.link().evidence().stream()
+            .filter(line -> line.contains("CreatePodSandboxError"))
+            .findFirst();
+    if (words.isPresent()
+        && pod.link().state() == State.NOT_STARTED
+        && verdicts.containsKey(Part.RUNTIME)) {
+      add(RuntimeFaults.read(name, host, survey).withoutSandbox(words.get()));
+      add(Verdict.of(link(pod.link().part(), State.WAITING)));
+    }
   }
 
   private boolean needsKubelet() {
@@ -93,32 +104,10 @@ public final class HostWalk {
       // gRPC's answer if the runtime's socket lacks the service (pkg/kubelet/cri/remote).
       add(
           runtime.runs() && words.contains("unknown service runtime.")
-              ? withoutCri(runtime, kubelet.link())
+              ? RuntimeFaults.read(name, host, survey).withoutCri(kubelet.link())
               : judge(Component.RUNTIME, link(Part.RUNTIME, State.PROVEN), Optional.empty()));
     }
     add(lacking(Part.RUNTIME).map(state -> Verdict.of(link(Part.KUBELET, state))).orElse(kubelet));
-  }
-
-  private Verdict withoutCri(Installation runtime, Link kubelet) {
-    Stream<String> disabled =
-        FileContent.read(host, CONTAINERD_SETTINGS).stream()
-            .flatMap(file -> file.text().lines())
-            .filter(line -> line.matches("\\s*disabled_plugins.*cri.*"))
-            .map(line -> "%s has %s.".formatted(CONTAINERD_SETTINGS, LogQuotes.clean(line)));
-    String[] evidence =
-        Stream.of(
-                Stream.of(
-                    runtime.name() + " runs, and does not serve the kubelet's interface, CRI."),
-                kubelet.evidence().stream(),
-                disabled)
-            .flatMap(lines -> lines)
-            .toArray(String[]::new);
-    return new Verdict(
-        Link.of(name, Part.RUNTIME, State.NOT_READY, evidence),
-        Verdict.Basis.SETUP,
-        "Switch the CRI plugin on in the settings of %s, and restart it. If the plugin fails to load, read why %s."
-            .formatted(runtime.name(), runtime.log()),
-        List.of());
   }
 
   private void walkKubernetes(Link api, Optional<State> withoutEtcd) {

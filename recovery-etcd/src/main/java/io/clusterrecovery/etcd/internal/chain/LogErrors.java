@@ -17,7 +17,10 @@ final class LogErrors {
               + "|^flag (provided|needs)|^invalid (boolean )?value|failed to verify flags");
 
   private static final Pattern ERROR = Pattern.compile("^E\\d{4} |\"level\":\"error\"|level=error");
-  private static final Pattern WARNING = Pattern.compile("^W\\d{4} |\"level\":\"warn\"|level=warn");
+
+  /** A healthy API server also warns of the connections that it has canceled itself. */
+  private static final Pattern WARNING =
+      Pattern.compile("^W\\d{4} (?!.*canceled)|\"level\":\"warn\"|level=warn");
 
   private LogErrors() {}
 
@@ -33,7 +36,7 @@ final class LogErrors {
   /** {@return the newest line of the most repeated error; or of a warning, if that is repeated} */
   static Optional<LogLine> mostRepeated(List<LogLine> lines) {
     return mostRepeated(matching(lines, ERROR), 1)
-        .or(() -> mostRepeated(matching(lines, WARNING), 2));
+        .or(() -> mostRepeated(matching(lines, WARNING), 3));
   }
 
   /** Lines that differ only in numbers are the same error. */

@@ -17,6 +17,11 @@ final class PodRuns {
       Pattern.compile(
           "^(?!.*CrashLoopBackOff).*(Error syncing pod|MountVolume|Could not process manifest|Unable to process watch event|Failed to admit)");
 
+  /** The kubelet wraps an error in so many names that a quote would have no room for it. */
+  private static final Pattern WRAPPING =
+      Pattern.compile(
+          "\"Error syncing pod.*? with (?=\\w+:)|\\\\\"Failed to create sandbox.*?desc = |[\\\\\"]* pod=\".*");
+
   private static final Pattern EXIT_CODE = Pattern.compile("(?i)exitCode:(\\d{1,3})");
 
   /** A runtime reports the end by a signal as a shell does. */
@@ -48,9 +53,9 @@ final class PodRuns {
       return LogLine.parse(printed.all("log"));
     }
 
-    /** Only a container that has ended has a reason. */
+    /** Its time of end is zero: 0 in the file, the year 1 or 1970 from crictl. */
     boolean isKnownToRun() {
-      return printed.text("ending").matches("(?i).*reason:( .*)?");
+      return printed.text("ending").matches("(?i).*finishedAt:(0|0001|1970)( .*)?");
     }
 
     String how() {
@@ -87,7 +92,10 @@ final class PodRuns {
                 own.stream()
                     .filter(run -> !run.begun().isBefore(since) && !run.isKnownToRun())
                     .filter(
-                        run -> !newest.equals(Optional.of(run)) || !runs || !run.how().isEmpty())
+                        run ->
+                            !newest.equals(Optional.of(run))
+                                || !runs
+                                || !run.printed().text("ending").isEmpty())
                     .toList())
             .map(run -> RecentRuns.End.of(run.written(), run.how(), run.log()));
     Instant lastSign =
@@ -97,7 +105,12 @@ final class PodRuns {
                 LogErrors.matching(
                     LogErrors.between(LogLine.parse(head.all("supervisor")), lastSign, Instant.MAX),
                     REFUSED))
-            .map(line -> "The kubelet says: \"%s\"".formatted(line.message()))
+            .map(
+                line ->
+                    "The kubelet says: \"%s\""
+                        .formatted(
+                            new LogLine(line.at(), WRAPPING.matcher(line.text()).replaceAll(""))
+                                .message()))
             .or(
                 () ->
                     LogErrors.last(all)

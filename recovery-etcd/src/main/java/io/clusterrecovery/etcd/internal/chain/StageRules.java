@@ -58,7 +58,7 @@ record StageRules(
     if (installed.definition() instanceof Definition.Absent absent && !installed.runs()) {
       return undefined(
           "%s cannot start: %s is missing.".formatted(installed.name(), absent.place()),
-          "Put %s back, from a backup or after the example of another master."
+          "Put %s back. If you copy it from another master, give it this host's names, addresses and folders."
               .formatted(absent.place()),
           Verdict.Basis.ABSENT);
     }
@@ -285,7 +285,7 @@ record StageRules(
     }
     String cure =
         mismatches.isEmpty()
-            ? "Mend the cause; read more %s."
+            ? "Correct the fault that the error names, or read more %s."
                 .formatted(
                     state == State.NOT_STARTED && installed.pod().isPresent()
                         ? "with 'journalctl -u kubelet'"

@@ -31,7 +31,7 @@ ending() {
   [ -n "$id" ] || return 0
   {
     cat "/var/lib/containerd/io.containerd.grpc.v1.cri/containers/$id/status" || timeout 2 crictl inspect "$id"
-  } 2> /dev/null | grep -oiE '"(exitCode|reason)": ?"?[a-z0-9]*' | tr -d '" ' | tr '\n' ' '
+  } 2> /dev/null | grep -oiE '"(finishedAt|exitCode|reason)": ?"?[a-z0-9]*' | tr -d '" ' | tr '\n' ' '
 }
 
 # The kubelet names each log after the container's restart count (pkg/kubelet/kuberuntime/helpers.go).

@@ -33,15 +33,15 @@ class HostWalkTest {
       textBlock =
           """
       # process | API  | count | ending                        | line                   | state    | evidence
-                | 3000 | 4     | ExitCode:1 Reason:Error       | Error: unknown flag: x | CRASHING | 4 restarts, and last ended with status 1: "Error: unknown flag: x"
-      2         | 3000 | 4     | ExitCode:1 Reason:Error       | Error: no such file    | CRASHING | no such file
+                | 3000 | 4     | FinishedAt:9 ExitCode:1       | Error: unknown flag: x | CRASHING | 4 restarts, and last ended with status 1: "Error: unknown flag: x"
+      2         | 3000 | 4     | FinishedAt:9 ExitCode:1       | Error: no such file    | CRASHING | no such file
                 | 3000 | 4     | ExitCode:137 Reason:OOMKilled | some other line        | CRASHING | with signal 9, out of memory.
                 | 3000 | 4     | ''                            | its last words         | CRASHING | its last words
-                | 10   | 4     | ExitCode:1 Reason:Error       | leaderelection lost    | STARTING | is starting
-                | 3000 | 4     | ExitCode:1 Reason:Error       | leaderelection lost    | CRASHING | leaderelection lost
-      30        | 3000 | 0     | ExitCode:0 Reason:            | E0101 0:0 1 a:1] no    | STARTING | error of kube-scheduler is: "no"
-      61        | 3000 | 0     | ExitCode:0 Reason:            | E0101 0:0 1 a:1] no    | NOT_READY | error of kube-scheduler is: "no"
-                | 3000 | 0     | ExitCode:0 Reason:            | the wrapper waits      | NOT_STARTED | the wrapper waits
+                | 10   | 4     | FinishedAt:9 ExitCode:1       | leaderelection lost    | STARTING | is starting
+                | 3000 | 4     | FinishedAt:9 ExitCode:1       | leaderelection lost    | CRASHING | leaderelection lost
+      30        | 3000 | 0     | FinishedAt:0 ExitCode:0       | E0101 0:0 1 a:1] no    | STARTING | error of kube-scheduler is: "no"
+      61        | 3000 | 0     | FinishedAt:0 ExitCode:0       | E0101 0:0 1 a:1] no    | NOT_READY | error of kube-scheduler is: "no"
+                | 3000 | 0     | FinishedAt:0 ExitCode:0       | the wrapper waits      | NOT_STARTED | the wrapper waits
       """)
   void walk_podWithoutProof_namesTheStageInItsOwnWords(
       Integer process,
@@ -79,8 +79,10 @@ class HostWalkTest {
     master.ages.remove("etcd");
     master.proofs.keySet().forEach(part -> master.proof(part, State.NOT_READY));
     master.runs.put(
-        "etcd", journal("supervisor", 5, ERROR + "Error syncing pod: no sandbox image"));
-    assertFirst(Part.ETCD, State.NOT_STARTED, "no sandbox image");
+        "etcd",
+        journal(
+            "supervisor", 5, ERROR + "Error syncing pod: CreatePodSandboxError: no sandbox image"));
+    assertFirst(Part.RUNTIME, State.NOT_READY, "no sandbox image");
 
     master.runs.put("etcd", run("check", 3, 5, "exitCode:1 reason:Error", "wrong node address"));
     assertFirst(Part.ETCD, State.NOT_STARTED, "init container check fails: \"wrong node address\"");
