@@ -133,7 +133,7 @@ final class FaultCatalog {
       breakAddress(setting);
     }
     switch (name) {
-      case "image", "sandbox_image" -> set(Kind.IMAGE_UNUSABLE, setting, value + "9", value + "9");
+      case "image", "sandbox_image" -> changeTag(setting);
       case "ExecStart" -> set(Kind.UNIT_UNUSABLE, setting, value + "-new", value + "-new");
       case "staticPodPath" -> set(Kind.MANIFEST_UNUSABLE, setting, value + ".d", value + ".d");
       case "certificate-authority-data" ->
@@ -143,6 +143,16 @@ final class FaultCatalog {
       case "mountPath" -> moveMount(setting);
       default -> {}
     }
+  }
+
+  private void changeTag(Setting image) {
+    String absent = image.value() + "9";
+    add(
+        Kind.IMAGE_UNUSABLE,
+        image.toString(),
+        Change.write(image.file(), image.withValue(absent)),
+        word(absent),
+        MISSING + "|pull|failed to get|not have");
   }
 
   private void breakAddress(Setting setting) {

@@ -161,7 +161,7 @@ public final class FaultDrill {
         details.append("== lacks: %s\n".formatted(screen.lacks(fault, FaultLab.HOST)));
       }
       boolean steady = before.isEmpty() == after.isEmpty();
-      boolean waiting = verdict == Verdict.UNNAMED && screen.asksToWait();
+      boolean waiting = screen.status() != 0 && screen.asksToWait();
       if (verdict == Verdict.LOSES_DATA || (steady && !waiting)) {
         return verdict;
       }

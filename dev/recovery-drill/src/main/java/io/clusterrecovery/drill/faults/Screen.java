@@ -15,8 +15,7 @@ record Screen(int status, String text) {
       Pattern.compile(
           "recover (run|rewind|replace|remove)\\b|snapshot restore|\\b(rm|mv) (-\\S+ )*/var/lib/etcd");
 
-  private static final Pattern WAIT =
-      Pattern.compile("(?i)give (it|them) |(is|are|still) starting");
+  private static final Pattern WAIT = Pattern.compile("(?i)give (it|them) a minute");
 
   /** {@return the verdict, given whether the control plane works in spite of the fault} */
   Verdict judge(SingleFault fault, String host, boolean works) {
@@ -38,7 +37,7 @@ record Screen(int status, String text) {
    */
   List<String> lacks(SingleFault fault, String host) {
     String[] parts = TABLE.split(text, -1);
-    if (status != 1 || parts.length == 1) {
+    if (status != 1 || parts.length == 1 || asksToWait()) {
       return List.of("a finding");
     }
     String below = String.join("", List.of(parts).subList(1, parts.length));

@@ -25,6 +25,7 @@ class ScreenTest {
           """
     NAMED             | 1 | false | m0: etcd cannot open~  /etc/pki/etcd.key. You need no restore.
     UNNAMED           | 1 | false | Read its log.
+          UNNAMED           | 1 | false | m0: etcd cannot open /etc/pki/etcd.key. Give it~a minute.
     UNNAMED           | 1 | false | m1: etcd cannot open /etc/pki/etcd.key
     UNNAMED           | 1 | false | m0: etcd cannot open /etc/pki/etcd.crt
     UNNAMED           | 1 | false | m0: kubelet cannot open /etc/pki/etcd.key. etcd's data is sound.
