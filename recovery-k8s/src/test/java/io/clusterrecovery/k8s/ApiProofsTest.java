@@ -45,6 +45,15 @@ class ApiProofsTest {
   }
 
   @Test
+  void prove_readyOnlyForAnAnonymousUser_isUnknown() {
+    api.fault = call -> call.endsWith("/readyz") ? 200 : 403;
+
+    assertThat(proofs.prove(Duration.ofSeconds(30)))
+        .extracting(Link::state)
+        .containsExactly(State.UNKNOWN);
+  }
+
+  @Test
   void prove_serverStaysSilent_isUnknown() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       ApiClient client = new ApiClient().setBasePath("http://127.0.0.1:" + silent.getLocalPort());

@@ -162,7 +162,10 @@ public final class DiagnosisRules {
           "etcd has quorum, but only %s of %s hosts %s."
               .formatted(serving, roster.looks().size(), serving == 1 ? "serves" : "serve");
       case QUORUM_LOST -> summaryWithoutQuorum();
-      case NO_SOUND_DATA -> "etcd has no quorum, and no voter that answers has sound data.";
+      case NO_SOUND_DATA ->
+          roster.looks().stream().anyMatch(MemberLook::mayHideData)
+              ? "etcd has no quorum, and the SDK cannot tell whether a voter has sound data."
+              : "etcd has no quorum, and no voter that answers has sound data.";
       default -> summaryOfUnknown();
     };
   }

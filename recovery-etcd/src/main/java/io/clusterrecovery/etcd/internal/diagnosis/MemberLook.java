@@ -4,6 +4,7 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
@@ -175,5 +176,11 @@ public record MemberLook(
   /** {@return whether its etcd runs, and has said neither that it serves nor that it does not} */
   boolean mayServe() {
     return process() == ProcessState.RUNS || (process() == ProcessState.ANSWERS && isIncomplete());
+  }
+
+  /** {@return whether missing or wrong settings may keep the SDK from finding its data} */
+  boolean mayHideData() {
+    return has(Cause.Kind.ETCD_DOWN)
+        || (data() == MemberHealth.Data.UNKNOWN && has(Cause.Kind.LEFTOVER));
   }
 }

@@ -162,7 +162,10 @@ public final class KubeApi {
       OkHttpClient asking = http.newBuilder().callTimeout(limit).build();
       Answer answer = askHealth(asking, "/readyz");
       answer = answer.status() == 404 ? askHealth(asking, "/healthz") : answer;
-      return Readiness.of(host, answer.status(), answer.text());
+      // Anybody may ask for readiness, but only a user for /api (the role system:discovery).
+      int login = answer.status() == 200 ? askHealth(asking, "/api").status() : 0;
+      return Readiness.of(
+          host, login == 401 || login == 403 ? login : answer.status(), answer.text());
     } catch (IOException | ApiException e) {
       return Readiness.of(host, e, limit);
     }

@@ -22,7 +22,7 @@ final class Readiness {
       return Link.of(host, Part.API_SERVER, State.PROVEN);
     }
     if (status < 500) {
-      return unknown(host, "/readyz answers the SDK's login with " + status);
+      return unknown(host, "it answers the SDK's login with " + status);
     }
     String checks =
         text.lines()
