@@ -24,7 +24,7 @@ public enum RecoveryPart {
   OPERATORS("redeploy operators"),
   /** Cleans up after the restore, and checks the cluster. */
   CLEANING("clean the cluster"),
-  /** Takes a fresh snapshot of the recovered etcd. */
+  /** Saves the recovered etcd, in a backup or as a plain snapshot. */
   BACKUP("take a fresh backup");
 
   private final String title;

@@ -7,17 +7,21 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.StepFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
- * Saves a snapshot of a healthy etcd to this machine at the end of a recovery. Older backups are
- * from the cluster before the restore.
+ * Saves a snapshot of a healthy etcd to this machine at the end of a recovery. Older snapshots are
+ * from the cluster before the restore. The file is no backup: it lacks the masters' keys, and is
+ * not encrypted.
  *
  * <ol>
  *   <li>Reads etcd's current revision with quorum. Refuses if there is no quorum.
@@ -33,8 +37,10 @@ public final class EtcdBackup implements RecoveryStep<Snapshot> {
 
   private final EtcdCluster cluster;
   private final Path folder;
+  private final Optional<RemoteHost> openShift;
 
-  private EtcdBackup(EtcdCluster cluster, Path folder) {
+  private EtcdBackup(EtcdCluster cluster, Path folder, Optional<RemoteHost> openShift) {
+    this.openShift = openShift;
     this.cluster = cluster;
     this.folder = folder;
   }
@@ -46,7 +52,17 @@ public final class EtcdBackup implements RecoveryStep<Snapshot> {
    * @param folder the folder for the snapshot; created if it does not exist
    */
   public static EtcdBackup of(EtcdCluster cluster, Path folder) {
-    return new EtcdBackup(requireNonNull(cluster, "cluster"), requireNonNull(folder, "folder"));
+    return new EtcdBackup(
+        requireNonNull(cluster, "cluster"), requireNonNull(folder, "folder"), Optional.empty());
+  }
+
+  /**
+   * {@return this step for OpenShift 4.12 and later, whose restore needs two files} It also saves
+   * {@code snapshot_RUN.db} and {@code static_kuberesources_RUN.tar.gz}, by {@link
+   * OpenShift4Snapshot}. If that fails, it becomes a remaining task.
+   */
+  public EtcdBackup withOpenShiftFilesFrom(RemoteHost master) {
+    return new EtcdBackup(cluster, folder, Optional.of(master));
   }
 
   @Override
@@ -106,7 +122,25 @@ public final class EtcdBackup implements RecoveryStep<Snapshot> {
           "Give another folder.",
           e);
     }
+    // A resumed run looks for the plain snapshot, so that comes last.
+    openShift.ifPresent(master -> savePair(master, run));
     Snapshot.save(cluster, file);
+  }
+
+  private void savePair(RemoteHost master, RunContext run) {
+    String again =
+        "Run cluster-backup.sh on a master when the operators are stable, and keep both of its files. ";
+    try {
+      OpenShift4Snapshot.save(
+              master,
+              folder.resolve("snapshot_" + run.runId() + ".db"),
+              folder.resolve("static_kuberesources_" + run.runId() + ".tar.gz"),
+              run)
+          .ifPresent(why -> run.remains(again + "It ran only with --force: " + why));
+    } catch (RecoveryException e) {
+      run.stopIfInterrupted();
+      run.remains(again + e.found());
+    }
   }
 
   @Override

@@ -4,12 +4,15 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
+import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
+import io.clusterrecovery.etcd.internal.setup.Startup;
 import io.clusterrecovery.internal.shared.Concurrently;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +75,24 @@ public record EtcdSetup(
         usable ? ofApi : client.tls(),
         founders(settings.getOrDefault("initial-cluster", "")),
         flags);
+  }
+
+  /**
+   * {@return a host's static pods, and its units of the control plane} Changes nothing.
+   *
+   * @param units their names without {@code .service}; a running API server is found under any name
+   */
+  public static List<HostComponent> componentsOn(RemoteHost host, List<String> units) {
+    Map<String, Optional<String>> read = new HashMap<>();
+    return Startup.on(host, units).stream()
+        .map(
+            startup ->
+                new HostComponent(
+                    startup,
+                    path ->
+                        read.computeIfAbsent(
+                            path, any -> FileContent.read(host, path).map(FileContent::text))))
+        .toList();
   }
 
   private static List<EtcdMember> founders(String initialCluster) {

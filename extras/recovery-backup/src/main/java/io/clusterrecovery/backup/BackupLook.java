@@ -12,7 +12,7 @@ import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.backup.internal.collect.Gaps;
 import io.clusterrecovery.backup.internal.collect.KubeadmConfiguration;
 import io.clusterrecovery.backup.internal.collect.MasterFiles;
-import io.clusterrecovery.backup.internal.collect.StaticPod;
+import io.clusterrecovery.backup.internal.collect.YamlText;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.SnapshotSender;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -114,7 +114,7 @@ record BackupLook(
     }
     Map<String, String> versions = new TreeMap<>(Map.of("etcd", sender.version()));
     kubeadm
-        .flatMap(StaticPod::parse)
+        .flatMap(YamlText::parse)
         .ifPresent(tree -> versions.put("kubernetes", tree.path("kubernetesVersion").asText()));
     return new Contents(
         new Manifest(

@@ -35,7 +35,16 @@ record BackupSettings(SiteSection section, List<String> recipients, Trust trust,
         new Trust(
             section.optional("clusterUid").map(uid -> uid(section, uid)),
             checked(section, "signers", SigningKey::signer)),
-        Places.of(units, checked(section, "files", Places::checked)));
+        Places.of(units, checked(section, "files", Places::checked))
+            .withCredentials(credentials(cluster.settings())));
+  }
+
+  private static List<String> credentials(SiteSection site) {
+    return Stream.concat(
+            Stream.of("ca", "certificate", "key").map(site.section("etcd")::optional),
+            Stream.of(site.section("kubernetes").optional("kubeconfigOnMaster")))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   private static List<String> checked(

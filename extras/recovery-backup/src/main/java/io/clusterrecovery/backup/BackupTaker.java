@@ -21,13 +21,14 @@ import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
-import io.clusterrecovery.backup.internal.collect.OpenShiftPair;
+import io.clusterrecovery.etcd.OpenShift4Snapshot;
 import io.clusterrecovery.internal.shared.PrivateFolder;
 import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.site.ClusterDescription;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -205,9 +206,10 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
     }
     PrivateFolder folder = ScratchFile.folder();
     try {
-      OpenShiftPair pair =
-          OpenShiftPair.take(cluster.connect(contents.manifest().member()), folder, run);
-      pair.forced()
+      Path database = folder.file(Contents.SNAPSHOT);
+      Path resources = folder.file(Contents.STATIC_RESOURCES);
+      OpenShift4Snapshot.save(
+              cluster.connect(contents.manifest().member()), database, resources, run)
           .ifPresent(
               why ->
                   gaps.add(
@@ -217,11 +219,11 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
           contents.withGaps(gaps),
           key,
           archive -> {
-            try (InputStream snapshot = Files.newInputStream(pair.snapshot());
-                InputStream second = Files.newInputStream(pair.staticResources())) {
+            try (InputStream snapshot = Files.newInputStream(database);
+                InputStream second = Files.newInputStream(resources)) {
               archive.addSnapshot(
-                  metered(snapshot, Files.size(pair.snapshot()), run), Files.size(pair.snapshot()));
-              archive.addStaticResources(second, Files.size(pair.staticResources()));
+                  metered(snapshot, Files.size(database), run), Files.size(database));
+              archive.addStaticResources(second, Files.size(resources));
             }
           },
           run);

@@ -147,7 +147,7 @@ public record BackupVerdict(
                   text,
                   "gaps",
                   "How many things a recovery needs that the backup does not hold.",
-                  found.gaps());
+                  Math.max(found.gaps(), gaps.size()));
             });
     return text.toString();
   }

@@ -13,6 +13,7 @@ import io.clusterrecovery.backup.BackupVerdict.Level;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.collect.Gaps;
+import io.clusterrecovery.backup.internal.collect.Omissions;
 import io.clusterrecovery.etcd.EncryptedBy;
 import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
@@ -28,6 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -126,8 +128,12 @@ public final class BackupVerifier {
     try (FetchedBackup fetched = FetchedBackup.of(stored, backups.settings(), key.get(), run)) {
       proof.level = Level.STORED;
       FetchedBackup.Unpacked unpacked = fetched.unpack(folder, run);
+      proof.gaps =
+          Stream.concat(
+                  unpacked.contents().manifest().gaps().stream(),
+                  Omissions.gaps(unpacked.contents()).stream())
+              .toList();
       requireWhole(fetched.name(), unpacked.contents(), Snapshot.inspect(unpacked.snapshot()));
-      proof.gaps = unpacked.contents().manifest().gaps();
       proof.level = Level.WHOLE;
       if (wanted == Level.SERVED) {
         run.carryOut(rehearsal(unpacked));
@@ -190,7 +196,7 @@ public final class BackupVerifier {
           Code.ENCRYPTION_KEY_MISSING,
           "The backup %s has objects encrypted by %s, and no EncryptionConfiguration with that key."
               .formatted(name, missing),
-          "Add that file to 'files' in the site file's section 'backup', and each host with an API server to 'masters'. Then take a new backup.");
+          "Take a new backup, with each host of an API server in the site file's 'masters'. If it still lacks that file, add the file to 'files' in the section 'backup'.");
     }
   }
 

@@ -65,7 +65,8 @@ record FetchedBackup(
             ? new Meter(run, "the masters' files", "memory", length)
             : new Meter(run, "the snapshot", "a private folder", length);
     Contents contents =
-        new ArchiveReader(name(), settings.places(), targets).read(file, key.keys(), meter);
+        new ArchiveReader(name(), settings.places(), stored.backup().problem().isEmpty(), targets)
+            .read(file, key.keys(), meter);
     Manifest manifest = contents.manifest();
     settings
         .trust()

@@ -1,8 +1,10 @@
 package io.clusterrecovery.backup;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.backup.internal.archive.SigningKey;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.site.BackupFinder;
 import io.clusterrecovery.site.ClusterDescription;
@@ -13,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Names the newest signed backup in a diagnosis. Found through {@code META-INF/services}; not for
- * callers.
+ * Names the newest signed backup in a diagnosis, and takes one after a recovery. Found through
+ * {@code META-INF/services}; not for callers.
  */
 public final class SiteBackupFinder implements BackupFinder {
   /** For the service loader. */
@@ -75,6 +77,17 @@ public final class SiteBackupFinder implements BackupFinder {
                 why.code() == Code.ETCD_DATA_LOST || why.code() == Code.SNAPSHOT_OF_OTHER_CLUSTER)
         .findFirst()
         .or(() -> rules.lossSince(newest.name(), newest.revision()));
+  }
+
+  @Override
+  public boolean canTake(ClusterDescription cluster) {
+    return SigningKey.isAtHandFor(cluster.settings().section("backup"));
+  }
+
+  @Override
+  public Optional<RecoveryStep<?>> taker(ClusterDescription cluster, boolean restored) {
+    BackupTaker taker = ClusterBackups.of(cluster).taker();
+    return Optional.of(restored ? taker.acceptLowerRevision() : taker);
   }
 
   @Override

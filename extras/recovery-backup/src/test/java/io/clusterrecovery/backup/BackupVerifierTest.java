@@ -134,6 +134,26 @@ class BackupVerifierTest extends SiteFixture {
   }
 
   @Test
+  void verify_oldBackupLacksAKeyInSilence_namesAndExportsTheGap() throws IOException {
+    String key = "/etc/kubernetes/pki/etcd/peer.key";
+    site.add(
+        site.contents(
+            UID,
+            1,
+            false,
+            CONTENTS.files().stream()
+                .filter(file -> !(file.path().equals(key) && file.host().equals("master-1")))
+                .toList()),
+        site.signing);
+
+    BackupVerdict verdict =
+        site.backups().verifier().key(KEY).withoutScratchEtcd().build().verify(site.run());
+
+    assertThat(verdict.gaps()).singleElement().asString().contains(key, "master-1");
+    assertThat(verdict.toMetrics()).containsPattern("backup_gaps.* 1\n");
+  }
+
+  @Test
   void verify_snapshotOfAnotherClusterThanTheSignedOne_isNotWhole() throws IOException {
     site.add(site.contents("other", 1, false, CONTENTS.files()), site.signing);
     ClusterBackups backups =

@@ -48,7 +48,10 @@ public final class TestSite implements AutoCloseable {
   /** What the backup of format 1 holds. */
   public static final Contents CONTENTS =
       new ArchiveReader(
-              STORED, Places.of(List.of("etcd"), List.of()), Map.of(Contents.SNAPSHOT, SNAPSHOT))
+              STORED,
+              Places.of(List.of("etcd"), List.of()),
+              true,
+              Map.of(Contents.SNAPSHOT, SNAPSHOT))
           .read(FORMAT_1.resolve(STORED), KEY.keys(), read -> {});
 
   static {

@@ -1,13 +1,14 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Finds the newest backup of a cluster for its diagnosis. {@code recovery-backup} names its own in
- * {@code META-INF/services}.
+ * Finds the newest backup of a cluster for its diagnosis, and takes one after a recovery. {@code
+ * recovery-backup} names its own in {@code META-INF/services}.
  */
 public interface BackupFinder {
   /**
@@ -35,4 +36,21 @@ public interface BackupFinder {
    * @param newest the result of {@link #newest}
    */
   Optional<Refusal> loss(ClusterDescription cluster, Found newest);
+
+  /**
+   * {@return the step that takes a backup; by default there is none}
+   *
+   * @param restored whether a restore has come before, which may have lowered etcd's revision
+   */
+  default Optional<RecoveryStep<?>> taker(ClusterDescription cluster, boolean restored) {
+    return Optional.empty();
+  }
+
+  /**
+   * {@return whether the site has a store, and its signing key is at hand} Asks no host and no
+   * store.
+   */
+  default boolean canTake(ClusterDescription cluster) {
+    return false;
+  }
 }

@@ -34,7 +34,7 @@ final class NewSiteFile {
       #  targetGroups: [arn:aws:elasticloadbalancing:...]
 
       # Where snapshots of the time before and after a restore are kept.
-      #backups: ~/cluster-recovery
+      #snapshotFolder: ~/cluster-recovery
 
       # The store and the keys of 'recover backup': see docs/backup.md
       #backup:

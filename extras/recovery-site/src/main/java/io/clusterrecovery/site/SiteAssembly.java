@@ -60,7 +60,8 @@ record SiteAssembly(
                     .toList()),
             isStacked(cluster, survivor),
             first,
-            chosen);
+            chosen,
+            Optional.of(cluster));
     RecoverySiteBuilder site =
         RecoverySite.on(platform)
             .layout(layout)
@@ -75,7 +76,7 @@ record SiteAssembly(
       site.kubernetes(
           connections.kubernetes(layout.stacked() ? survivor.master() : layout.apiHosts().get(0)));
     }
-    cluster.settings().path("backups").ifPresent(site::backupsIn);
+    cluster.site().snapshotFolder().ifPresent(site::backupsIn);
     connections.addCloud(site, this::records, layout.stacked());
     return site;
   }

@@ -26,7 +26,16 @@ record SiteDocument(
 
   /** Everything that can be in a file, but for the sections of platforms. */
   static final List<String> KEYS =
-      List.of("platform", "masters", "ssh", "etcd", "kubernetes", "aws", "backups", "backup");
+      List.of(
+          "platform",
+          "masters",
+          "ssh",
+          "etcd",
+          "kubernetes",
+          "aws",
+          "snapshotFolder",
+          "backups",
+          "backup");
 
   static final List<String> MASTER =
       List.of("address", "alsoAt", "member", "roles", "ssh", "peerUrl", "dns", "instance");
@@ -129,7 +138,15 @@ record SiteDocument(
           "backups",
           "'backups' is the folder for a restore's own snapshots. The settings of 'recover backup' are in 'backup'");
     }
-    top.path("backups");
+    if (top.path("snapshotFolder").isPresent() && top.path("backups").isPresent()) {
+      throw top.wrong(
+          "backups", "'backups' is the older name of 'snapshotFolder'. Give only one of them");
+    }
+    if (isUrl(top, "snapshotFolder")) {
+      throw top.wrong(
+          "snapshotFolder",
+          "'snapshotFolder' is a folder of this machine. For S3, give 'store' in the section 'backup'");
+    }
     SiteDocument document =
         new SiteDocument(
             text,
@@ -141,6 +158,7 @@ record SiteDocument(
                     key ->
                         masters.isSection(key) && masters.section(key).keys().contains("roles")));
     document.tls();
+    document.snapshotFolder();
     return document;
   }
 
@@ -202,6 +220,31 @@ record SiteDocument(
   /** {@return whether etcd uses TLS, if the file says so} */
   Optional<Boolean> tls() {
     return top.section("etcd").flag("tls");
+  }
+
+  /** {@return the folder for a recovery's own snapshots, by either name of its key} */
+  Optional<Path> snapshotFolder() {
+    return top.path("snapshotFolder").or(() -> top.path("backups"));
+  }
+
+  /**
+   * {@return the warning of a URL in {@code backups}} Earlier releases took it for a path, so it is
+   * not refused.
+   */
+  Optional<String> snapshotFolderWarning() {
+    return snapshotFolder()
+        .filter(any -> isUrl(top, "backups"))
+        .map(
+            "The site file's 'backups' holds a URL, but is a folder of this machine: unencrypted snapshots go to %s. For S3, give 'store' in the section 'backup'."
+                ::formatted);
+  }
+
+  private static boolean isUrl(SiteSection top, String key) {
+    return top.optional(key).filter(text -> text.matches("(?i)[a-z][a-z0-9]+:/.*")).isPresent();
+  }
+
+  SiteDocument withHosts(List<ClusterHost> others) {
+    return new SiteDocument(text, top, platform, others, rolesGiven);
   }
 
   SiteSection platformSettings() {

@@ -20,6 +20,7 @@ import java.util.function.Function;
  * @param stacked whether the hosts of etcd run API servers, and are nodes
  * @param first sets the survivor up, if that is an empty host
  * @param chosen whether a person has said to keep the survivor's cluster, and to give up any other
+ * @param description the source of this layout, if it has one
  */
 record SiteLayout(
     Function<Master, Optional<String>> members,
@@ -30,7 +31,8 @@ record SiteLayout(
     List<Master> apiHosts,
     boolean stacked,
     Optional<FirstMaster> first,
-    boolean chosen) {
+    boolean chosen,
+    Optional<ClusterDescription> description) {
 
   /** Masters that are nodes and members by one name; those that remain stay fenced. */
   static final SiteLayout USUAL =
@@ -43,7 +45,8 @@ record SiteLayout(
           List.of(),
           true,
           Optional.empty(),
-          false);
+          false,
+          Optional.empty());
 
   boolean hasKubernetes() {
     return stacked || !apiHosts.isEmpty();

@@ -10,7 +10,6 @@ import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.EtcdBackup;
 import io.clusterrecovery.etcd.EtcdStore;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberRetirer;
@@ -158,18 +157,13 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     settings.masters().addTo(recovery, nodes ? Optional.of(this::approver) : Optional.empty());
     settings.dns().ifPresent(dns -> recovery.dns(dns, settings.names().toArray(String[]::new)));
     settings.balancer().ifPresent(recovery::balancer);
-    settings
-        .backups()
-        .ifPresent(
-            folder ->
-                recovery
-                    .backup(found -> EtcdBackup.of(settings.etcd(), folder))
-                    .describe(RecoveryPart.BACKUP.title(), "save a snapshot in " + folder));
+
     return recovery;
   }
 
   private LostMastersRecoveryBuilder<RestoreResult> withNewMasters(
       LostMastersRecoveryBuilder<RestoreResult> recovery, boolean restored) {
+    new FreshBackup(site, settings).addTo(recovery, restored);
     if (layout().stacked()) {
       recovery.nodes(this::nodes);
       if (restored) {

@@ -45,6 +45,20 @@ class ClusterDescriptionTest {
   }
 
   @Test
+  void read_snapshotFolder_hasTwoNamesAndIsNoUrl() throws IOException {
+    String site = "platform: systemd\nmasters: {a: 10.0.0.1}\n";
+    try (ClusterDescription named = read(site + "snapshotFolder: kept");
+        ClusterDescription old = read(site + "backups: s3://b")) {
+      assertThat(named.site().snapshotFolder()).contains(folder.resolve("kept"));
+      assertThat(named.site().snapshotFolderWarning()).isEmpty();
+      assertThat(old.site().snapshotFolderWarning().orElseThrow()).contains(folder + "/s3:/b");
+    }
+    assertThatThrownBy(() -> read(site + "snapshotFolder: s3://b")).hasMessageContaining("'store'");
+    assertThatThrownBy(() -> read(site + "snapshotFolder: a\nbackups: b"))
+        .hasMessageContaining("only one");
+  }
+
+  @Test
   void read_noHostWithEtcd_isRefused() {
     assertThatThrownBy(
             () -> read("platform: systemd\nmasters: {a: {address: 10.0.0.1, roles: [api]}}"))

@@ -31,7 +31,9 @@ class PlatformBackupsIT {
     System.setProperty("launch.root", Checkout.file("").toString());
   }
 
-  /** The encryption configuration is outside the usual places, until the site file adds it. */
+  /**
+   * The encryption configuration is outside the usual places, and at first too large for a backup.
+   */
   @Test
   void run_onlyMasterIsInstalledAnew_keepsItsNodeAndReadsItsSecrets() throws IOException {
     try (OutageLab lab = boot(KubeadmOutages.ONE_MASTER)) {
@@ -44,9 +46,10 @@ class PlatformBackupsIT {
       lab.awaitOn(KubeadmTotalLoss.ENCRYPTS, 0);
       lab.kubectl("master-0", "create", "secret", "generic", "old", "--from-literal=text=kept");
       BackupSite.write(lab, BackupSite.uid(lab), JOIN);
+      lab.on("cp /opt/enc/enc.yaml /root; yes '#' | head -n 600000 >> /opt/enc/enc.yaml", 0);
       String lacking = recover.take("The backup lacks /opt/enc/enc.yaml");
       recover.expect(1, "backup verify site.yaml --age-key key.txt", "ENCRYPTION_KEY_MISSING");
-      BackupSite.typed(lab, "sed -i 's|^backup:|&\\n  files: [/opt/enc]|' site.yaml");
+      lab.on("cp /root/enc.yaml /opt/enc", 0);
       String whole = recover.take("gaps none");
       lab.stop(0);
       lab.on(
@@ -62,7 +65,8 @@ class PlatformBackupsIT {
 
       assertThat(lab.kubectl("master-0", "get", "secret", "old", "-o=jsonpath={.data.text}"))
           .isEqualTo("a2VwdA==");
-      recover.expect(0, "diagnose site.yaml", whole);
+      assertThat(recover.expect(0, "diagnose site.yaml", "The newest backup"))
+          .doesNotContain(whole, "has gaps");
     }
   }
 
@@ -84,6 +88,7 @@ class PlatformBackupsIT {
           "run site.yaml --lost master-0 --age-key key.txt --snapshot %s --new master-3=%s --new master-4=%s"
               .formatted(name, first, fresh.get(1).address()),
           "Workers will NOT find the cluster",
+          "take a fresh backup DONE",
           "replace %s by %s in /etc/kubernetes/kubelet.conf".formatted(old.address(), first));
       worker
           .script(
@@ -103,7 +108,7 @@ class PlatformBackupsIT {
     Outage.Kind kind = OpenShift4Outages.all(OpenShift4Layout.FROM_4_18).get(0).kind();
     try (OutageLab lab = boot(kind)) {
       BackupCommands recover = new BackupCommands(lab);
-      BackupSite.write(lab, BackupSite.uid(lab), "");
+      BackupSite.write(lab, BackupSite.uid(lab), "snapshotFolder: kept\n");
       lab.kubectl("master-0", "create", "configmap", "early");
       String name = recover.take();
       lab.kubectl("master-0", "create", "configmap", "late");
@@ -114,7 +119,13 @@ class PlatformBackupsIT {
       lab.lab().host("master-2").powerOff();
 
       recover.expect(
-          0, "run site.yaml --lost master-1,master-2 --age-key key.txt --snapshot " + name);
+          0,
+          "run site.yaml --lost master-1,master-2 --age-key key.txt --snapshot " + name,
+          "take a fresh backup DONE");
+      assertThat(
+              BackupSite.typed(
+                  lab, "ls kept/snapshot_*.db && tar -tf kept/static_kuberesources_*.tar.gz"))
+          .contains("kube-apiserver-pod.yaml");
 
       assertThat(lab.kubectl("master-0", "get", "configmaps"))
           .contains("early")

@@ -74,7 +74,7 @@ public record SiteFile(
           top.section("etcd"),
           top.section("kubernetes"),
           top.section("aws"),
-          top.path("backups"));
+          top.path("snapshotFolder").or(() -> top.path("backups")));
     }
   }
 

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.chain;
 
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
+import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import java.util.List;
 import java.util.Optional;
@@ -45,11 +46,7 @@ sealed interface Definition {
 
     /** {@return the environment files without which systemd does not start it} */
     List<String> requiredFiles() {
-      String required = " (ignore_errors=no)";
-      return properties.all("EnvironmentFiles").stream()
-          .filter(file -> file.endsWith(required))
-          .map(file -> file.replace(required, ""))
-          .toList();
+      return SystemdUnit.requiredFiles(properties);
     }
 
     @Override

@@ -159,6 +159,15 @@ public record PodManifest(JsonNode pod, int index) {
     return Optional.empty();
   }
 
+  /** {@return the files and folders of the host that the pod mounts} */
+  public List<String> hostPaths() {
+    return pod.at("/spec/volumes")
+        .valueStream()
+        .map(volume -> volume.at("/hostPath/path").asText().replaceFirst("/+$", ""))
+        .filter(path -> path.startsWith("/"))
+        .toList();
+  }
+
   /** Folders in the container that are mounted in that one. */
   public List<String> mountsIn(String inContainer) {
     List<String> paths = new ArrayList<>();

@@ -58,6 +58,18 @@ public record SystemdUnit(
     return HostScripts.sh(script, unit).asRoot();
   }
 
+  /**
+   * {@return the environment files without which systemd does not start a unit with these
+   * properties}
+   */
+  public static List<String> requiredFiles(HostAnswers properties) {
+    String required = " (ignore_errors=no)";
+    return properties.all("EnvironmentFiles").stream()
+        .filter(file -> file.endsWith(required))
+        .map(file -> file.replace(required, ""))
+        .toList();
+  }
+
   public boolean exists() {
     return loadState.equals("loaded");
   }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -111,11 +112,15 @@ public record Invocation(
 
   /** {@return this with the variables of the files that its shell loads} */
   Invocation withSourcedFiles(RemoteHost host) {
+    return withSourcedFiles(path -> read(host, path));
+  }
+
+  Invocation withSourcedFiles(Function<String, Optional<FileContent>> reader) {
     Map<String, String> variables = new HashMap<>(environment);
     List<FileContent> files =
         shellTexts()
             .flatMap(text -> SOURCED.matcher(text).results())
-            .flatMap(found -> read(host, found.group(1)).stream())
+            .flatMap(found -> reader.apply(found.group(1)).stream())
             .toList();
     files.forEach(
         file ->

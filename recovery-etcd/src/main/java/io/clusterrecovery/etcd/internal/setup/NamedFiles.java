@@ -27,11 +27,10 @@ public final class NamedFiles {
   public static List<NamedFile> of(ProgramSettings settings) {
     Map<String, NamedFile> files = new LinkedHashMap<>();
     for (Setting setting : settings.all()) {
-      if (INPUT.matcher(setting.key()).matches()
-          && !setting.is(
-              "log-file", "lock-file", "termination-log-file", "termination-touch-file")) {
+      if (namesInput(setting)) {
         setting.values().stream()
             .map(path -> setting.is("tls-sni-cert-key") ? path.replaceFirst(":.*", "") : path)
+            .map(path -> resolved(path, setting, settings.invocation()))
             .filter(path -> path.matches("/[^$`\\p{Cntrl}]+"))
             .forEach(
                 path ->
@@ -41,5 +40,36 @@ public final class NamedFiles {
       }
     }
     return List.copyOf(files.values());
+  }
+
+  /** {@return the settings whose paths only a shell knows} */
+  static List<Setting> unknownIn(ProgramSettings settings) {
+    return settings.all().stream()
+        .filter(one -> namesInput(one) && one.value().matches(".*[$`].*"))
+        .toList();
+  }
+
+  private static boolean namesInput(Setting setting) {
+    return INPUT.matcher(setting.key()).matches()
+        && !setting.is("log-file", "lock-file", "termination-log-file", "termination-touch-file");
+  }
+
+  /**
+   * A relative path begins in the unit's working directory. In Kubernetes' configuration files,
+   * whose keys end with {@code File}, it begins in that file's folder
+   * (pkg/kubelet/kubeletconfig/configfiles).
+   */
+  private static String resolved(String path, Setting setting, Invocation program) {
+    if (program.origin() != Invocation.Origin.UNIT
+        || !setting.name().matches(".*([-_](file|FILE)|File|(ca|cert|key)file|kubeconfig)|--config")
+        || !path.matches("[\\w.][\\w./ -]*")) {
+      return path;
+    }
+    return program
+        .onHost()
+        .apply(
+            setting.name().endsWith("File")
+                ? setting.file().replaceFirst("[^/]*$", "") + path
+                : path);
   }
 }

@@ -23,7 +23,7 @@ print_file() {
 print_unit() {
   shown=$(systemctl show "$1" \
     --property=LoadState,ActiveState,ExecStart,Environment,EnvironmentFiles,BindPaths,BindReadOnlyPaths,WorkingDirectory \
-    --property=UnitFileState,FragmentPath,DropInPaths,LoadError,NRestarts,Job) || exit
+    --property=User,UnitFileState,FragmentPath,DropInPaths,LoadError,NRestarts,Job) || exit
   section unit "$1"
   printf '%s\n' "$shown"
   program=

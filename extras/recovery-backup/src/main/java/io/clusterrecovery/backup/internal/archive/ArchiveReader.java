@@ -51,6 +51,7 @@ public final class ArchiveReader {
 
   private final String name;
   private final Places places;
+  private final boolean signed;
   private final Map<String, Path> targets;
   private final Map<String, Manifest.Entry> read = new HashMap<>();
   private final List<MasterFile> files = new ArrayList<>();
@@ -63,11 +64,13 @@ public final class ArchiveReader {
    * Reads nothing yet.
    *
    * @param name what messages call the backup
+   * @param signed whether a pinned signer has signed it
    * @param targets new files for large entries, by the entries' names; others are only checked
    */
-  public ArchiveReader(String name, Places places, Map<String, Path> targets) {
+  public ArchiveReader(String name, Places places, boolean signed, Map<String, Path> targets) {
     this.name = name;
     this.places = places;
+    this.signed = signed;
     this.targets = targets;
   }
 
@@ -151,13 +154,6 @@ public final class ArchiveReader {
       throw damaged(
           "names a path outside its places, or no valid owner: '%s'".formatted(entry.getName()));
     }
-    if (!places.contain(parts.group(2))) {
-      throw refused(
-          Code.BACKUP_DAMAGED,
-          "The backup %s names a path outside its places: %s of %s."
-              .formatted(name, parts.group(2), parts.group(1)),
-          "If that path belongs to your control plane, add it to 'files' in the site file's section 'backup'. If not, use another backup.");
-    }
     return new MasterFile(
         parts.group(1),
         parts.group(2),
@@ -213,7 +209,30 @@ public final class ArchiveReader {
     if (odd.isPresent()) {
       throw damaged("does not match its manifest at '%s'".formatted(odd.get().name()));
     }
+    for (MasterFile file : files) {
+      requirePlace(file, manifest);
+    }
     return new Contents(manifest, List.copyOf(files), Optional.ofNullable(kubeadm));
+  }
+
+  /**
+   * A pinned signer is trusted with units that run as root, and so with the files that they use.
+   */
+  private void requirePlace(MasterFile file, Manifest described) {
+    boolean named =
+        signed
+            && described.hosts().stream()
+                .anyMatch(
+                    host ->
+                        host.name().equals(file.host())
+                            && host.layout().named().contains(file.path()));
+    if (!named && !places.contain(file.path())) {
+      throw refused(
+          Code.BACKUP_DAMAGED,
+          "The backup %s names a path outside its places: %s of %s."
+              .formatted(name, file.path(), file.host()),
+          "If that path belongs to your control plane, add it to 'files' in the site file's section 'backup'. If not, use another backup.");
+    }
   }
 
   private RefusedException damaged(String how) {

@@ -1,7 +1,9 @@
 package io.clusterrecovery.backup.internal.archive;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -46,7 +48,7 @@ public record Manifest(
    *
    * @param etcdClient the files of authority, certificate and key by which a client reaches etcd
    * @param dataOwner user and group of etcd's data directory
-   * @param lacking the files that its control plane names, and that are outside the backup's places
+   * @param lacking the files that its control plane names, and that the backup does not hold
    */
   public record Host(
       String name,
@@ -58,7 +60,36 @@ public record Manifest(
       String dataDirectory,
       String dataOwner,
       List<Unit> units,
-      List<String> lacking) {}
+      List<String> lacking,
+      Layout layout) {}
+
+  /**
+   * The places of a master's files. All lists are empty in the backups of earlier releases.
+   *
+   * @param named the files outside the site's places that the backup holds because the control
+   *     plane uses them
+   * @param absent the paths that the control plane names, and that were no files
+   * @param linked the files behind a link, whose real folders are not recorded
+   * @param folders those above the files, except the operating system's own
+   */
+  public record Layout(
+      List<String> named, List<String> absent, List<String> linked, List<Folder> folders) {
+    public static final Layout UNKNOWN = new Layout(List.of(), List.of(), List.of(), List.of());
+  }
+
+  /**
+   * A folder of a master.
+   *
+   * @param mode in octal digits
+   * @param owner user and group, with a colon between them
+   */
+  public record Folder(String path, String mode, String owner) {
+    public Folder {
+      if (!Places.isPlain(path) || !mode.matches("[0-7]{1,4}") || !MasterFile.isOwner(owner)) {
+        throw new IllegalArgumentException("a folder has no valid path, mode or owner");
+      }
+    }
+  }
 
   /**
    * A unit of systemd.
@@ -88,11 +119,17 @@ public record Manifest(
   }
 
   static Manifest parse(byte[] bytes) throws IOException {
-    if (JSON.readTree(bytes).path("format").asInt() != FORMAT) {
+    JsonNode tree = JSON.readTree(bytes);
+    if (tree.path("format").asInt() != FORMAT) {
       throw new IOException(
           "its manifest has another format than %s, so it may be from a newer release"
               .formatted(FORMAT));
     }
-    return JSON.readValue(bytes, Manifest.class);
+    for (JsonNode host : tree.path("hosts")) {
+      if (host instanceof ObjectNode fields) {
+        fields.putIfAbsent("layout", JSON.valueToTree(Layout.UNKNOWN));
+      }
+    }
+    return JSON.treeToValue(tree, Manifest.class);
   }
 }

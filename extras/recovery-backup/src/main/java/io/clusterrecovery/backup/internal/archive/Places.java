@@ -2,16 +2,18 @@ package io.clusterrecovery.backup.internal.archive;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Where the files of a backup may be on a master. A backup takes everything from these places, and
- * a restore writes nowhere else. The site says what they are, never the backup.
+ * The places from which a backup takes all files. Only a backup with a proven signature may hold
+ * files from elsewhere.
  *
  * @param paths files and folders
  * @param units the units of systemd that belong to the control plane
+ * @param credentials the files by which the site reaches etcd and the API
  */
-public record Places(List<String> paths, List<String> units) {
+public record Places(List<String> paths, List<String> units, List<String> credentials) {
   private static final List<String> USUAL =
       List.of(
           "/etc/kubernetes",
@@ -26,6 +28,26 @@ public record Places(List<String> paths, List<String> units) {
           "/var/lib/kubelet/pki");
   private static final List<String> KUBERNETES =
       List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet");
+
+  /**
+   * Files that belong to one installation of the operating system, or to one run of this SDK, and
+   * logs.
+   */
+  private static final Pattern OF_THE_SYSTEM =
+      Pattern.compile(
+          String.join(
+              "|",
+              "/(proc|sys|dev|run/systemd|var/log|etc/pki/ca-trust/extracted)/.*",
+              "/etc/(hosts|localtime|machine-id|os-release|passwd|group|profile|environment)",
+              "/etc/(ssl/certs/ca-certificates|(ssl|pki/tls)/certs/ca-bundle)\\.crt",
+              "/(etc|run/.*)/resolv\\.conf",
+              ".*\\.(log|lock)",
+              ".*/systemd/system/service\\.d/.*",
+              "/(var/lib/|run/|etc/systemd/system/.*)cluster-recovery.*"));
+
+  private static final Pattern SYSTEM_FOLDER =
+      Pattern.compile(
+          "/(etc|home|run|tmp|var|var/lib|usr|usr/local)|(/etc|/lib|/usr/lib)(/systemd(/system)?)?");
 
   /** Absolute, without control characters, and without parts that are empty, "." or "..". */
   private static final Pattern PLAIN =
@@ -57,7 +79,12 @@ public record Places(List<String> paths, List<String> units) {
             .flatMap(some -> some)
             .distinct()
             .toList(),
-        units);
+        units,
+        List.of());
+  }
+
+  public Places withCredentials(List<String> files) {
+    return new Places(paths, units, files);
   }
 
   /**
@@ -77,6 +104,19 @@ public record Places(List<String> paths, List<String> units) {
   /** {@return whether a path means what it says} */
   public static boolean isPlain(String path) {
     return PLAIN.matcher(path).matches();
+  }
+
+  /** {@return whether a file that the control plane uses belongs into a backup} */
+  public static boolean isWanted(String path) {
+    return isPlain(path) && !OF_THE_SYSTEM.matcher(path).matches();
+  }
+
+  /** {@return the folders above a file, except those that each system has} */
+  public static Stream<String> foldersAbove(String file) {
+    return IntStream.range(1, file.length())
+        .filter(at -> file.charAt(at) == '/')
+        .mapToObj(at -> file.substring(0, at))
+        .filter(folder -> !SYSTEM_FOLDER.matcher(folder).matches());
   }
 
   /** {@return whether a file is in one of the places} */

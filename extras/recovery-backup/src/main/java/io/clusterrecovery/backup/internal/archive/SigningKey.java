@@ -3,6 +3,8 @@ package io.clusterrecovery.backup.internal.archive;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.site.SiteSection;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -53,6 +55,15 @@ public final class SigningKey {
           "%s holds no Ed25519 private key in PEM form without a password.".formatted(file),
           "Make a signing key with 'openssl genpkey -algorithm ed25519 -out FILE'.");
     }
+  }
+
+  /**
+   * {@return whether a site's section {@code backup} has a store, and a signing key that this user
+   * can read}
+   */
+  public static boolean isAtHandFor(SiteSection backup) {
+    return backup.optional("store").isPresent()
+        && backup.path("signingKey").filter(Files::isReadable).isPresent();
   }
 
   /**

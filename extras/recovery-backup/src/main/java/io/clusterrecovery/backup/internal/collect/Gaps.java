@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.etcd.EncryptedBy;
+import io.clusterrecovery.etcd.HostComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,23 +65,23 @@ public final class Gaps {
                     files.stream().filter(file -> file.host().equals(host)).toList()))) {
       gaps.add(
           "No master has all four manifests of the control plane in %s, so the backup cannot be restored on empty hosts."
-              .formatted(StaticPod.FOLDER));
+              .formatted(Components.MANIFESTS));
     }
     return gaps;
   }
 
   /** {@return whether a master's files have kubeadm's four pods} */
   public static boolean hasControlPlane(List<MasterFile> files) {
-    return StaticPod.among(files).stream()
-        .map(StaticPod::name)
+    return Components.pods(files).stream()
+        .map(HostComponent::name)
         .toList()
-        .containsAll(StaticPod.CONTROL_PLANE);
+        .containsAll(Components.CONTROL_PLANE);
   }
 
   /** {@return kubeadm's folder for certificates} */
   public static String certificates(Optional<String> configuration) {
     return configuration
-        .flatMap(StaticPod::parse)
+        .flatMap(YamlText::parse)
         .map(tree -> tree.path("certificatesDir").asText().replaceFirst("/+$", ""))
         .filter(Places::isPlain)
         .orElse("/etc/kubernetes/pki");
@@ -102,6 +103,6 @@ public final class Gaps {
     return files.stream()
         .map(MasterFile::text)
         .filter(text -> text.contains("EncryptionConfig"))
-        .flatMap(text -> StaticPod.parse(text).stream());
+        .flatMap(text -> YamlText.parse(text).stream());
   }
 }

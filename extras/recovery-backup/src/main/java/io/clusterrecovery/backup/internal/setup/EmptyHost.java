@@ -12,6 +12,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ record EmptyHost(RemoteHost remote) {
 
   private static final String LOOK = HostScripts.load(EmptyHost.class, "look.sh");
   private static final String INSTALL = HostScripts.load(EmptyHost.class, "install-file.sh");
+  private static final String FOLDERS = HostScripts.load(EmptyHost.class, "install-folders.sh");
   private static final String DATA = HostScripts.load(EmptyHost.class, "data-directory.sh");
   private static final String IN_PATH = HostScripts.load(EmptyHost.class, "in-path.sh");
 
@@ -56,7 +58,19 @@ record EmptyHost(RemoteHost remote) {
             .out());
   }
 
-  void install(MasterFile file) {
+  /** The folders come first, because they may be all that protects a key. */
+  void install(List<MasterFile> files, Permissions permissions) {
+    runScript(
+        remote,
+        "making the folders of the backup's files",
+        FOLDERS,
+        permissions.foldersOf(files).stream()
+            .flatMap(folder -> Stream.of(folder.path(), folder.mode(), folder.owner()))
+            .toArray(String[]::new));
+    files.stream().map(permissions::protect).forEach(this::install);
+  }
+
+  private void install(MasterFile file) {
     runChecked(
         remote,
         "writing " + file.path(),

@@ -6,6 +6,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
+import io.clusterrecovery.backup.internal.archive.SigningKey;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
@@ -37,6 +38,10 @@ public record EmptyHosts(
     return masters.subList(1, masters.size());
   }
 
+  Permissions permissions() {
+    return new Permissions(contents);
+  }
+
   EmptyHost host(Master master) {
     return new EmptyHost(hosts.apply(master));
   }
@@ -65,10 +70,15 @@ public record EmptyHosts(
   }
 
   /** {@return the task after the recovery} The site file may describe the new masters already. */
-  String lastTask() {
+  Optional<String> lastTask() {
     List<Master> described = cluster.hosts().stream().map(ClusterHost::master).toList();
-    return Set.copyOf(described).equals(Set.copyOf(masters))
-        ? "Take a new backup."
-        : "Put the new masters into the site file, and take a new backup.";
+    boolean same = Set.copyOf(described).equals(Set.copyOf(masters));
+    if (SigningKey.isAtHandFor(cluster.settings().section("backup"))) {
+      return same ? Optional.empty() : Optional.of("Put the new masters into the site file.");
+    }
+    return Optional.of(
+        same
+            ? "Take a new backup."
+            : "Put the new masters into the site file, and take a new backup.");
   }
 }

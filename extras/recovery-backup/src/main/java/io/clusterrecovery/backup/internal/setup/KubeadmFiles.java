@@ -8,8 +8,10 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.archive.Places;
+import io.clusterrecovery.backup.internal.collect.Components;
 import io.clusterrecovery.backup.internal.collect.Gaps;
-import io.clusterrecovery.backup.internal.collect.StaticPod;
+import io.clusterrecovery.backup.internal.collect.YamlText;
+import io.clusterrecovery.etcd.HostComponent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,16 +48,20 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
       Pattern.compile(
           "--(name|data-dir|initial-.*|(advertise|listen)-(client|peer|metrics)-urls|(peer-)?(cert-file|key-file|trusted-ca-file|client-cert-auth)|snapshot-count=10000|feature-gates=InitialCorruptCheck=true|experimental-initial-corrupt-check|(experimental-)?watch-progress-notify-interval=5s)(=.*)?");
 
-  List<StaticPod> pods() {
-    return StaticPod.among(files);
+  List<HostComponent> pods() {
+    return Components.pods(files);
   }
 
-  StaticPod pod(String name) {
+  HostComponent pod(String name) {
     return pods().stream().filter(pod -> pod.name().equals(name)).findFirst().orElseThrow();
   }
 
-  List<StaticPod> furtherPods() {
-    return pods().stream().filter(pod -> !StaticPod.CONTROL_PLANE.contains(pod.name())).toList();
+  List<HostComponent> furtherPods() {
+    return pods().stream().filter(pod -> !Components.CONTROL_PLANE.contains(pod.name())).toList();
+  }
+
+  MasterFile source(HostComponent pod) {
+    return file(pod.file()).orElseThrow();
   }
 
   String certificates() {
@@ -63,7 +69,7 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
   }
 
   String dataDirectory() {
-    StaticPod etcd = pod("etcd");
+    HostComponent etcd = pod("etcd");
     return etcd.flag("data-dir").flatMap(etcd::onHost).orElse("/var/lib/etcd");
   }
 
@@ -111,20 +117,18 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
   }
 
   /** {@return a pod's manifest for a new master} */
-  MasterFile manifest(StaticPod pod, Master master) {
-    String text = readdressed(pod.file().text(), old.address(), master.address());
+  MasterFile manifest(HostComponent pod, Master master) {
+    String text = readdressed(source(pod).text(), old.address(), master.address());
     if (pod.name().equals("etcd")) {
       String peer =
-          StaticPod.of(pod.file().with(text))
-              .flatMap(now -> now.flag("initial-advertise-peer-urls"))
-              .orElse("");
+          Components.pod(source(pod).with(text)).flag("initial-advertise-peer-urls").orElse("");
       text =
           text.replaceAll("--name=[^\\s\"']+", Matcher.quoteReplacement("--name=" + master.name()))
               .replaceAll(
                   "--initial-cluster=[^\\s\"']+",
                   Matcher.quoteReplacement("--initial-cluster=" + master.name() + "=" + peer));
     }
-    return pod.file().with(text);
+    return source(pod).with(text);
   }
 
   /** {@return a text in which one whole address is replaced by another} */
@@ -145,12 +149,12 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
    */
   Map<String, String> patches(Master master) {
     Map<String, String> patches = new TreeMap<>();
-    for (String name : StaticPod.CONTROL_PLANE.subList(1, StaticPod.CONTROL_PLANE.size())) {
-      JsonNode spec = StaticPod.of(manifest(pod(name), master)).orElseThrow().tree().path("spec");
+    for (String name : Components.CONTROL_PLANE.subList(1, Components.CONTROL_PLANE.size())) {
+      JsonNode spec = YamlText.parse(manifest(pod(name), master).text()).orElseThrow().path("spec");
       patches.put(
           name + "+merge.json", JsonNodeFactory.instance.objectNode().set("spec", spec).toString());
     }
-    StaticPod etcd = StaticPod.of(manifest(pod("etcd"), master)).orElseThrow();
+    HostComponent etcd = Components.pod(manifest(pod("etcd"), master));
     ArrayNode changes = JsonNodeFactory.instance.arrayNode();
     changes
         .addObject()
@@ -158,8 +162,8 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
         .put("path", "/spec/containers/0/image")
         .put("value", etcd.image());
     JsonNode configured = configuration.at("/etcd/local/extraArgs");
-    etcd.flags().stream()
-        .filter(flag -> !ETCD_FLAG.matcher(flag).matches())
+    etcd.command().stream()
+        .filter(flag -> flag.startsWith("--") && !ETCD_FLAG.matcher(flag).matches())
         .filter(flag -> !isConfigured(configured, flag.substring(2).split("=", 2)))
         .forEach(
             flag ->
@@ -218,7 +222,7 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
     Optional<JsonNode> kubelet =
         file(KUBELET)
             .flatMap(
-                file -> StaticPod.parse(readdressed(file.text(), old.address(), master.address())));
+                file -> YamlText.parse(readdressed(file.text(), old.address(), master.address())));
     return Stream.concat(Stream.of(init, cluster), kubelet.stream())
         .map(JsonNode::toString)
         .collect(Collectors.joining("\n---\n", "---\n", "\n"));
@@ -227,7 +231,7 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
   /** {@return whether kubelets ask for their serving certificates} */
   boolean hasServingRequests() {
     return file(KUBELET)
-        .flatMap(file -> StaticPod.parse(file.text()))
+        .flatMap(file -> YamlText.parse(file.text()))
         .filter(tree -> tree.path("serverTLSBootstrap").asBoolean())
         .isPresent();
   }

@@ -15,7 +15,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.collect.Gaps;
-import io.clusterrecovery.backup.internal.collect.StaticPod;
+import io.clusterrecovery.backup.internal.collect.YamlText;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.site.FirstMaster;
@@ -65,7 +65,7 @@ record KubeadmFirstMaster(EmptyHosts site, KubeadmFiles files) implements FirstM
                         .map(bytes -> new String(bytes, UTF_8)))
             .stream()
             .flatMap(text -> Stream.of(text.split("(?m)^---\\s*$", -1)))
-            .flatMap(document -> StaticPod.parse(document).stream())
+            .flatMap(document -> YamlText.parse(document).stream())
             .filter(tree -> tree.path("kind").asText().equals("ClusterConfiguration"))
             .findFirst()
             .orElseThrow(
@@ -105,7 +105,7 @@ record KubeadmFirstMaster(EmptyHosts site, KubeadmFiles files) implements FirstM
             .yaml("join")
             .replace("{name}", master.name())
             .replace("{address}", master.address());
-    return StaticPod.parse(text)
+    return YamlText.parse(text)
         .map(ObjectNode.class::cast)
         .orElseGet(JsonNodeFactory.instance::objectNode);
   }

@@ -3,7 +3,7 @@ package io.clusterrecovery.backup.internal.setup;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.backup.internal.collect.StaticPod;
+import io.clusterrecovery.backup.internal.collect.Components;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 record KubeadmHostRules(Master master, HostLook look, String kubernetes, boolean hasTool) {
   private static final List<String> OF_A_MASTER =
-      List.of(StaticPod.FOLDER + "etcd.yaml", StaticPod.FOLDER + "kube-apiserver.yaml");
+      List.of(Components.MANIFESTS + "etcd.yaml", Components.MANIFESTS + "kube-apiserver.yaml");
   private static final String OF_A_NODE = "/etc/kubernetes/kubelet.conf";
   private static final List<String> RUNTIMES = List.of("containerd", "crio", "cri-docker");
 

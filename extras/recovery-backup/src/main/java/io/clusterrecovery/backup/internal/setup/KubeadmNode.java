@@ -78,7 +78,7 @@ record KubeadmNode(KubeadmFirstMaster first) implements MarkedStep.Planning {
 
   private void prepareJoin(Master master) {
     EmptyHost host = first.site().host(master);
-    first.files().shared().forEach(host::install);
+    host.install(first.files().shared(), first.site().permissions());
     first
         .files()
         .patches(master)

@@ -10,8 +10,10 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
-import io.clusterrecovery.backup.internal.collect.StaticPod;
+import io.clusterrecovery.backup.internal.collect.Components;
+import io.clusterrecovery.backup.internal.collect.Omissions;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
+import io.clusterrecovery.etcd.HostComponent;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.site.SiteSection;
 import java.util.ArrayList;
@@ -32,7 +34,7 @@ import java.util.stream.StreamSupport;
 record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
   private static final String CLEAR = HostScripts.load(KubeadmSetUp.class, "clear-kubeadm.sh");
   private static final String PULL = HostScripts.load(KubeadmSetUp.class, "pull-image.sh");
-  private static final List<String> PARKED = StaticPod.CONTROL_PLANE.subList(0, 2);
+  private static final List<String> PARKED = Components.CONTROL_PLANE.subList(0, 2);
 
   @Override
   public List<Work> plan(Optional<String> markedBy, RunContext run, Plan.Builder plan) {
@@ -57,6 +59,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
     look.refusals(site.first(), site.contents().manifest()).forEach(plan::refuse);
     List<MasterFile> identity = identity(plan);
     requireLacking(plan);
+    site.permissions().warning(installed(identity)).ifPresent(plan::warn);
     tell(look, plan);
     return List.of(
         Work.of(
@@ -111,7 +114,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
 
   /** Without such a file, an API server does not start, or cannot read Secrets. */
   private void requireLacking(Plan.Builder plan) {
-    List<String> lacking = first.files().old().lacking();
+    List<String> lacking = Omissions.lacking(first.site().contents(), first.files().old());
     for (Master master : lacking.isEmpty() ? List.<Master>of() : first.site().masters()) {
       HostLook look =
           first
@@ -143,8 +146,8 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
             aws.optional("zone").isPresent(),
             !aws.texts("targetGroups").isEmpty(),
             files.furtherPods().stream()
-                .filter(pod -> KubeadmFiles.mentions(pod.file().text(), endpoint))
-                .map(StaticPod::name)
+                .filter(pod -> KubeadmFiles.mentions(files.source(pod).text(), endpoint))
+                .map(HostComponent::name)
                 .findFirst())
         .tell(plan);
     if (!files.hasEndpoint() && !site.others().isEmpty()) {
@@ -168,7 +171,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
           "Copy the static pods %s from %s to the other masters, and correct the addresses in them."
               .formatted(
                   files.furtherPods().stream()
-                      .map(StaticPod::name)
+                      .map(HostComponent::name)
                       .collect(Collectors.joining(", ")),
                   site.first().name()));
     }
@@ -177,7 +180,7 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
           "Approve the request for the serving certificate of %s: see 'kubectl get csr'."
               .formatted(site.first().name()));
     }
-    plan.remains(site.lastTask());
+    site.lastTask().ifPresent(plan::remains);
   }
 
   /** After an earlier attempt, the checks would fail at what that attempt has started. */
@@ -213,8 +216,11 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
         CLEAR,
         first.files().certificates(),
         EmptyHost.REPLACED);
-    identity.forEach(host()::install);
-    first.files().shared().forEach(host()::install);
+    host().install(installed(identity), first.site().permissions());
+  }
+
+  private List<MasterFile> installed(List<MasterFile> identity) {
+    return Stream.concat(identity.stream(), first.files().shared().stream()).toList();
   }
 
   private void writeManifests(RunContext run) {
@@ -223,12 +229,14 @@ record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
         .makeDataDirectory(
             files.dataDirectory(),
             files.old().dataOwner().isEmpty() ? "root:root" : files.old().dataOwner());
-    for (StaticPod pod : files.pods()) {
+    for (HostComponent pod : files.pods()) {
       String folder =
           PARKED.contains(pod.name())
               ? "/var/lib/cluster-recovery/" + run.runId() + "/manifests/"
-              : StaticPod.FOLDER;
-      host().write(folder + pod.file().name(), files.manifest(pod, first.site().first()).text());
+              : Components.MANIFESTS;
+      host()
+          .write(
+              folder + files.source(pod).name(), files.manifest(pod, first.site().first()).text());
     }
     phase("kubelet-start");
     host().run("enabling the kubelet", "systemctl", "enable", "kubelet");

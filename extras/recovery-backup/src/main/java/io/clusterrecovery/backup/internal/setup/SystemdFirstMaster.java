@@ -13,6 +13,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.archive.Places;
+import io.clusterrecovery.backup.internal.collect.Omissions;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.RestoreResult;
@@ -67,7 +68,8 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
     SystemdHostRules rules =
         new SystemdHostRules(
             old,
-            files,
+            files.stream().map(site.permissions()::protect).toList(),
+            Omissions.lacking(site.contents(), old),
             etcdUnit(),
             backup.versions().getOrDefault("etcd", ""),
             site.platformSettings().path("etcdutl").isPresent());
@@ -88,8 +90,9 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
         "Clients that know %s will find the cluster. A load balancer or a DNS name must lead to that address."
             .formatted(old.address()));
     backup.gaps().forEach(plan::warn);
+    site.permissions().warning(files).ifPresent(plan::warn);
     files.forEach(file -> plan.fact("file", file.path()));
-    plan.remains(site.lastTask());
+    site.lastTask().ifPresent(plan::remains);
     return List.of(
         Work.of(
             "files",
@@ -102,7 +105,7 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
     host().begin(site.sha256(), run.runId());
     // The installer may have enabled the unit.
     host().remote().run(EmptyHost.command("systemctl", "disable", "--", etcdUnit() + ".service"));
-    files.forEach(host()::install);
+    host().install(files, site.permissions());
     host().makeDataDirectory(old.dataDirectory(), old.dataOwner());
     host().run("reloading the units", "systemctl", "daemon-reload");
   }

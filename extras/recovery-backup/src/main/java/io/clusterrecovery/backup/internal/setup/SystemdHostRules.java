@@ -17,29 +17,37 @@ import java.util.stream.Stream;
  *
  * @param old the master whose place the host takes
  * @param files its files in the backup
+ * @param lacking the files that it used, and that the backup does not hold
  * @param etcdUnit the unit that runs etcd
  * @param hasTool whether the site gives an etcdutl
  */
 record SystemdHostRules(
     Manifest.Host old,
     List<MasterFile> files,
+    List<String> lacking,
     String etcdUnit,
     String etcdVersion,
     boolean hasTool) {
   /** Something that a backup does not hold, with the kind of question that finds it. */
   record Need(String kind, String value) {}
 
-  /** {@return programs, files outside the places, the units of packages, users and groups} */
+  /** {@return programs, lacking files, the units of packages, users and groups} */
   List<Need> needs() {
     List<String> owners =
-        Stream.concat(files.stream().map(MasterFile::owner), Stream.of(old.dataOwner()))
+        Stream.of(
+                files.stream().map(MasterFile::owner),
+                old.layout().folders().stream().map(Manifest.Folder::owner),
+                Stream.of(old.dataOwner()))
+            .flatMap(some -> some)
             .filter(owner -> !owner.isEmpty())
             .toList();
     return Stream.of(
-            old.units().stream().map(unit -> new Need("program", unit.program())),
-            old.lacking().stream().map(path -> new Need("file", path)),
             old.units().stream()
-                .filter(unit -> files.stream().noneMatch(file -> file.path().equals(unit.file())))
+                .filter(unit -> !holds(unit.program()))
+                .map(unit -> new Need("program", unit.program())),
+            lacking.stream().map(path -> new Need("file", path)),
+            old.units().stream()
+                .filter(unit -> !holds(unit.file()))
                 .map(unit -> new Need("unit", unit.name())),
             Stream.concat(
                     old.units().stream().map(Manifest.Unit::user),
@@ -51,6 +59,10 @@ record SystemdHostRules(
         .filter(need -> !need.value().isEmpty() && !need.value().equals("root"))
         .distinct()
         .toList();
+  }
+
+  private boolean holds(String path) {
+    return files.stream().anyMatch(file -> file.path().equals(path));
   }
 
   /** {@return needs in words, such as "the user etcd; the programs /a, /b"} */

@@ -5,6 +5,12 @@ set -eu
 path=$1 mode=$2 owner=$3 kept=$4
 folder=$(dirname "$path")
 (umask 022 && mkdir -p "$folder")
+# The system may provide the same file in a read-only /usr.
+if [ -f "$path" ] && [ ! -w "$folder" ]; then
+  [ "$(sha256sum)" != "$(sha256sum < "$path")" ] || exit 0
+  echo "$folder is read-only, and has another $(basename "$path") than the backup" >&2
+  exit 1
+fi
 umask 077
 part=$folder/.$(basename "$path").part
 cat > "$part"

@@ -4,23 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.TestSite;
+import io.clusterrecovery.backup.internal.archive.Contents;
+import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
-import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.etcd.EncryptedBy;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GapsTest {
   private static final List<MasterFile> ALL = TestSite.CONTENTS.files();
-  private static final Places PLACES = Places.of(List.of("etcd"), List.of());
 
   @Test
   void gaps_wholeCluster_hasNone() {
     assertThat(Gaps.of(ALL)).isEmpty();
     assertThat(Gaps.ofKubeadm(ALL, TestSite.CONTENTS.kubeadm())).isEmpty();
-    assertThat(MasterFiles.outside(ALL, PLACES)).isEmpty();
+    assertThat(Omissions.gaps(TestSite.CONTENTS)).isEmpty();
   }
 
   @ParameterizedTest
@@ -60,25 +62,35 @@ class GapsTest {
   }
 
   @Test
-  void outside_filesThatPodsAndUnitsName_areFoundByTheirPathsOnTheHost() {
-    MasterFile pod =
-        TestSite.CONTENTS.file("master-0", StaticPod.FOLDER + "kube-apiserver.yaml").orElseThrow();
-    MasterFile unit =
+  void lacking_filesThatAPodNames_areFollowedByTheirPathsOnTheHost() {
+    List<MasterFile> files = new ArrayList<>();
+    TestSite.CONTENTS
+        .of("master-0")
+        .forEach(
+            file ->
+                files.add(
+                    file.with(
+                        file.text()
+                            .replace("{path: /etc/kubernetes/enc}", "{path: /opt/keys/}")
+                            .replace(
+                                "    - kube-apiserver\n",
+                                "    - kube-apiserver\n    - --admission-control-config-file=/etc/kubernetes/enc/admission\n    - --oidc-ca-file=/in/the/image\n"))));
+    files.add(
+        file("/opt/keys/admission", "{kind: AdmissionConfiguration, plugins: [{path: images}]}"));
+    files.add(file("/opt/keys/images", "imagePolicy: {kubeConfigFile: /etc/kubernetes/enc/hook}"));
+    files.add(
         file(
-            "/etc/systemd/system/etcd.service",
-            "# /opt/old/x\nExecStart=/usr/bin/etcd --cert-file=/srv/tls/etcd.pem --key-file /etc/etcd/key.pem");
+            "/opt/keys/hook",
+            "{current-context: c, contexts: [{name: c, context: {user: u}}], users: [{name: u, user: {client-key: hook.key}}]}"));
+    Manifest manifest = TestSite.CONTENTS.manifest();
 
     assertThat(
-            MasterFiles.outside(
-                List.of(
-                    pod.with(
-                        pod.text().replace("{path: /etc/kubernetes/enc}", "{path: /opt/keys/}")),
-                    unit),
-                PLACES))
-        .containsExactly("/opt/keys", "/opt/keys/enc.yaml", "/srv/tls/etcd.pem");
+            Omissions.lacking(
+                new Contents(manifest, files, Optional.empty()), manifest.hosts().get(0)))
+        .containsExactly("/opt/keys/enc.yaml", "/opt/keys/hook.key");
   }
 
   private static MasterFile file(String path, String text) {
-    return new MasterFile("m", path, 0600, "root:root", Secret.of(text));
+    return new MasterFile("master-0", path, 0600, "root:root", Secret.of(text));
   }
 }

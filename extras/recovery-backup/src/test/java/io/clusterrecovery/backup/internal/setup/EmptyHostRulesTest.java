@@ -99,8 +99,10 @@ class EmptyHostRulesTest {
             List.of(
                 new Manifest.Unit(
                     "etcd", "/lib/systemd/system/etcd.service", "/usr/bin/etcd", "etcd", true)),
-            List.of());
-    SystemdHostRules rules = new SystemdHostRules(old, List.of(), "etcd", "3.5.16", false);
+            List.of(),
+            Manifest.Layout.UNKNOWN);
+    SystemdHostRules rules =
+        new SystemdHostRules(old, List.of(), List.of(), "etcd", "3.5.16", false);
     String provided =
         "program=/usr/bin/etcd unit=etcd user=etcd group=etcd program=etcdctl /usr/bin/etcd=";
 

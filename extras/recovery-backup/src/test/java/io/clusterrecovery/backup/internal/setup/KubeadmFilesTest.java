@@ -7,7 +7,8 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.backup.TestSite;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
-import io.clusterrecovery.backup.internal.collect.StaticPod;
+import io.clusterrecovery.backup.internal.collect.Components;
+import io.clusterrecovery.backup.internal.collect.YamlText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,14 +23,14 @@ class KubeadmFilesTest {
 
   @Test
   void manifest_ofAMasterThatHadJoined_hasOnlyTheNewNameAndAddress() {
-    StaticPod etcd = StaticPod.of(files.manifest(files.pod("etcd"), NEW)).orElseThrow();
+    MasterFile etcd = files.manifest(files.pod("etcd"), NEW);
 
-    assertThat(etcd.flags())
+    assertThat(Components.pod(etcd).command())
         .contains(
             "--name=new-0",
             "--initial-cluster=new-0=https://10.0.102.101:2380",
             "--listen-client-urls=https://127.0.0.1:2379,https://10.0.102.101:2379");
-    assertThat(etcd.file().text()).doesNotContain("master-", "10.0.102.11");
+    assertThat(etcd.text()).doesNotContain("master-", "10.0.102.11");
     assertThat(files.manifest(files.pod("kube-apiserver"), NEW).text())
         .contains("--advertise-address=10.0.102.101", "--encryption-provider-config=")
         .doesNotContain("10.0.102.11");
@@ -66,7 +67,7 @@ class KubeadmFilesTest {
 
   @Test
   void initConfiguration_endpointMoves_keepsTheOldOneInTheCertificate() {
-    JsonNode join = StaticPod.parse("nodeRegistration: {criSocket: 'unix:///x'}").orElseThrow();
+    JsonNode join = YamlText.parse("nodeRegistration: {criSocket: 'unix:///x'}").orElseThrow();
 
     assertThat(files.initConfiguration(NEW, join, true))
         .contains(
@@ -101,7 +102,7 @@ class KubeadmFilesTest {
     return new KubeadmFiles(
         BACKUP.manifest().hosts().get(1),
         files,
-        StaticPod.parse(
+        YamlText.parse(
                 BACKUP
                     .kubeadm()
                     .orElseThrow()

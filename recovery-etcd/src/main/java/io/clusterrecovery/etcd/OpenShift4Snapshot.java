@@ -1,4 +1,4 @@
-package io.clusterrecovery.backup.internal.collect;
+package io.clusterrecovery.etcd;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
@@ -7,30 +7,32 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The two files that OpenShift's {@code cluster-backup.sh} makes, on this machine. They are not
- * encrypted, so each copy is deleted as soon as it is not needed.
- *
- * @param forced why the script ran only with {@code --force}, if it did
+ * Saves the two files that a restore on OpenShift 4.12 and later needs: etcd's snapshot, and the
+ * static pods' resources. They are not encrypted.
  */
-public record OpenShiftPair(Path snapshot, Path staticResources, Optional<String> forced) {
-  private static final String SCRIPT = HostScripts.load(OpenShiftPair.class, "cluster-backup.sh");
+public final class OpenShift4Snapshot {
+  private static final String SCRIPT =
+      HostScripts.load(OpenShift4Snapshot.class, "cluster-backup.sh");
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
+  private OpenShift4Snapshot() {}
+
   /**
-   * Runs the script on a master, and fetches the files. Without {@code --force}, the script refuses
-   * while an operator rolls out, or the API does not answer (cluster-etcd-operator, {@code
-   * bindata/etcd/cluster-backup.sh}).
+   * Runs {@code cluster-backup.sh} on a master, fetches the files, the snapshot last, and deletes
+   * them there. Without {@code --force}, the script refuses while an operator rolls out, or the API
+   * does not answer (cluster-etcd-operator, {@code bindata/etcd/cluster-backup.sh}).
+   *
+   * @return why the script ran only with {@code --force}, if it did
    */
-  public static OpenShiftPair take(RemoteHost host, PrivateFolder here, RunContext run) {
+  public static Optional<String> save(
+      RemoteHost host, Path snapshot, Path staticResources, RunContext run) {
     String folder = "/var/lib/cluster-recovery/backup-" + run.runId();
     try {
       CommandResult plain = host.run(HostScripts.sh(SCRIPT, folder).asRoot().limit(LIMIT));
@@ -42,14 +44,9 @@ public record OpenShiftPair(Path snapshot, Path staticResources, Optional<String
                   "cluster-backup.sh",
                   HostScripts.sh(SCRIPT, folder, "--force").asRoot().limit(LIMIT));
       List<String> paths = made.out().lines().toList();
-      OpenShiftPair pair =
-          new OpenShiftPair(
-              here.file(Contents.SNAPSHOT),
-              here.file(Contents.STATIC_RESOURCES),
-              plain.succeeded() ? Optional.empty() : Optional.of(plain.summary()));
-      host.download(paths.get(0), pair.snapshot(), run::transferred);
-      host.download(paths.get(1), pair.staticResources(), run::transferred);
-      return pair;
+      host.download(paths.get(1), staticResources, run::transferred);
+      host.download(paths.get(0), snapshot, run::transferred);
+      return plain.succeeded() ? Optional.empty() : Optional.of(plain.summary());
     } finally {
       remove(host, folder, run);
     }

@@ -1,0 +1,117 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.LostMastersRecoveryBuilder;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryPart;
+import io.clusterrecovery.etcd.EtcdBackup;
+import io.clusterrecovery.etcd.RestoreResult;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
+
+/**
+ * The steps that save a recovered cluster: a backup if the site can take one, and a snapshot if it
+ * has a folder for those.
+ */
+record FreshBackup(RecoverySite site, SiteSettings settings) {
+  private static final String BACKUP = RecoveryPart.BACKUP.title();
+  private static final String SNAPSHOT = "keep a fresh snapshot";
+
+  void addTo(LostMastersRecoveryBuilder<RestoreResult> recovery, boolean restored) {
+    Optional<ClusterDescription> cluster = settings.layout().description();
+    cluster
+        .flatMap(described -> described.site().snapshotFolderWarning())
+        .ifPresent(
+            warning ->
+                recovery.check(
+                    new PlanCheck(
+                        "check the folder for snapshots", "", plan -> plan.warn(warning))));
+    Optional<BackupFinder> taking =
+        cluster.flatMap(
+            described ->
+                ServiceLoader.load(BackupFinder.class)
+                    .findFirst()
+                    .filter(finder -> finder.canTake(described)));
+    if (taking.isEmpty()) {
+      // Journals and reports have this step by the part's title.
+      settings
+          .backups()
+          .ifPresent(
+              folder ->
+                  recovery
+                      .backup(found -> snapshot(folder))
+                      .describe(BACKUP, "save a snapshot in " + folder));
+      return;
+    }
+    // A store that is down must not fail a recovery.
+    recovery
+        .optionallyAfter(
+            RecoveryPart.BACKUP,
+            BACKUP,
+            found ->
+                taking
+                    .get()
+                    .taker(recovered(cluster.orElseThrow(), found.masters()), restored)
+                    .orElseThrow())
+        .describe(BACKUP, "write an encrypted backup to the site's store");
+    settings
+        .backups()
+        .ifPresent(
+            folder ->
+                recovery
+                    .after(RecoveryPart.BACKUP, SNAPSHOT, found -> snapshot(folder))
+                    .describe(SNAPSHOT, "save a snapshot in " + folder));
+  }
+
+  private EtcdBackup snapshot(Path folder) {
+    EtcdBackup plain = EtcdBackup.of(settings.etcd(), folder);
+    return settings.platform() instanceof OpenShift4Platform
+        ? plain.withOpenShiftFilesFrom(site.host(settings.survivor()))
+        : plain;
+  }
+
+  /**
+   * {@return the cluster with its present hosts, the survivor first} It shares the connections of
+   * the described one.
+   */
+  private ClusterDescription recovered(ClusterDescription cluster, List<Master> fresh) {
+    Stream<Master> left =
+        cluster.hosts().stream()
+            .map(ClusterHost::master)
+            .filter(
+                old ->
+                    !settings.lost().contains(old) && !settings.layout().retired().contains(old));
+    Map<String, ClusterHost> hosts = new LinkedHashMap<>();
+    Stream.of(Stream.of(settings.survivor()), fresh.stream(), left)
+        .flatMap(some -> some)
+        .forEach(
+            master ->
+                hosts.putIfAbsent(
+                    master.name(),
+                    cluster
+                        .connections()
+                        .described(master)
+                        .orElseGet(() -> newHost(cluster, master))));
+    return new ClusterDescription(
+        cluster.site().withHosts(List.copyOf(hosts.values())),
+        cluster.source(),
+        cluster.connections());
+  }
+
+  private ClusterHost newHost(ClusterDescription cluster, Master master) {
+    return new ClusterHost(
+        master,
+        settings.memberName(master),
+        settings.layout().stacked()
+            ? EnumSet.allOf(ClusterHost.Role.class)
+            : EnumSet.of(ClusterHost.Role.ETCD),
+        cluster.connections().target(master),
+        Optional.empty(),
+        Optional.empty());
+  }
+}
