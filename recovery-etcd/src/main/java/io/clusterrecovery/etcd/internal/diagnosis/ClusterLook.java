@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.internal.health.EtcdOperator;
 import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.history.Side;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,9 +46,11 @@ public record ClusterLook(
   /** {@return this look with the newest backup} One from before a restore is of the old history. */
   public ClusterLook withBackup(ToLongFunction<Instant> revisionSince) {
     Instant restored =
-        new Side(Roster.of(members).histories())
-            .restore()
+        Roster.of(members).histories().stream()
+            // Each by itself: a fenced member still has the old cluster's id.
+            .flatMap(member -> new Side(List.of(member)).restore().stream())
             .map(PastRestore::verified)
+            .max(Comparator.naturalOrder())
             .orElse(Instant.MIN);
     return new ClusterLook(
         members,

@@ -23,6 +23,8 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.history.PastRestore;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Operator;
 import io.clusterrecovery.etcd.internal.status.MemberStatus;
@@ -519,6 +521,32 @@ class DiagnosisRulesTest {
             new WalHead(member, "c1"), MEMBERS, Optional.empty(), revision, bare, complete, 1));
   }
 
+  @ParameterizedTest
+  @CsvSource({"-1, 0", "1, 99"})
+  void withBackup_oldMemberComesBeforeTheRestoredOne_countsOnlyALaterBackup(
+      int seconds, long revision) {
+    PastRestore restore =
+        new PastRestore(
+            new RestoreRecord("r", "b", "", "c2", Instant.EPOCH.toString(), 5), List.of("a"));
+    MemberLook restored =
+        answering("b", ProcessState.STOPPED, Data.SOUND, view("b", "c2", 5, 3), restore);
+    ClusterLook seen =
+        new ClusterLook(
+            List.of(look("a", "stopped"), restored),
+            List.of(),
+            Set.of(),
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            0,
+            RunLocks.NONE);
+
+    assertThat(
+            seen.withBackup(since -> Instant.ofEpochSecond(seconds).isAfter(since) ? 99 : 0)
+                .backup())
+        .isEqualTo(revision);
+  }
+
   private static MemberLook look(String name, String state) {
     return switch (state) {
       case "serves" -> answering(name, ProcessState.SERVES, Data.SOUND, view(name, "c1", 9, 1));
@@ -548,7 +576,7 @@ class DiagnosisRulesTest {
   }
 
   private static MemberLook answering(
-      String name, ProcessState process, Data data, Optional<View> view) {
+      String name, ProcessState process, Data data, Optional<View> view, PastRestore... restores) {
     ServiceState service =
         new ServiceState(
             ServiceState.Supervision.STARTED,
@@ -573,7 +601,7 @@ class DiagnosisRulesTest {
                     seen.revision(),
                     Optional.empty(),
                     seen.bare(),
-                    List.of())),
+                    List.of(restores))),
         view.map(
                 seen ->
                     new MemberLook.Progress(
