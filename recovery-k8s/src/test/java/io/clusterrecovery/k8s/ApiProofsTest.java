@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonParser;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.State;
 import io.clusterrecovery.Master;
@@ -98,6 +99,7 @@ class ApiProofsTest {
     put("/api/v1/nodes/m2", "{metadata: {name: m2}}");
     api.fault = call -> 403;
     assertThatThrownBy(() -> proofs.findOtherMasters(List.of(MASTER)))
+        .hasMessageContaining(Code.API_ACCESS_DENIED.name())
         .hasMessageContaining("may list Nodes");
     assertThat(leases.node().state()).isEqualTo(State.UNKNOWN);
 

@@ -3,6 +3,7 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
+import io.clusterrecovery.etcd.Situation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,14 +30,14 @@ record Chain(List<Link> links) {
    *
    * @param healthy whether the whole diagnosis has found nothing
    */
-  String headline(boolean healthy) {
+  String headline(boolean healthy, Situation etcd) {
     if (healthy) {
       return "The control plane is healthy.";
     }
     Optional<Link> broken = first(State::isBroken);
     if (broken.isPresent()) {
       return "The control plane is %s: %s."
-          .formatted(isDown() ? "down" : "degraded", clause(broken.get()));
+          .formatted(isDown(etcd) ? "down" : "degraded", clause(broken.get()));
     }
     return first(State.UNKNOWN::equals)
         .or(() -> first(State.STARTING::equals))
@@ -44,17 +45,20 @@ record Chain(List<Link> links) {
         .orElse("The control plane runs, but is not healthy.");
   }
 
-  /** A host that the SDK has not seen may serve, unless those that it has seen lack etcd. */
-  private boolean isDown() {
+  /** A host that the SDK has not seen may serve, unless etcd has no quorum. */
+  private boolean isDown(Situation etcd) {
+    if (etcd == Situation.QUORUM_LOST || etcd == Situation.NO_SOUND_DATA) {
+      return true;
+    }
     boolean allSeen = of(Part.HOST).stream().allMatch(Link::isProven);
-    return VITAL.stream()
-        .filter(part -> allSeen || part == Part.ETCD)
-        .map(this::of)
-        .anyMatch(
-            same ->
-                !same.isEmpty()
-                    && same.stream()
-                        .noneMatch(link -> link.isProven() || link.state() == State.UNKNOWN));
+    return allSeen
+        && VITAL.stream()
+            .map(this::of)
+            .anyMatch(
+                same ->
+                    !same.isEmpty()
+                        && same.stream()
+                            .noneMatch(link -> link.isProven() || link.state() == State.UNKNOWN));
   }
 
   private Optional<Link> first(Predicate<State> wanted) {

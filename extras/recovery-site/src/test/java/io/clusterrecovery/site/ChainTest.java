@@ -6,6 +6,7 @@ import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.etcd.Situation;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,7 +23,8 @@ class ChainTest {
       a API_SERVER CRASHING, b API_SERVER PROVEN | degraded: the API server on a crashes
       a SCHEDULER UNDEFINED, a API_SERVER PROVEN | down: the scheduler on a is missing
       a API_SERVER CRASHING, b HOST UNKNOWN      | degraded: the API server on a crashes
-      a NODE NOT_READY, b KUBELET NOT_STARTED    | degraded: the kubelet on b does not run
+      a ETCD CRASHING, b HOST UNKNOWN            | degraded: etcd on a crashes
+          a NODE NOT_READY, b KUBELET NOT_STARTED    | degraded: the kubelet on b does not run
       a API_SERVER UNKNOWN                       | not proven healthy: the SDK cannot ask the API server on a
       a SCHEDULER STARTING                       | not proven healthy: the scheduler on a is starting
       """)
@@ -34,7 +36,8 @@ class ChainTest {
                 .map(words -> Link.of(words[0], Part.valueOf(words[1]), State.valueOf(words[2])))
                 .toList());
 
-    assertThat(chain.headline(false)).startsWith("The control plane is " + expected);
+    assertThat(chain.headline(false, Situation.UNKNOWN))
+        .startsWith("The control plane is " + expected);
   }
 
   @ParameterizedTest

@@ -73,13 +73,18 @@ record FileRules(Installation installed, ProgramSettings settings) {
    * (pkg/kubelet/certificate/bootstrap). A host needs no name servers.
    */
   private boolean isOptional(NamedFile file, NamedThings there) {
-    boolean canBootstrap =
-        settings.find("bootstrap-kubeconfig").filter(one -> there.exists(one.value())).isPresent();
+
     return file.setting().is("bootstrap-kubeconfig")
         || (file.setting().is("resolv-conf") && there.exists(file.onHost()))
-        || (canBootstrap
-            && installed.runs()
-            && file.setting().is("kubeconfig", "client-certificate", "client-key"));
+        || (!installed.runs() && !there.exists(file.onHost()) && comesByBootstrap(file, there));
+  }
+
+  private boolean comesByBootstrap(NamedFile file, NamedThings there) {
+    return file.setting().is("kubeconfig", "client-certificate", "client-key")
+        && settings
+            .find("bootstrap-kubeconfig")
+            .filter(one -> there.exists(one.value()))
+            .isPresent();
   }
 
   private Optional<Mismatch> check(NamedFile file, NamedThings there) {
@@ -99,20 +104,23 @@ record FileRules(Installation installed, ProgramSettings settings) {
                       names + ", which is neither on the host nor in a volume of the pod.",
                       "Correct %s.".formatted(file.setting())));
     }
-    String state =
-        !there.exists(file.onHost())
-            ? "does not exist"
-            : there.isEmptyFile(file.onHost())
-                ? "is empty"
-                : there.isFolder(file.onHost()) ? "is a folder" : "";
     String elsewhere =
         file.onHost().equals(file.path()) ? "" : " (on the host %s)".formatted(file.onHost());
-    return state.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Mismatch(
-                "%s%s, which %s.".formatted(names, elsewhere, state),
-                "Put %s back, or correct %s.".formatted(file.onHost(), file.setting())));
+    String cure =
+        installed.runs() && comesByBootstrap(file, there)
+            ? "The kubelet asks for a new certificate: find its request with 'kubectl get csr', check it, and approve it."
+            : "Put %s back, or correct %s.".formatted(file.onHost(), file.setting());
+    return defect(file.onHost(), there)
+        .map(defect -> new Mismatch("%s%s, which %s.".formatted(names, elsewhere, defect), cure));
+  }
+
+  private static Optional<String> defect(String path, NamedThings there) {
+    if (!there.exists(path)) {
+      return Optional.of("does not exist");
+    }
+    return there.isFolder(path)
+        ? Optional.of("is a folder")
+        : Optional.of("is empty").filter(any -> there.isEmptyFile(path));
   }
 
   private Optional<Setting> socket() {

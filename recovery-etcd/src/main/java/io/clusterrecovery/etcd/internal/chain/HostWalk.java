@@ -100,7 +100,13 @@ public final class HostWalk {
     String words = String.join(" ", kubelet.link().evidence());
     Installation runtime = survey.of(Component.RUNTIME);
     // A kubelet that works may have a runtime that the SDK does not know.
-    if (!(runtime.definition() instanceof Definition.Absent) || words.contains("containerd.sock")) {
+    boolean other =
+        !runtime.isUsed()
+            && kubelet.link().isProven()
+            && proof(Part.NODE).filter(Link::isProven).isPresent();
+    if (runtime.definition() instanceof Definition.Absent
+        ? words.contains("containerd.sock")
+        : !other) {
       // gRPC's answer if the runtime's socket lacks the service (pkg/kubelet/cri/remote).
       add(
           runtime.runs() && words.contains("unknown service runtime.")

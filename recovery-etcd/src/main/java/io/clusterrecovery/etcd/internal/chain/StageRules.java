@@ -211,7 +211,7 @@ record StageRules(
     }
     Instant from =
         Collections.max(
-            List.of(now.minus(RECENT), installed.started().orElseThrow().minusSeconds(1)));
+            List.of(now.minus(RECENT), installed.started().orElseThrow().plusSeconds(1)));
     List<LogLine> recent = LogErrors.between(runs.log(), from, Instant.MAX);
     List<String> evidence = new ArrayList<>(proof.evidence());
     LogErrors.mostRepeated(recent)
@@ -228,7 +228,8 @@ record StageRules(
     if (proof.state() == State.UNKNOWN) {
       return new Verdict(link(State.UNKNOWN, evidence), Verdict.Basis.SYMPTOM, "", List.of());
     }
-    if (isYoung()
+    // An etcd that says "no" has started.
+    if ((isYoung() && proof.part() != Part.ETCD)
         || proof.isProven()
         || serverStarted.isAfter(now.minus(installed.component().startLimit))) {
       return starting(evidence);
