@@ -29,7 +29,7 @@ public final class EtcdDenial {
       return "Check the name and the password of etcd's user.";
     }
     return isOfUser(failure)
-        ? "etcd's authentication is on, and the SDK needs a user with the role root. Give one with user(name, password), or give a certificate whose common name is such a user."
+        ? "etcd's authentication is on, and the SDK needs a user with the role root. Give a certificate with such a common name, or name the user with user(name, password)."
         : otherwise;
   }
 }
