@@ -144,6 +144,10 @@ public final class DiagnosisRules {
   }
 
   private String summary(Situation situation, List<Cause> causes) {
+    if (situation == Situation.HEALTHY
+        && causes.stream().anyMatch(cause -> cause.kind() == Kind.UNSTABLE_LEADER)) {
+      return "etcd serves now, but its leader keeps changing.";
+    }
     int serving = roster.those(MemberLook::quorum).size();
     return switch (situation) {
       case HEALTHY ->

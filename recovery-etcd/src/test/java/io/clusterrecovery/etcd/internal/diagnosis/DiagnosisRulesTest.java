@@ -515,6 +515,17 @@ class DiagnosisRulesTest {
     assertThat(HostReports.deservesMoreTime(report, hosts)).isEqualTo(again);
   }
 
+  @Test
+  void decide_leaderKeepsChanging_isNotCalledHealthy() {
+    MemberLook flapping =
+        look("a", "serves").with(Optional.empty(), cause(Cause.Kind.UNSTABLE_LEADER, "a"));
+
+    EtcdDiagnosis found = decide(flapping, look("b", "serves"), look("c", "serves"));
+
+    assertThat(found.summary()).contains("leader keeps changing").doesNotContain("healthy");
+    assertThat(found.advice()).extracting(Advice::action).containsExactly(Advice.Action.CURE);
+  }
+
   private static Optional<View> live(String member, long revision, boolean bare, boolean complete) {
     return Optional.of(
         new View(
