@@ -307,8 +307,14 @@ final class ClusterDiscovery {
     Map<EtcdMember, String> addresses = new HashMap<>();
     for (EtcdMember member : members) {
       boolean itself = withSeed && isItself(own, member);
+      // A wrong advertised client URL does no harm to a cluster, and must not lead the SDK astray.
+      Stream<String> ofHost =
+          Stream.concat(
+              address(member).stream(),
+              member.peerUrls().stream().flatMap(url -> address(url).stream()));
       String address =
-          address(member)
+          (itself ? ofHost.filter(node::contains).findFirst() : Optional.<String>empty())
+              .or(() -> address(member))
               .or(() -> node.stream().skip(1).filter(any -> itself).findFirst())
               .orElse("");
       addresses.put(member, address);

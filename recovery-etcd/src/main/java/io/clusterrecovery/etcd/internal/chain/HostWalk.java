@@ -48,11 +48,12 @@ public final class HostWalk {
     if (needsKubelet()) {
       walkKubelet();
     }
+    boolean ofClient = hasUnusableEtcdClient();
     proof(Part.ETCD)
         .ifPresent(
             proof ->
                 add(
-                    etcdExplained
+                    etcdExplained || ofClient
                         ? Verdict.of(proof)
                         : judge(Component.ETCD, proof, Optional.empty())));
     proof(Part.API_SERVER)
@@ -61,9 +62,17 @@ public final class HostWalk {
                 walkKubernetes(
                     proof,
                     lacking(Part.ETCD)
-                        .or(() -> Optional.of(State.WAITING).filter(any -> !quorum))));
+                        .or(() -> Optional.of(State.WAITING).filter(any -> !quorum))
+                        .filter(any -> !ofClient)));
     List.copyOf(verdicts.values()).forEach(this::blameRuntime);
     return List.copyOf(verdicts.values());
+  }
+
+  /** The SDK asks etcd with the API server's files, so their faults say nothing about etcd. */
+  private boolean hasUnusableEtcdClient() {
+    return proof(Part.ETCD).filter(etcd -> etcd.state() == State.UNKNOWN).isPresent()
+        && proof(Part.API_SERVER).filter(api -> !api.isProven()).isPresent()
+        && !trial.tryOut(Component.API_SERVER, false).mismatches().isEmpty();
   }
 
   /** A sandbox is the runtime's work, whichever pod it is for. */

@@ -68,7 +68,9 @@ record StageRules(
     if (isProven()) {
       return isBetweenCrashes() ? crashing() : Verdict.of(proof);
     }
-    return isYoung() && runs.end().isPresent() && !isCatchingUp() ? crashing() : notReady();
+    return isYoung() && runs.end().isPresent() && !isCatchingUp() && !hasMissedServer()
+        ? crashing()
+        : notReady();
   }
 
   /** A lease proves nothing of a process that began after its last renewal. */
@@ -311,6 +313,6 @@ record StageRules(
   }
 
   private static String quoted(LogLine line) {
-    return '"' + line.message() + '"';
+    return "\"%s\"".formatted(line.message());
   }
 }

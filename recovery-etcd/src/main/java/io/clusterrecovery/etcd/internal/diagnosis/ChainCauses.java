@@ -139,7 +139,7 @@ public final class ChainCauses {
       return cause(
           Kind.DEAD_ENDPOINT,
           verdict,
-          "Correct the load balancer, DNS record or virtual address, so that the endpoint leads to a master that works. If the address itself is wrong, correct the kubelet's kubeconfig.");
+          "Correct the load balancer, DNS record or virtual address, so that the endpoint leads to a master that works. If the address itself is wrong, correct the kubelet's kubeconfig or the API server's port.");
     }
     return cause(
         link.part() == Part.API_SERVER ? Kind.API_DOWN : Kind.BROKEN_LINK, verdict, verdict.cure());

@@ -5,6 +5,7 @@ import static io.clusterrecovery.etcd.internal.chain.PrintedMaster.journal;
 import static io.clusterrecovery.etcd.internal.chain.PrintedMaster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
 import java.time.Instant;
@@ -39,7 +40,8 @@ class HostWalkTest {
                 | 3000 | 4     | ''                            | its last words         | CRASHING | its last words
                 | 10   | 4     | FinishedAt:9 ExitCode:1       | leaderelection lost    | STARTING | is starting
                 | 3000 | 4     | FinishedAt:9 ExitCode:1       | leaderelection lost    | CRASHING | leaderelection lost
-      30        | 3000 | 0     | FinishedAt:0 ExitCode:0       | E0101 0:0 1 a:1] no    | STARTING | error of kube-scheduler is: "no"
+      5         | 3000 | 4     | FinishedAt:9 ExitCode:1       | leaderelection lost    | STARTING | is starting
+          30        | 3000 | 0     | FinishedAt:0 ExitCode:0       | E0101 0:0 1 a:1] no    | STARTING | error of kube-scheduler is: "no"
       61        | 3000 | 0     | FinishedAt:0 ExitCode:0       | E0101 0:0 1 a:1] no    | NOT_READY | error of kube-scheduler is: "no"
                 | 3000 | 0     | FinishedAt:0 ExitCode:0       | the wrapper waits      | NOT_STARTED | the wrapper waits
       """)
@@ -207,6 +209,19 @@ class HostWalkTest {
         journal("log", 99, "strict decoding error: unknown field \\\"staticPodsPath\\\""));
 
     assertFirst(Part.KUBELET, State.NOT_READY, "does not know: staticPodsPath.");
+  }
+
+  @Test
+  void walk_etcdCannotBeAskedWithTheApiServersFiles_blamesTheApiServer() {
+    master.pod(API, "--etcd-cafile=/pki/gone");
+    master.proof(Part.ETCD, State.UNKNOWN);
+    master.proof(Part.API_SERVER, State.NOT_READY);
+
+    assertThat(master.walk())
+        .map(Verdict::link)
+        .filteredOn(link -> link.state().isBroken())
+        .map(Link::part)
+        .containsExactly(Part.API_SERVER);
   }
 
   private Verdict assertFirst(Part part, State state, String evidence) {

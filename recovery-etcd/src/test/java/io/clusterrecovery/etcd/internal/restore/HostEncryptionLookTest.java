@@ -62,7 +62,9 @@ class HostEncryptionLookTest {
     manifest("[");
 
     assertThat(HostEncryptionLook.of(host))
-        .isEqualTo(new HostEncryption.Unread(MANIFEST + " is not a valid manifest of a pod"));
+        .isEqualTo(
+            new HostEncryption.Unread(
+                MANIFEST + " is not a valid manifest of a pod: its YAML breaks near line 1"));
   }
 
   private void manifest(String command) {

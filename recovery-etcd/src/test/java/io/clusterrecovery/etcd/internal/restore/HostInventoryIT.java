@@ -198,7 +198,7 @@ class HostInventoryIT {
         .orThrow();
 
     assertThat(HostInventory.readPrograms(ssh).manifests())
-        .map(file -> PodManifest.failureOf(file).orElseThrow())
+        .map(file -> PodManifest.failureOf(file).orElseThrow().replaceFirst(":.*", ""))
         .containsExactly(
             "/run/server/in valid is not a valid manifest of a pod",
             "/run/server/pipe is not a regular file of at most 256 KiB");
