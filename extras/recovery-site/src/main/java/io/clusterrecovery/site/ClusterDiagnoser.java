@@ -55,7 +55,8 @@ public final class ClusterDiagnoser {
   public Diagnosis diagnose() {
     ClusterConnections connections = cluster.connections();
     Set<String> notes = new ConcurrentSkipListSet<>();
-    KubernetesLook kubernetes = new KubernetesLook(cluster);
+    cluster.site().snapshotFolderWarning().ifPresent(notes::add);
+KubernetesLook kubernetes = new KubernetesLook(cluster);
     NewestBackup newest = new NewestBackup(cluster);
     EtcdDiagnoser.Builder etcd = EtcdDiagnoser.on(method()).lost(lost.toArray(String[]::new));
     snapshot.ifPresent(etcd::snapshot);

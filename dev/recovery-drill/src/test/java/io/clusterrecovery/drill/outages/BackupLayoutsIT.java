@@ -33,6 +33,9 @@ class BackupLayoutsIT {
       chown -R $user /var/lib/etcd
       systemctl daemon-reload
       systemctl enable --now etcd
+      mkdir -p /srv/later /etc/systemd/system/etcd.service.d
+      echo ETCD_LOG_LEVEL=info > /srv/later/env
+      printf '[Service]\\nEnvironmentFile=/srv/later/env\\n' > /etc/systemd/system/etcd.service.d/unloaded.conf
       """;
 
   @ParameterizedTest
@@ -58,7 +61,7 @@ class BackupLayoutsIT {
       String name = recover.take("gaps none");
       lab.stop(0, 1, 2);
       lab.on(
-          "systemctl disable etcd; rm -rf %s/etcd.service %s %s /var/lib/etcd; systemctl daemon-reload"
+          "systemctl disable etcd; rm -rf %s/etcd.service %s %s /var/lib/etcd /srv/later /etc/systemd/system/etcd.service.d; systemctl daemon-reload"
               .formatted(units, settings, keys),
           0);
 

@@ -1,5 +1,7 @@
 package io.clusterrecovery.backup.internal.collect;
 
+import io.clusterrecovery.Command;
+import java.util.function.Predicate;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.Manifest;
@@ -44,29 +46,18 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
             .flatMap(some -> some)
             .filter(Places::isWanted)
             .collect(Collectors.toCollection(TreeSet::new));
-    Listing listing = Listing.read(host, used, places);
-    List<Listing.Entry> fitting =
-        listing.within(MasterFile.LARGEST_SUM / masters, MasterFile.MOST / masters);
-    List<MasterFile> files =
-        fitting.stream()
-            .flatMap(
-                entry ->
-                    host
-                        .read(entry.path())
-                        .map(
-                            content ->
-                                new MasterFile(
-                                    master.name(),
-                                    entry.path(),
-                                    Integer.parseInt(entry.mode(), 8) & 0777,
-                                    entry.owner(),
-                                    Secret.of(content)))
-                        .stream())
-            .toList();
+Listing listing;
+List<Listing.Entry> fitting;
+List<MasterFile> files;
+do {
+listing = Listing.read(host, used, places);
+fitting = listing.within(MasterFile.LARGEST_SUM / masters, MasterFile.MOST / masters);
+files = fetch(master.name(), host, fitting);
+} while (used.addAll(namedOnlyOnDisk(components, files, used, host)));
     List<String> held = files.stream().map(MasterFile::path).toList();
     List<String> tooLarge =
         listing.files().stream()
-            .filter(entry -> !fitting.contains(entry))
+            .filter(Predicate.not(fitting::contains))
             .map(Listing.Entry::path)
             .toList();
     List<String> lacking = tooLarge.stream().filter(used::contains).toList();
@@ -93,7 +84,32 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
     return new MasterFiles(described, files, gaps(described, components, tooLarge));
   }
 
-  private static Manifest.Unit unit(HostComponent unit) {
+  private static List<MasterFile> fetch(String master, RemoteHost host, List<Listing.Entry> fitting) { return fitting.stream()
+            .flatMap(
+                entry ->
+                    host
+                        .read(entry.path())
+                        .map(
+                            content ->
+                                new MasterFile(
+                                    master,
+                                    entry.path(),
+                                    Integer.parseInt(entry.mode(), 8) & 0777,
+                                    entry.owner(),
+                                    Secret.of(content)))
+                        .stream())
+            .toList();
+}
+
+/** A restored host loads the copies of a unit's files, also edits that systemd has not loaded here. */
+private static List<String> namedOnlyOnDisk(List<HostComponent> components, List<MasterFile> files, Set<String> used, RemoteHost host) {
+return components.stream().filter(HostComponent::isUnit)
+ .flatMap(loaded -> Components.unit(unit(loaded), files).requiredFiles().stream())
+ .filter(path -> Places.isWanted(path) && !used.contains(path))
+ .filter(path -> host.run(Command.of("test", "-f", path).asRoot()).succeeded()).toList();
+}
+
+private static Manifest.Unit unit(HostComponent unit) {
     return new Manifest.Unit(
         unit.name(),
         unit.file(),
