@@ -56,7 +56,7 @@ public final class ClusterDiagnoser {
     ClusterConnections connections = cluster.connections();
     Set<String> notes = new ConcurrentSkipListSet<>();
     cluster.site().snapshotFolderWarning().ifPresent(notes::add);
-KubernetesLook kubernetes = new KubernetesLook(cluster);
+    KubernetesLook kubernetes = new KubernetesLook(cluster);
     NewestBackup newest = new NewestBackup(cluster);
     EtcdDiagnoser.Builder etcd = EtcdDiagnoser.on(method()).lost(lost.toArray(String[]::new));
     snapshot.ifPresent(etcd::snapshot);

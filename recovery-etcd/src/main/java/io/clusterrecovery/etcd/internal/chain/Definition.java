@@ -30,6 +30,10 @@ sealed interface Definition {
       return properties.text("ActiveState").matches("active|reloading");
     }
 
+    boolean hasFailed() {
+      return properties.text("ActiveState").equals("failed");
+    }
+
     boolean isStopped() {
       return properties.text("ActiveState").equals("inactive");
     }

@@ -173,7 +173,18 @@ public final class HostWalk {
         .settingsOf(component)
         .filter(settings -> !usesUsualLease(component, settings))
         .map(settings -> askHealth(component, settings))
+        .map(
+            health ->
+                health.isProven() && isCutOff(component)
+                    ? link(component.part, State.NOT_READY)
+                    : health)
         .orElse(lease);
+  }
+
+  /** {@code /healthz} also answers while the component cannot use the API. */
+  private boolean isCutOff(Component component) {
+    return LogErrors.missesApi(
+        RecentRuns.read(host, survey.of(component), Optional.empty()).log(), survey.now());
   }
 
   private static boolean usesUsualLease(Component component, ProgramSettings settings) {

@@ -22,7 +22,15 @@ final class LogErrors {
   private static final Pattern WARNING =
       Pattern.compile("^W\\d{4} (?!.*canceled)|\"level\":\"warn\"|level=warn");
 
+  /** client-go's reflector tries again within a minute (tools/cache/reflector.go). */
+  private static final Pattern NO_NODES = Pattern.compile("(?i)failed to list \\*v1\\.(Node|Pod):");
+
   private LogErrors() {}
+
+  /** {@return whether a component has failed to list Nodes or Pods in the last minute} */
+  static boolean missesApi(List<LogLine> lines, Instant now) {
+    return !matching(between(lines, now.minusSeconds(60), Instant.MAX), NO_NODES).isEmpty();
+  }
 
   static Optional<LogLine> fatal(List<LogLine> lines) {
     return last(matching(lines, FATAL));

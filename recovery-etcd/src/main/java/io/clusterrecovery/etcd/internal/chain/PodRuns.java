@@ -122,6 +122,7 @@ final class PodRuns {
         end,
         LogErrors.last(all).map(Run::log).orElse(List.of()),
         obstacle,
+        Optional.empty(),
         head.is("swap"));
   }
 
@@ -134,7 +135,7 @@ final class PodRuns {
                     run.container(),
                     LogErrors.lastWords(run.log())
                         .map(line -> ": \"%s\"".formatted(line.message()))
-                        .orElse(".")))
+                        .orElse(run.how().isEmpty() ? "." : " with " + run.how() + ".")))
         : Optional.empty();
   }
 

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * @param end the last end of a run
  * @param log its unusual lines
  * @param obstacle why no process comes, as a sentence with the supervisor's or a container's words
+ * @param skipped why systemd has left out its last start
  * @param swap whether the host has swap on
  */
 record RecentRuns(
@@ -27,9 +28,11 @@ record RecentRuns(
     Optional<End> end,
     List<LogLine> log,
     Optional<String> obstacle,
+    Optional<LogLine> skipped,
     boolean swap) {
   static final RecentRuns NONE =
-      new RecentRuns(Instant.EPOCH, 0, Optional.empty(), List.of(), Optional.empty(), false);
+      new RecentRuns(
+          Instant.EPOCH, 0, Optional.empty(), List.of(), Optional.empty(), Optional.empty(), false);
 
   private static final String SCRIPT = HostScripts.load(RecentRuns.class, "recent-runs.sh");
 

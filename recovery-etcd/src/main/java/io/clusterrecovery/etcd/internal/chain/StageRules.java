@@ -125,10 +125,12 @@ record StageRules(
     }
     Optional<Definition.Unit> stopped = installed.unit().filter(Definition.Unit::isStopped);
     if (stopped.isPresent()) {
-      List<String> evidence =
-          List.of(
-              "%s does not run: its unit %s.service is stopped."
-                  .formatted(installed.name(), stopped.get().name()));
+      List<String> evidence = new ArrayList<>();
+      evidence.add(
+          "%s does not run: its unit %s.service is stopped."
+              .formatted(installed.name(), stopped.get().name()));
+      runs.skipped()
+          .ifPresent(line -> evidence.add("At its last start, systemd said: " + quoted(line)));
       return mismatches.isEmpty()
           ? new Verdict(
               link(State.NOT_STARTED, evidence),
@@ -216,6 +218,13 @@ record StageRules(
             List.of(now.minus(RECENT), installed.started().orElseThrow().plusSeconds(1)));
     List<LogLine> recent = LogErrors.between(runs.log(), from, Instant.MAX);
     List<String> evidence = new ArrayList<>(proof.evidence());
+    LogErrors.last(LogErrors.matching(recent, REJECTED))
+        .filter(
+            line ->
+                proof.part() != Part.API_SERVER
+                    && proof.part() != Part.ETCD
+                    && !LogErrors.mostRepeated(recent).equals(Optional.of(line)))
+        .ifPresent(line -> evidence.add("Its login fails: " + quoted(line)));
     LogErrors.mostRepeated(recent)
         .ifPresent(
             line ->
@@ -286,13 +295,15 @@ record StageRules(
     if (installed.runs() && proof.part() != Part.ETCD) {
       definition += " It reads changed settings only when it starts.";
     }
+    // Only the rules for members may advise a start that brings etcd up.
+    if (proof.part() != Part.ETCD
+        && proof.part() != Part.KUBELET
+        && installed.unit().filter(Definition.Unit::hasFailed).isPresent()) {
+      definition += " systemd has given that unit up, so restart it afterwards.";
+    }
     String cure =
         mismatches.isEmpty()
-            ? "Correct the fault that the error names, or read more %s."
-                .formatted(
-                    state == State.NOT_STARTED && installed.pod().isPresent()
-                        ? "with 'journalctl -u kubelet'"
-                        : installed.log())
+            ? cureFromLogs(state)
             : mismatches.stream().map(Mismatch::cure).distinct().collect(Collectors.joining(" "));
     return new Verdict(
         link(
@@ -306,6 +317,18 @@ record StageRules(
         mismatches.isEmpty() ? basis : Verdict.Basis.SETUP,
         cure + (installed.definition().start().isPresent() ? definition : ""),
         List.of());
+  }
+
+  private String cureFromLogs(State state) {
+    if (state == State.NOT_STARTED && installed.unit().isPresent() && runs.obstacle().isPresent()) {
+      return "Mend the units that it needs; 'systemctl status UNIT' shows their errors.";
+    }
+    return "Correct the cause; read more %s%s."
+        .formatted(
+            installed.log(),
+            state == State.NOT_STARTED && installed.pod().isPresent()
+                ? " and with 'journalctl -u kubelet'"
+                : "");
   }
 
   private Link link(State state, List<String> evidence) {

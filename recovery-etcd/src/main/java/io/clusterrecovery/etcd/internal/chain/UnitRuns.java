@@ -21,7 +21,8 @@ final class UnitRuns {
   private static final Pattern NOT_RUN =
       Pattern.compile("Failed at step|Failed to load environment|start.* operation timed out");
   private static final Pattern SKIPPED =
-      Pattern.compile("Dependency failed|[Cc]ondition check|Assertion failed");
+      Pattern.compile(
+          "Dependency failed|failed with result 'dependency'|[Cc]ondition check|Assertion failed");
   private static final Pattern NO_MEMORY = Pattern.compile("oom-kill|OOM killer");
 
   private UnitRuns() {}
@@ -44,6 +45,7 @@ final class UnitRuns {
         end,
         own,
         obstacle(unit, systemd, printed.all("blocker")),
+        skipped(unit, systemd),
         printed.is("swap"));
   }
 
@@ -70,19 +72,20 @@ final class UnitRuns {
 
   private static Optional<String> obstacle(
       Definition.Unit unit, List<LogLine> systemd, List<String> blockers) {
-    Optional<LogLine> skipped =
-        LogErrors.last(
-                systemd.stream()
-                    .filter(line -> !line.text().contains("failed with result 'dependency'"))
-                    .toList())
-            .filter(line -> unit.isStopped() && SKIPPED.matcher(line.text()).find());
     boolean waits =
         unit.properties().text("Job").matches("[1-9].*")
-            || skipped.filter(line -> line.text().contains("Dependency")).isPresent();
-    return waits && !blockers.isEmpty()
-        ? Optional.of(
+            || skipped(unit, systemd)
+                .filter(line -> line.text().matches(".*[Dd]ependency.*"))
+                .isPresent();
+    return Optional.of(
             "It needs other units first: %s."
                 .formatted(LogQuotes.clean(String.join(", ", blockers))))
-        : skipped.map(line -> "systemd says: \"%s\"".formatted(line.message()));
+        .filter(any -> waits && !blockers.isEmpty());
+  }
+
+  /** The reason may be gone by now, so it is no obstacle to the next start. */
+  private static Optional<LogLine> skipped(Definition.Unit unit, List<LogLine> systemd) {
+    return LogErrors.last(systemd)
+        .filter(line -> unit.isStopped() && SKIPPED.matcher(line.text()).find());
   }
 }

@@ -8,11 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
+import io.clusterrecovery.etcd.internal.health.LogLine;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HostWalkTest {
   private static final String API = "kube-apiserver";
@@ -222,6 +225,38 @@ class HostWalkTest {
         .filteredOn(link -> link.state().isBroken())
         .map(Link::part)
         .containsExactly(Part.API_SERVER);
+  }
+
+  @Test
+  void walk_rejectedLoginAmongOtherErrors_isQuotedToo() {
+    master.proof(Part.SCHEDULER, State.NOT_READY);
+    master.runs.put(
+        SCHEDULER,
+        run(SCHEDULER, 0, 2, "", ERROR + "Unauthorized", ERROR + "noise", ERROR + "noise"));
+
+    assertFirst(Part.SCHEDULER, State.NOT_READY, "Its login fails");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v1.Node, 50, true", "v1.Node, 70, false", "v1.PartialObjectMetadata, 1, false"})
+  void missesApi_countsOnlyRecentListsOfBasicKinds(String kind, int age, boolean misses) {
+    LogLine line =
+        new LogLine(
+            Instant.ofEpochSecond(NOW - age), ERROR + "failed to list *" + kind + ": Unauthorized");
+
+    assertThat(LogErrors.missesApi(List.of(line), Instant.ofEpochSecond(NOW))).isEqualTo(misses);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"Dependency failed for kubelet.", "skipped because of an unmet condition check"})
+  void walk_lastStartWasLeftOutAndNothingIsWrongNow_advisesAStart(String line) {
+    master.unit("kubelet", "inactive", "");
+    master.ages.remove("kubelet");
+    master.runs.put("kubelet", journal("supervisor", 99, line));
+
+    assertThat(assertFirst(Part.KUBELET, State.NOT_STARTED, line).basis())
+        .isEqualTo(Verdict.Basis.STOPPED);
   }
 
   private Verdict assertFirst(Part part, State state, String evidence) {

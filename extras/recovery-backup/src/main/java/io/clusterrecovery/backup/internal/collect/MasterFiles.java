@@ -1,7 +1,6 @@
 package io.clusterrecovery.backup.internal.collect;
 
 import io.clusterrecovery.Command;
-import java.util.function.Predicate;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.Manifest;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,14 +46,14 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
             .flatMap(some -> some)
             .filter(Places::isWanted)
             .collect(Collectors.toCollection(TreeSet::new));
-Listing listing;
-List<Listing.Entry> fitting;
-List<MasterFile> files;
-do {
-listing = Listing.read(host, used, places);
-fitting = listing.within(MasterFile.LARGEST_SUM / masters, MasterFile.MOST / masters);
-files = fetch(master.name(), host, fitting);
-} while (used.addAll(namedOnlyOnDisk(components, files, used, host)));
+    Listing listing;
+    List<Listing.Entry> fitting;
+    List<MasterFile> files;
+    do {
+      listing = Listing.read(host, used, places);
+      fitting = listing.within(MasterFile.LARGEST_SUM / masters, MasterFile.MOST / masters);
+      files = fetch(master.name(), host, fitting);
+    } while (used.addAll(namedOnlyOnDisk(components, files, used, host)));
     List<String> held = files.stream().map(MasterFile::path).toList();
     List<String> tooLarge =
         listing.files().stream()
@@ -84,32 +84,40 @@ files = fetch(master.name(), host, fitting);
     return new MasterFiles(described, files, gaps(described, components, tooLarge));
   }
 
-  private static List<MasterFile> fetch(String master, RemoteHost host, List<Listing.Entry> fitting) { return fitting.stream()
-            .flatMap(
-                entry ->
-                    host
-                        .read(entry.path())
-                        .map(
-                            content ->
-                                new MasterFile(
-                                    master,
-                                    entry.path(),
-                                    Integer.parseInt(entry.mode(), 8) & 0777,
-                                    entry.owner(),
-                                    Secret.of(content)))
-                        .stream())
-            .toList();
-}
+  private static List<MasterFile> fetch(
+      String master, RemoteHost host, List<Listing.Entry> fitting) {
+    return fitting.stream()
+        .flatMap(
+            entry ->
+                host
+                    .read(entry.path())
+                    .map(
+                        content ->
+                            new MasterFile(
+                                master,
+                                entry.path(),
+                                Integer.parseInt(entry.mode(), 8) & 0777,
+                                entry.owner(),
+                                Secret.of(content)))
+                    .stream())
+        .toList();
+  }
 
-/** A restored host loads the copies of a unit's files, also edits that systemd has not loaded here. */
-private static List<String> namedOnlyOnDisk(List<HostComponent> components, List<MasterFile> files, Set<String> used, RemoteHost host) {
-return components.stream().filter(HostComponent::isUnit)
- .flatMap(loaded -> Components.unit(unit(loaded), files).requiredFiles().stream())
- .filter(path -> Places.isWanted(path) && !used.contains(path))
- .filter(path -> host.run(Command.of("test", "-f", path).asRoot()).succeeded()).toList();
-}
+  /**
+   * A restored host loads the copies of a unit's files, also edits that systemd has not loaded
+   * here.
+   */
+  private static List<String> namedOnlyOnDisk(
+      List<HostComponent> components, List<MasterFile> files, Set<String> used, RemoteHost host) {
+    return components.stream()
+        .filter(HostComponent::isUnit)
+        .flatMap(loaded -> Components.unit(unit(loaded), files).requiredFiles().stream())
+        .filter(path -> Places.isWanted(path) && !used.contains(path))
+        .filter(path -> host.run(Command.of("test", "-f", path).asRoot()).succeeded())
+        .toList();
+  }
 
-private static Manifest.Unit unit(HostComponent unit) {
+  private static Manifest.Unit unit(HostComponent unit) {
     return new Manifest.Unit(
         unit.name(),
         unit.file(),
