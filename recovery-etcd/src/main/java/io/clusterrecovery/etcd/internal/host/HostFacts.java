@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.host;
 
-
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
