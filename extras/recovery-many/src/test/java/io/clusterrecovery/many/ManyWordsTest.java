@@ -23,6 +23,7 @@ class ManyWordsTest {
           "--accept-lower-revision",
           "--etcd",
           "--etcdutl",
+          "--hash-large-databases",
           "--max-age",
           "--served-on",
           "--without-scratch-etcd",

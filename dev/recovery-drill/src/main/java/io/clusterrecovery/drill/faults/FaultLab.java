@@ -2,6 +2,10 @@ package io.clusterrecovery.drill.faults;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
@@ -21,6 +25,7 @@ import java.util.function.BooleanSupplier;
 /** Injects faults into the only master of a lab, and undoes them. */
 final class FaultLab {
   static final String HOST = "master-0";
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
   private static final Duration PACE = Duration.ofMillis(500);
   private static final Duration REPAIR_LIMIT = Duration.ofSeconds(90);
   private static final Duration SHORTEST_START_LIMIT = Duration.ofSeconds(24);
@@ -162,26 +167,24 @@ final class FaultLab {
   }
 
   private Optional<String> awaitHealth(BooleanSupplier giveUp) {
-    while (true) {
-      Optional<String> failure =
-          probe
-              .findFailure()
-              .or(
-                  () ->
-                      components.stream()
-                          .filter(each -> !runs(each))
-                          .findFirst()
-                          .map(each -> each.program() + " does not run"));
-      if (failure.isEmpty() || giveUp.getAsBoolean()) {
-        return failure;
-      }
-      try {
-        Thread.sleep(PACE.toMillis());
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IllegalStateException("interrupted while waiting for the control plane", e);
-      }
-    }
+    return RunContext.builder()
+        .listener(EventListener.NONE)
+        .build()
+        .await(
+            Wait.named("a working control plane", LONGEST_WAIT).every(PACE),
+            () -> {
+              Optional<String> failure = probe.findFailure().or(this::findStopped);
+              return failure.isEmpty() || giveUp.getAsBoolean()
+                  ? Poll.done(failure)
+                  : Poll.notYet(failure.get());
+            });
+  }
+
+  private Optional<String> findStopped() {
+    return components.stream()
+        .filter(each -> !runs(each))
+        .findFirst()
+        .map(each -> each.program() + " does not run");
   }
 
   private boolean runs(Component component) {

@@ -152,7 +152,7 @@ final class OutageHistory {
         requireReasonToRestore();
         carryOut(() -> found.remedy(advice).orElseThrow());
       }
-      case DISCARD, RENEW -> world.violated("unexpected advice: " + advice);
+      case DISCARD, RENEW, RESUME -> world.violated("unexpected advice: " + advice);
     }
     return true;
   }
