@@ -87,6 +87,10 @@ public final class ClusterDiagnoser {
     }
     List<Link> links = new ArrayList<>();
     EtcdDiagnosis found = etcd.build().diagnose(kubernetes::prove, links::add);
+    if (kubernetes.hasMissedWebhooks()) {
+      links.clear();
+      found = etcd.build().diagnose(kubernetes::prove, links::add);
+    }
     // Only then are the described hosts known to be all members.
     if (found.situation() == Situation.HEALTHY) {
       OtherNodes others = kubernetes.findOtherNodes().orElse(OtherNodes.NONE);

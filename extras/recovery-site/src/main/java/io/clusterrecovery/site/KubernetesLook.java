@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class KubernetesLook {
   private final ClusterDescription cluster;
   private final Map<String, ApiProofs> ready = new ConcurrentHashMap<>();
+  private volatile boolean webhooksRead;
 
   KubernetesLook(ClusterDescription cluster) {
     this.cluster = cluster;
@@ -67,10 +68,19 @@ final class KubernetesLook {
 
   /** {@return the causes in webhooks, if {@link #prove} has found the host's API server ready} */
   List<Cause> findWebhooks(String host) {
+    if (ready.containsKey(host)) {
+      webhooksRead = true;
+    }
     return Stream.ofNullable(ready.get(host))
         .flatMap(api -> api.findBlockingWebhooks().stream())
         .map(webhook -> cause(host, webhook))
         .toList();
+  }
+
+  /** {@return whether webhooks block, and no API server was ready in time to show them} */
+  boolean hasMissedWebhooks() {
+    return !webhooksRead
+        && ready.keySet().stream().limit(1).anyMatch(host -> !findWebhooks(host).isEmpty());
   }
 
   private Cause cause(String host, ApiHealth.BlockingWebhook webhook) {

@@ -109,10 +109,7 @@ public final class HostWalk {
     String words = String.join(" ", kubelet.link().evidence());
     Installation runtime = survey.of(Component.RUNTIME);
     // A kubelet that works may have a runtime that the SDK does not know.
-    boolean other =
-        !runtime.isUsed()
-            && kubelet.link().isProven()
-            && proof(Part.NODE).filter(Link::isProven).isPresent();
+    boolean other = !runtime.isUsed() && kubelet.link().isProven() && usesAnotherRuntime(runtime);
     if (runtime.definition() instanceof Definition.Absent
         ? words.contains("containerd.sock")
         : !other) {
@@ -123,6 +120,15 @@ public final class HostWalk {
               : judge(Component.RUNTIME, link(Part.RUNTIME, State.PROVEN), Optional.empty()));
     }
     add(lacking(Part.RUNTIME).map(state -> Verdict.of(link(Part.KUBELET, state))).orElse(kubelet));
+  }
+
+  /** A runtime that is not enabled may still be the kubelet's, whose unit then starts it. */
+  private boolean usesAnotherRuntime(Installation runtime) {
+    return trial
+        .settingsOf(Component.KUBELET)
+        .flatMap(settings -> settings.find("container-runtime-endpoint"))
+        .filter(socket -> !socket.value().contains("/run/" + runtime.name()))
+        .isPresent();
   }
 
   private void walkKubernetes(Link api, Optional<State> withoutEtcd) {

@@ -114,7 +114,10 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
     }
   }
 
-  /** The URL in copied settings can lead to another host. */
+  /**
+   * The URL in copied settings can lead to another host. This way has no user of etcd, so after a
+   * denial the files tell more.
+   */
   private Optional<Reply> askLocally(RemoteHost host, LocalClient local, WalHead owner) {
     Reply reply =
         ask(
@@ -124,7 +127,15 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
                     .orElseThrow(
                         () -> new IllegalStateException("the settings give no way to etcd")),
             List.of());
-    return reply.answer().filter(live -> live.owner().equals(owner)).map(any -> reply);
+    return reply
+        .answer()
+        .filter(live -> live.owner().equals(owner))
+        .filter(
+            live ->
+                live.unanswered()
+                    .filter(e -> e.kind() == EtcdCallException.Kind.ACCESS_DENIED)
+                    .isEmpty())
+        .map(any -> reply);
   }
 
   private ServiceState state(RemoteHost host) {

@@ -190,7 +190,7 @@ class HostWalkTest {
   @Test
   void walk_runtimeWaitsForAnotherUnit_namesThatUnit_andAdvisesNoStart() {
     master.units.remove("containerd");
-    master.proof(Part.NODE, State.NOT_READY);
+
     master.runs.put("crio", "blocker=nodeip-configuration.service is activating\n");
     master.unit("crio", "inactive", "");
     assertThat(assertFirst(Part.RUNTIME, State.NOT_STARTED, "is stopped").command())
