@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.Wrapped;
 import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Durations;
@@ -16,10 +17,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Prints how a run goes on, in lines of 80 columns: each step, the warnings in its plan, its
- * changes, each wait that took longer than a second, and the reason of a wait that takes long. On a
- * terminal, the last line tells what is being done or waited for right now, for how long, and until
- * when. What tools print appears only if something fails. Thread-safe.
+ * Prints how a run goes on, in lines of 80 columns. A log gets each step, each change, and each
+ * wait that took longer than a second. On a terminal, a running step is one live line, which tells
+ * what is being done or waited for, and a finished step leaves one line. Both get each warning
+ * once, and the reason of a wait that takes long. The output of tools appears only if something
+ * fails. Thread-safe.
  */
 public final class ConsoleProgress implements EventListener {
   private static final Duration WORTH_TELLING = Duration.ofSeconds(1);
@@ -28,7 +30,14 @@ public final class ConsoleProgress implements EventListener {
   private final PrintStream out;
   private final LiveLine live;
   private final Deque<String> said = new ArrayDeque<>();
+  private final Warnings warnings = new Warnings();
   private Instant start = Instant.EPOCH;
+  private boolean detailed;
+  private boolean skipped;
+  private boolean knowsOfQuestions;
+
+  /** The runbook's step that is going on; "" outside of one. */
+  private String step = "";
 
   /** The step and the change that are going on, the innermost first. */
   private final Deque<String> doing = new ArrayDeque<>();
@@ -39,6 +48,7 @@ public final class ConsoleProgress implements EventListener {
   private ConsoleProgress(PrintStream out, LiveLine live) {
     this.out = out;
     this.live = live;
+    this.detailed = !live.isThere();
   }
 
   /** {@return a listener that prints plain lines to the given stream} */
@@ -62,6 +72,35 @@ public final class ConsoleProgress implements EventListener {
     DefaultListener.madeBy(() -> terminal ? terminal(out) : to(out));
   }
 
+  /** {@return this listener, which now keeps each change and wait on a terminal too} */
+  public synchronized ConsoleProgress withDetails() {
+    detailed = true;
+    return this;
+  }
+
+  /** Leaves out the warnings of a plan that you have printed on the same screen. */
+  public synchronized void skipWarningsOf(RunbookPlan printed) {
+    printed.plans().forEach(warnings::skip);
+  }
+
+  /** Does the same for the plan of one operation. */
+  public synchronized void skipWarningsOf(Plan printed) {
+    warnings.skip(printed);
+  }
+
+  /**
+   * {@return the confirmation, which now hides the live line before it asks} Without this call, the
+   * line is hidden between any two changes, because a question could come.
+   */
+  public synchronized Confirmation pausingFor(Confirmation asking) {
+    requireNonNull(asking, "asking");
+    knowsOfQuestions = true;
+    return (name, change) -> {
+      live.hide();
+      return asking.confirms(name, change);
+    };
+  }
+
   @Override
   public synchronized void on(Event event) {
     if (start.equals(Instant.EPOCH)) {
@@ -69,18 +108,18 @@ public final class ConsoleProgress implements EventListener {
     }
     if (event instanceof Event.StepStarted e) {
       said.clear();
-      line(e, e.step());
+      step = e.step();
+      detail(e, e.step());
       begin(e, e.step());
     } else if (event instanceof Event.StepFinished e) {
-      end(e.step());
+      doing.remove(e.step());
+      step = "";
+      live.hide();
       ended(e);
     } else if (event instanceof Event.Planned e) {
-      // Somebody may be asked now, on the same line.
-      live.hide();
-      // The changes are told when they are made.
-      PlanSummary.first(List.of(e.plan())).forEach(out::println);
+      planned(e);
     } else if (event instanceof Event.Decided e && e.decision().kind() == Decision.Kind.RELEASED) {
-      line(e, "  %s %s".formatted(e.decision().by(), DecisionText.words(e.decision())));
+      detail(e, "  %s %s".formatted(e.decision().by(), DecisionText.words(e.decision())));
     } else if (event instanceof Event.Line e) {
       remember(e.text());
     } else if (event instanceof Event.Retried e) {
@@ -90,22 +129,32 @@ public final class ConsoleProgress implements EventListener {
     }
   }
 
+  /** The changes are told when they are made. The run's report has the refusals too. */
+  private void planned(Event.Planned event) {
+    skipped = Plans.isSkipped(event.plan());
+    betweenChanges(event);
+    if (showsDetails()) {
+      PlanSummary.refusals(List.of(event.plan())).forEach(this::print);
+    }
+    warnings.takeNew(event.plan()).forEach(this::print);
+  }
+
   private void work(Event event) {
     if (event instanceof Event.ChangeStarted e) {
       String change = e.change().phrase();
-      line(e, "  " + change);
+      detail(e, "  " + change);
       begin(e, change);
     } else if (event instanceof Event.ChangeFinished e) {
-      end(e.change().phrase());
+      doing.remove(e.change().phrase());
+      betweenChanges(e);
       if (e.outcome() != Outcome.DONE) {
         failed(e, e.change().phrase(), e.outcome());
       }
     } else if (event instanceof Event.WaitStarted e) {
-      live.show(since(e), "waiting for: %s%s".formatted(e.awaited(), atMost(e.limit())));
+      show(e, "waiting for: %s%s".formatted(e.awaited(), atMost(e.limit())));
     } else if (event instanceof Event.WaitProgress e) {
       tellReason(e);
-      live.show(
-          since(e), "waiting for: %s%s: %s".formatted(e.awaited(), atMost(e.limit()), e.seen()));
+      show(e, "waiting for: %s%s: %s".formatted(e.awaited(), atMost(e.limit()), e.seen()));
     } else if (event instanceof Event.WaitFinished e) {
       waited(e);
     } else if (event instanceof Event.Transfer e) {
@@ -115,12 +164,27 @@ public final class ConsoleProgress implements EventListener {
 
   private void begin(Event event, String work) {
     doing.push(work);
-    live.show(since(event), work);
+    show(event, work);
   }
 
-  private void end(String work) {
-    doing.remove(work);
-    live.hide();
+  private void betweenChanges(Event event) {
+    if (knowsOfQuestions) {
+      showCurrentWork(event);
+    } else {
+      live.hide();
+    }
+  }
+
+  /** The step's name gives way to the limit and the reason of a wait. */
+  private void show(Event event, String work) {
+    String named = step + ": " + work;
+    boolean alone = showsDetails() || work.equals(step) || named.length() > LiveLine.ROOM;
+    live.show(since(event), alone ? work : named);
+  }
+
+  /** An operation outside of a runbook has no step whose line could stand for its changes. */
+  private boolean showsDetails() {
+    return detailed || step.isEmpty();
   }
 
   /**
@@ -131,7 +195,7 @@ public final class ConsoleProgress implements EventListener {
     if (doing.isEmpty()) {
       live.hide();
     } else {
-      live.show(since(event), doing.element());
+      show(event, doing.element());
     }
   }
 
@@ -152,7 +216,7 @@ public final class ConsoleProgress implements EventListener {
     if (event.outcome() != Outcome.DONE) {
       failed(event, "waiting for: " + event.awaited(), event.outcome());
     } else if (event.took().compareTo(WORTH_TELLING) > 0) {
-      line(event, "  waited %s: %s".formatted(Durations.words(event.took()), event.awaited()));
+      detail(event, "  waited %s: %s".formatted(Durations.words(event.took()), event.awaited()));
     }
   }
 
@@ -160,16 +224,17 @@ public final class ConsoleProgress implements EventListener {
     TransferProgress p = event.progress();
     long percent = p.total() == 0 ? 100 : 100 * p.bytes() / p.total();
     if (p.bytes() >= p.total()) {
-      line(event, "  copied %s to %s".formatted(p.file(), p.host()));
       showCurrentWork(event);
+      detail(event, "  copied %s to %s".formatted(p.file(), p.host()));
     } else {
-      live.show(since(event), "copying %s to %s, %s %%".formatted(p.file(), p.host(), percent));
+      show(event, "copying %s to %s, %s %%".formatted(p.file(), p.host(), percent));
     }
   }
 
   private void ended(Event.StepFinished event) {
-    String text =
-        "%s: %s after %s".formatted(event.step(), event.outcome(), Durations.words(event.took()));
+    String unchanged = skipped ? "SKIPPED" : "OK";
+    String outcome = event.outcome() == Outcome.UNCHANGED ? unchanged : event.outcome().toString();
+    String text = "%s: %s after %s".formatted(event.step(), outcome, Durations.words(event.took()));
     boolean well = event.outcome() == Outcome.DONE || event.outcome() == Outcome.UNCHANGED;
     if (!well) {
       tellWhatWasSaid();
@@ -190,16 +255,24 @@ public final class ConsoleProgress implements EventListener {
   }
 
   private void tellWhatWasSaid() {
-    live.clear();
-    said.forEach(text -> out.println("          | " + text));
+    said.forEach(text -> print("          | " + text));
     said.clear();
   }
 
+  private void detail(Event event, String text) {
+    if (showsDetails()) {
+      line(event, text);
+    }
+  }
+
   private void line(Event event, String text) {
-    live.clear();
     int indent = text.length() - text.stripLeading().length();
     String before = "%8s  %s".formatted(seconds(since(event)), " ".repeat(indent));
-    out.println(Wrapped.of(before, text));
+    print(Wrapped.of(before, text));
+  }
+
+  private void print(String text) {
+    live.printAbove(() -> out.println(text));
     out.flush();
   }
 

@@ -17,6 +17,9 @@ final class LiveLine {
   private static final String TO_THE_START = "\r\u001b[K";
   private static final int WIDTH = 79;
 
+  /** The columns that are left after the time. */
+  static final int ROOM = WIDTH - 10;
+
   private static final ScheduledExecutorService TIMER =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("recovery-progress"));
 
@@ -60,8 +63,14 @@ final class LiveLine {
     draw();
   }
 
-  /** Makes room for another line; the next tick draws this one again. */
-  synchronized void clear() {
+  /** Prints other lines above this one. */
+  synchronized void printAbove(Runnable printing) {
+    clear();
+    printing.run();
+    draw();
+  }
+
+  private synchronized void clear() {
     if (out != null && drawn) {
       out.print(TO_THE_START);
       drawn = false;

@@ -23,7 +23,7 @@ final class LossText {
    * @param losses facts such as "pods: 2 created, 1 deleted" and "created pods shop/web-1"
    */
   static List<String> lines(List<String> losses) {
-    List<String> counts = losses.stream().filter(loss -> !NAMED.matcher(loss).matches()).toList();
+    List<String> counts = counts(losses);
     List<String> names = losses.stream().flatMap(loss -> named(loss).stream()).toList();
     List<String> shown = new ArrayList<>();
     counts.stream()
@@ -41,6 +41,18 @@ final class LossText {
       shown.add("%s more, see details()".formatted(more));
     }
     return shown;
+  }
+
+  /** {@return the same without the names, unless there is nothing else} */
+  static List<String> amounts(List<String> losses) {
+    // The stored name for keys that are no Kubernetes objects could be taken for private keys.
+    return lines(counts(losses).isEmpty() ? losses : counts(losses)).stream()
+        .map(line -> line.replaceFirst("^keys: ", "plain etcd keys: "))
+        .toList();
+  }
+
+  private static List<String> counts(List<String> losses) {
+    return losses.stream().filter(loss -> !NAMED.matcher(loss).matches()).toList();
   }
 
   private static String effect(MatchResult count) {

@@ -17,26 +17,27 @@ final class PlanSummary {
    */
   private static final String PROBLEM = "quorum";
 
-  private static final String LOSS = "would be lost";
+  static final String LOSS = "would be lost";
   private static final String TESTIMONY = "testimony";
+
+  private enum Length {
+    FULL,
+    SHORT
+  }
 
   private PlanSummary() {}
 
   static String of(Plan plan) {
     List<String> lines = first(List.of(plan));
     lines.add(Printable.line("Plan: %s, %s".formatted(plan.operation(), plan.target())));
-    lines.addAll(decisive(List.of(plan), true));
+    lines.addAll(decisive(List.of(plan), true, Length.FULL));
     plan.time().ifPresent(time -> lines.add(Wrapped.of("  takes    ", time)));
     lines.addAll(changes(plan, "  "));
     return RemainingTasks.after(String.join("\n", lines), plan.remaining());
   }
 
   static String of(RunbookPlan plan) {
-    List<Plan> plans = plan.plans();
-    List<String> lines = first(plans);
-    String maker = plan.maker().map(person -> ", planned by " + person).orElse("");
-    lines.add(Printable.line("Runbook '%s'%s".formatted(plan.runbook(), maker)));
-    lines.addAll(decisive(plans, plans.size() == plan.steps().size()));
+    List<String> lines = head(plan, Length.FULL);
     lines.addAll(time(plan.steps()));
     for (int i = 0; i < plan.steps().size(); i++) {
       RunbookPlan.Ahead ahead = plan.steps().get(i);
@@ -55,24 +56,46 @@ final class PlanSummary {
         lines.addAll(changes(own, "   "));
       }
     }
-    if (plans.size() < plan.steps().size()) {
+    if (plan.plans().size() < plan.steps().size()) {
       lines.add("A step with \"will\" chooses its exact changes when its turn comes.");
     }
     return RemainingTasks.after(String.join("\n", lines), plan.remaining());
   }
 
-  private static String undescribed(List<String> scope) {
+  /** {@return the plan without paths, single changes and times} */
+  static String outline(RunbookPlan plan) {
+    List<String> lines = head(plan, Length.SHORT);
+    lines.addAll(StepOutline.of(plan));
+    return RemainingTasks.after(String.join("\n", lines), plan.remaining());
+  }
+
+  private static List<String> head(RunbookPlan plan, Length length) {
+    List<Plan> plans = plan.plans();
+    List<String> lines = first(plans);
+    String maker = plan.maker().map(person -> ", planned by " + person).orElse("");
+    lines.add(Printable.line("Runbook '%s'%s".formatted(plan.runbook(), maker)));
+    lines.addAll(decisive(plans, plans.size() == plan.steps().size(), length));
+    return lines;
+  }
+
+  static String undescribed(List<String> scope) {
     return scope.isEmpty()
         ? "be planned from the results of earlier steps"
         : "change only " + String.join(", ", scope);
   }
 
   /** {@return what a person must not miss: refusals and warnings} */
-  static List<String> first(List<Plan> plans) {
-    List<String> lines = new ArrayList<>();
-    all(plans, Plan::refusals).forEach(refusal -> lines.add(Wrapped.of("REFUSED: ", refusal)));
-    all(plans, Plan::warnings).forEach(warning -> lines.add(Wrapped.of("WARNING: ", warning)));
+  private static List<String> first(List<Plan> plans) {
+    List<String> lines = new ArrayList<>(refusals(plans));
+    Warnings warnings = new Warnings();
+    plans.forEach(plan -> lines.addAll(warnings.takeNew(plan)));
     return lines;
+  }
+
+  static List<String> refusals(List<Plan> plans) {
+    return all(plans, Plan::refusals).stream()
+        .map(refusal -> Wrapped.of("REFUSED: ", refusal))
+        .toList();
   }
 
   /**
@@ -80,13 +103,14 @@ final class PlanSummary {
    *
    * @param whole whether each step has a plan
    */
-  private static List<String> decisive(List<Plan> plans, boolean whole) {
+  private static List<String> decisive(List<Plan> plans, boolean whole, Length length) {
     List<String> lines = new ArrayList<>();
     add("  journal  ", all(plans, plan -> plan.values(Resumption.FACT)), lines);
     all(plans, plan -> plan.values(PROBLEM))
         .forEach(problem -> lines.add(Wrapped.of("  problem  ", problem)));
     String label = "  lost     ";
-    for (String loss : LossText.lines(all(plans, plan -> plan.values(LOSS)))) {
+    List<String> losses = all(plans, plan -> plan.values(LOSS));
+    for (String loss : length == Length.FULL ? LossText.lines(losses) : LossText.amounts(losses)) {
       lines.add(Wrapped.of(label, loss));
       label = " ".repeat(label.length());
     }
@@ -94,8 +118,7 @@ final class PlanSummary {
     all(plans, Plan::notes).stream()
         .filter(note -> note.startsWith(LOSS + ": "))
         .forEach(note -> lines.add(Wrapped.of("  lost     ", note.substring(LOSS.length() + 2))));
-    all(plans, plan -> plan.values(Participants.NEW))
-        .forEach(master -> lines.add(Wrapped.of("  joins    ", master)));
+    add("  joins    ", all(plans, plan -> plan.values(Participants.NEW)), lines);
     List<Change> changes = plans.stream().flatMap(plan -> plan.changes().stream()).toList();
     if (!changes.isEmpty()) {
       lines.add(undo(changes));
@@ -103,7 +126,9 @@ final class PlanSummary {
         lines.add("           later steps may make changes that cannot be undone");
       }
     }
-    all(plans, plan -> plan.values(TESTIMONY))
+    // A warning names the masters that no witness has confirmed.
+    all(plans, plan -> plan.values(TESTIMONY)).stream()
+        .filter(said -> length == Length.FULL || !said.endsWith(": unknown"))
         .forEach(said -> lines.add(Wrapped.of("  witness  ", withReason(said, plans))));
     add("  you say  ", all(plans, Plan::vouched), lines);
     add("  forced   ", all(plans, Plan::forced), lines);

@@ -212,7 +212,7 @@ public record Report(
   /** The advice of a failure gets a line of its own. */
   private static String wrapped(String message) {
     return message
-        .replaceAll(" (Changed so far|Next): ", "\n  $1: ")
+        .replaceAll(" (Changed so far|Begun, with unknown result|Next): ", "\n  $1: ")
         .lines()
         .map(line -> Wrapped.of(line.startsWith(" ") ? "  " : "", line))
         .collect(Collectors.joining("\n"));
@@ -228,6 +228,24 @@ public record Report(
         ? "The last step was refused. An earlier attempt has begun a change."
         : "The last step was refused. All attempts together have made %s changes."
             .formatted(changes);
+  }
+
+  /**
+   * {@return the end of a screen that has shown the steps: what works now or why the run has
+   * stopped, and what remains to do}
+   */
+  public String summary() {
+    Duration took = Duration.ofMillis(steps.stream().mapToLong(Step::millis).sum());
+    String text = "Runbook '%s': %s after %s.".formatted(runbook, outcome, Durations.words(took));
+    if (failure != null) {
+      // The failed step may have broken what earlier ones had reached.
+      text += "\n" + wrapped(ending(failure));
+    } else if (outcome == Outcome.DONE) {
+      String reached =
+          hasChanges() ? String.join(" ", Achievements.of(steps)) : "Nothing had to be changed.";
+      text += reached.isEmpty() ? "" : "\n" + Wrapped.of("", reached);
+    }
+    return RemainingTasks.after(Printable.lines(text), remaining());
   }
 
   @Override

@@ -22,7 +22,7 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
    * @param plan the accepted plan, or null to accept whatever steps come up with
    */
   Report run(@Nullable RunbookPlan plan) {
-    RunId id = RunId.startingAt(settings.clock.now());
+    RunId id = settings.runId == null ? RunId.startingAt(settings.clock.now()) : settings.runId;
     try (Journal journal = settings.openJournal()) {
       if (journal != null) {
         if (!journal.entries().isEmpty()) {

@@ -255,6 +255,16 @@ public final class Runbook {
       return this;
     }
 
+    /**
+     * Sets the id of the run, for a caller who needs it before the start; a new one by default.
+     * Locks and folders on hosts carry it, so never begin two runs with one id. A resume takes its
+     * id from the journal.
+     */
+    public Builder runId(RunId id) {
+      settings.runId = requireNonNull(id, "id");
+      return this;
+    }
+
     /** Sets how long the whole run may take, more than zero; 2 hours by default. */
     public Builder deadline(Duration deadline) {
       settings.deadline = Limits.positive("deadline", deadline);

@@ -197,6 +197,15 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return PlanSummary.of(this);
   }
 
+  /**
+   * {@return this plan for one screen} It has all refusals, warnings and tasks, the amount of the
+   * loss, and each change that cannot be undone. {@link #toString()} adds the other changes with
+   * their paths.
+   */
+  public String summary() {
+    return PlanSummary.outline(this);
+  }
+
   /** {@return this plan with everything that was found for each step} */
   public String details() {
     String maker = maker().map(person -> ", planned by " + person).orElse("");

@@ -26,6 +26,7 @@ final class RunbookSettings {
   EventListener listener = DefaultListener.next();
   Confirmation confirmation = Confirmation.ALL;
   Duration deadline = DEFAULT_DEADLINE;
+  @Nullable RunId runId;
   @Nullable Path journal;
   @Nullable JournalStore journalStore;
   @Nullable RemoteHost journalCopyOn;
@@ -42,6 +43,7 @@ final class RunbookSettings {
     copy.listener = listener;
     copy.confirmation = confirmation;
     copy.deadline = deadline;
+    copy.runId = runId;
     copy.journal = journal;
     copy.journalStore = journalStore;
     copy.journalCopyOn = journalCopyOn;

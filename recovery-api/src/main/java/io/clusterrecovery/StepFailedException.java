@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.text.UnknownEffect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +30,8 @@ public final class StepFailedException extends RecoveryException {
       @Nullable Throwable cause) {
     super(
         Printable.line(
-            "%s: %s Changed so far: %s. Unknown: %s. Next: %s"
-                .formatted(code, found, listed(changed), unknown, next)),
+            "%s: %s Changed so far: %s.%s Next: %s"
+                .formatted(code, found, listed(changed), UnknownEffect.sentence(unknown), next)),
         code,
         found,
         changed,

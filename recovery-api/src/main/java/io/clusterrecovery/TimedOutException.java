@@ -1,6 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.text.Durations;
+import io.clusterrecovery.internal.text.UnknownEffect;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,14 +56,14 @@ public final class TimedOutException extends RecoveryException {
       @Nullable Throwable cause) {
     super(
         Printable.line(
-            "%s: waited %s for: %s. Last seen: %s. Changed so far: %s. Unknown: %s. Next: %s"
+            "%s: waited %s for: %s. Last seen: %s. Changed so far: %s.%s Next: %s"
                 .formatted(
                     Code.WAIT_TIMED_OUT,
                     Durations.words(limit),
                     waitingFor,
                     lastSeen,
                     listed(changed),
-                    unknown,
+                    UnknownEffect.sentence(unknown),
                     next)),
         Code.WAIT_TIMED_OUT,
         lastSeen,

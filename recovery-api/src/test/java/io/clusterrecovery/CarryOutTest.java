@@ -120,7 +120,7 @@ class CarryOutTest {
     assertKind(e, failure);
     assertThat(e.changed()).isEmpty();
     assertThat(unknown(e)).contains("stop etcd on host-1");
-    assertThat(e).hasMessageContaining("Unknown: stop etcd on host-1");
+    assertThat(e).hasMessageContaining("Begun, with unknown result: stop etcd on host-1");
   }
 
   @ParameterizedTest

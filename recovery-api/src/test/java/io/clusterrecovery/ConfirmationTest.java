@@ -33,7 +33,7 @@ class ConfirmationTest {
     assertThat(report.failure())
         .isInstanceOf(StepFailedException.class)
         .hasMessageContaining("set on b: from nothing to b-wanted")
-        .hasMessageContaining("Changed so far: set on a. Unknown: nothing.");
+        .hasMessageContaining("Changed so far: set on a. Next: ");
     assertThat(world.values).containsOnlyKeys("a");
   }
 

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ConsoleProgressTest {
@@ -66,7 +67,8 @@ class ConsoleProgressTest {
             START.plusSeconds(4), "restore quorum", Outcome.DONE, Duration.ofSeconds(4)));
 
     assertThat(printed())
-        .contains("\r\u001b[K     2 s  waiting for: etcd answers (5:00 min at most)\r")
+        .contains(
+            "\r\u001b[K     2 s  restore quorum: waiting for: etcd answers (5:00 min at most)\r")
         .contains("at most): connection refused")
         .endsWith("\r\u001b[K     4 s  restore quorum: DONE after 4.0 s\n");
     assertThat(printed().split("[\r\n]"))
@@ -105,7 +107,7 @@ class ConsoleProgressTest {
 
   @Test
   void terminal_finishedTransfer_givesTheLineBackToItsStep() {
-    ConsoleProgress console = ConsoleProgress.terminal(out);
+    ConsoleProgress console = ConsoleProgress.terminal(out).withDetails();
     console.on(new Event.StepStarted(START, "send", LIMIT));
     console.on(transfer(1, 50));
     console.on(transfer(2, 100));
@@ -113,6 +115,67 @@ class ConsoleProgressTest {
     assertThat(printed().split("copied s.db to host-1", -1)[1])
         .contains("s  send")
         .doesNotContain("copying");
+  }
+
+  @Test
+  void terminal_finishedStep_leavesOneLine() {
+    restore(ConsoleProgress.terminal(out), Outcome.DONE);
+
+    assertThat(printed()).contains("restore quorum: stop etcd on host-1");
+    assertThat(left()).isEqualTo("1:05 min  restore quorum: DONE after 1 min 05 s\n");
+  }
+
+  @Test
+  void withDetails_onATerminal_leavesTheLinesOfALog() {
+    restore(ConsoleProgress.to(out), Outcome.FAILED);
+    String log = printed();
+    bytes.reset();
+
+    restore(ConsoleProgress.terminal(out).withDetails(), Outcome.FAILED);
+
+    assertThat(left()).isEqualTo(log);
+  }
+
+  @Test
+  void pausingFor_question_getsAnEmptyLine() {
+    ConsoleProgress console = ConsoleProgress.terminal(out);
+    Confirmation asking =
+        console.pausingFor(
+            (step, change) -> {
+              out.print("Sure? ");
+              return false;
+            });
+    console.on(new Event.StepStarted(START, "release", LIMIT));
+
+    assertThat(asking.confirms("release", TestStep.FIRST)).isFalse();
+    assertThat(left()).isEqualTo("Sure? ");
+  }
+
+  @Test
+  void skipWarningsOf_printedPlan_onlyNewsAppearAndOnlyOnce() {
+    ConsoleProgress console = ConsoleProgress.to(out);
+    console.skipWarningsOf(
+        Plan.of("restore", "h").warn("Old.").fact("would be lost", "a pod").build());
+
+    for (String loss : List.of("a pod", "a node")) {
+      String lacks = "the restored state lacks";
+      Plan plan =
+          Plan.of("release", "h")
+              .warn("Old.")
+              .warn("New.")
+              .fact(lacks, loss)
+              .warn(lacks + ": " + loss)
+              .build();
+      console.on(new Event.Planned(START, "release", plan));
+    }
+
+    assertThat(printed().lines())
+        .containsExactly("WARNING: New.", "WARNING: the restored state lacks: a node");
+  }
+
+  /** {@return the text that stays on a terminal} */
+  private String left() {
+    return printed().replaceAll("(?md)^.*\u001b\\[K", "");
   }
 
   private static void restore(ConsoleProgress console, Outcome outcome) {

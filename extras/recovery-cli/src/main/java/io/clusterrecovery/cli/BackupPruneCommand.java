@@ -76,7 +76,7 @@ final class BackupPruneCommand extends BackupSubcommand {
           "The plan was not accepted, so nothing was deleted.",
           "Run the command again to see a new plan.");
     }
-    return done(run().carryOut(pruner, plan));
+    return done(run(plan).carryOut(pruner, plan));
   }
 
   /** The plan's own table has no room for a name and its reason in 80 columns. */

@@ -1,7 +1,8 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.ConsoleProgress;
 import io.clusterrecovery.Event;
-import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.Backup;
@@ -11,6 +12,7 @@ import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -56,9 +58,12 @@ abstract class BackupSubcommand implements Callable<Integer> {
   /**
    * {@return a run that shows its progress} Refusals are left to the end of the command, which
    * prints them.
+   *
+   * @param printed plans whose warnings are on the screen already
    */
-  RunContext run() {
-    EventListener progress = output.progress();
+  RunContext run(Plan... printed) {
+    ConsoleProgress progress = output.progress();
+    Stream.of(printed).forEach(progress::skipWarningsOf);
     return RunContext.builder()
         .listener(
             event -> {

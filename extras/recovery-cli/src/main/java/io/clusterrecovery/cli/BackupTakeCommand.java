@@ -5,6 +5,7 @@ import io.clusterrecovery.backup.Backup;
 import io.clusterrecovery.backup.BackupTaker;
 import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.backup.TakenBackup;
+import io.clusterrecovery.internal.json.Json;
 import io.clusterrecovery.site.ClusterReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,7 +48,13 @@ final class BackupTakeCommand extends BackupSubcommand {
                 taken.member(),
                 "from %s, revision %s".formatted(taken.member(), backup.revision()))
             .add("files", "masters' files", taken.files())
-            .addAll("gaps", "gaps", taken.gaps()));
+            .add(
+                "gaps",
+                "gaps",
+                taken.gaps(),
+                taken.gaps().isEmpty()
+                    ? "none"
+                    : taken.gaps().size() + "; see the warnings above"));
     return 0;
   }
 }

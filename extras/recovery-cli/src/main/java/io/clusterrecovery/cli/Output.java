@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.ConsoleProgress;
-import io.clusterrecovery.EventListener;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ final class Output {
   }
 
   /** {@return what shows the progress to people; with JSON, not where programs read} */
-  EventListener progress() {
+  ConsoleProgress progress() {
     PrintStream to = json ? System.err : System.out;
     // Texts go to the other stream as texts, so that its encoding counts.
     PrintStream stream =

@@ -30,7 +30,7 @@ final class PlanCommand implements Callable<Integer> {
   public Integer call() {
     try (ClusterDescription cluster = site.open(run.applyTo(ssh.reader()), options.snapshot())) {
       return detail.show(
-          new Recording(output, false, options.restore.hold)
+          new Recording(output, detail, false, options.restore.hold)
               .asking(run.applyTo(options.of(cluster).build().runbook()))
               .build()
               .plan(),

@@ -2,6 +2,9 @@ package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Confirmation;
+import io.clusterrecovery.ConsoleProgress;
+import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemainingTasks;
@@ -25,6 +28,9 @@ final class Recording {
   private static final int HELD = 6;
 
   private final Output output;
+  private final PlanDetail detail;
+  private final ConsoleProgress progress;
+  private final Confirmation confirmation;
   private final boolean interactive;
   private final boolean holding;
   private boolean reported;
@@ -61,10 +67,17 @@ final class Recording {
    *
    * @param holding whether the run stops before the release of the controllers, if nobody is asked
    */
-  Recording(Output output, boolean interactive, boolean holding) {
+  Recording(Output output, PlanDetail detail, boolean interactive, boolean holding) {
     this.holding = holding;
     this.output = output;
     this.interactive = interactive;
+    this.detail = detail;
+    this.progress = detail.showsWholeRun() ? output.progress().withDetails() : output.progress();
+    this.confirmation = progress.pausingFor(this::confirms);
+  }
+
+  EventListener progress() {
+    return progress;
   }
 
   /** {@return where people read; with JSON, that is not where programs do} */
@@ -77,10 +90,10 @@ final class Recording {
    *
    * @return the exit status
    */
-  int decide(
-      RunbookPlan plan, PlanDetail detail, Acceptance acceptance, Callable<Integer> carryingOut)
+  int decide(RunbookPlan plan, Acceptance acceptance, Callable<Integer> carryingOut)
       throws Exception {
     screen().println(detail.of(plan));
+    progress.skipWarningsOf(plan);
     if (!plan.refusals().isEmpty()) {
       if (output.json) {
         output.printJson(plan.toJson());
@@ -106,7 +119,7 @@ final class Recording {
 
   /** Sets who is asked. A plan depends on that, so this comes before the runbook's plan. */
   Runbook.Builder asking(Runbook.Builder book) {
-    return interactive || holding ? book.confirming(this::confirms) : book;
+    return interactive || holding ? book.confirming(confirmation) : book;
   }
 
   /**
@@ -123,8 +136,12 @@ final class Recording {
   /** Runs a runbook, and keeps its report. */
   Report record(StoredRun run, Part part, Runbook.Builder book, Function<Runbook, Report> action)
       throws IOException {
-    asking(book).listener(output.progress());
-    screen().println("Run %s. Its files: %s".formatted(run.name(), run.folder()));
+    asking(book).listener(progress);
+    String more =
+        detail.showsWholeRun()
+            ? "Its files: " + run.folder()
+            : "'recover report' has its details afterwards.";
+    screen().println("Run %s. %s".formatted(run.name(), more));
     Report report =
         Interruption.telling(() -> tellInterrupted(run, part), () -> action.apply(book.build()));
     run.keep(part, report);
@@ -141,7 +158,9 @@ final class Recording {
       output.printJson(RunJson.of(report.toJson(), run, report.failure(), next));
       tell(report.remaining());
     } else {
-      output.out().println(OptionWords.of(report.toString()));
+      output
+          .out()
+          .println(OptionWords.of(detail.showsWholeRun() ? report.toString() : report.summary()));
     }
     reported = true;
     return held ? HELD : report.exitStatus();
@@ -202,9 +221,7 @@ final class Recording {
     released =
         interactive
             && Terminal.agrees(
-                "The controllers wait. Create again what the restored state lacks.\n"
-                    + "Type yes to let the controllers act on the restored state: ",
-                screen());
+                "The controllers wait. Type yes to let them act on the restored state: ", screen());
     return released;
   }
 

@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.cli.StoredRun.Asked;
 import io.clusterrecovery.site.ClusterDescription;
@@ -86,12 +87,11 @@ abstract class RemedyCommand implements Callable<Integer> {
     try (ClusterDescription cluster = site.open(run.applyTo(ssh.reader()), snapshot())) {
       Remedy remedy = remedy(cluster);
       Recording recording =
-          new Recording(output, !planOnly && acceptance.interactive(), holdsControllers());
+          new Recording(output, detail, !planOnly && acceptance.interactive(), holdsControllers());
       RunbookPlan plan = recording.asking(run.applyTo(remedy.runbook())).build().plan();
       return planOnly
           ? detail.show(plan, output)
-          : recording.decide(
-              plan, detail, acceptance, () -> carryOut(cluster, remedy, recording, plan));
+          : recording.decide(plan, acceptance, () -> carryOut(cluster, remedy, recording, plan));
     }
   }
 
@@ -107,7 +107,7 @@ abstract class RemedyCommand implements Callable<Integer> {
     return recording.of(
         stored,
         Recording.Part.RECOVERY,
-        run.applyTo(remedy.runbook(stored.journal())),
+        run.applyTo(remedy.runbook(stored.journal())).runId(new RunId(stored.name())),
         book -> book.run(plan));
   }
 }

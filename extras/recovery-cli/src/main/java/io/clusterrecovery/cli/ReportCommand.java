@@ -49,7 +49,7 @@ final class ReportCommand implements Callable<Integer> {
       return 0;
     }
     StoredRunReport report = new StoredRunReport(run);
-    return new Recording(output, false, false)
+    return new Recording(output, new PlanDetail(), false, false)
         .orTasks(
             report.remaining(),
             () -> {

@@ -60,6 +60,7 @@ final class ResumeCommand implements Callable<Integer> {
     Recording recording =
         new Recording(
             output,
+            detail,
             !release && acceptance.interactive(),
             !release && StoredRemedy.asked(run).holdsControllers());
     if (RunHistory.read(run.journal()).state() == RunHistory.State.FINISHED) {
@@ -101,8 +102,7 @@ final class ResumeCommand implements Callable<Integer> {
 
   private int decide(StoredRun run, StoredRemedy recovery, Recording recording) throws Exception {
     RunbookPlan plan = plan(recovery, recording);
-    return recording.decide(
-        plan, detail, acceptance, () -> carryOut(run, recovery, recording, plan));
+    return recording.decide(plan, acceptance, () -> carryOut(run, recovery, recording, plan));
   }
 
   private int carryOut(StoredRun run, StoredRemedy recovery, Recording recording, RunbookPlan plan)

@@ -39,7 +39,7 @@ final class RollbackCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     StoredRun run = stored.run();
-    Recording recording = new Recording(output, false, false);
+    Recording recording = new Recording(output, detail, false, false);
     if (cloud.isWanted()) {
       return rollBackCloud(run, recording);
     }
@@ -51,13 +51,12 @@ final class RollbackCommand implements Callable<Integer> {
   private int rollBackCloud(StoredRun run, Recording recording) throws Exception {
     requireBegun(run);
     try (ClusterDescription cluster = StoredRemedy.describe(run, ssh)) {
-      Runbook book = cloud.runbook(run, cluster).listener(output.progress()).build();
+      Runbook book = cloud.runbook(run, cluster).listener(recording.progress()).build();
       RunbookPlan plan = book.plan();
       if (planOnly) {
         return detail.show(plan, output);
       }
-      return recording.decide(
-          plan, detail, acceptance, () -> recording.show(run, book.run(plan), ""));
+      return recording.decide(plan, acceptance, () -> recording.show(run, book.run(plan), ""));
     }
   }
 
@@ -89,7 +88,6 @@ final class RollbackCommand implements Callable<Integer> {
       int status =
           recording.decide(
               plan,
-              detail,
               acceptance,
               () ->
                   recording.of(

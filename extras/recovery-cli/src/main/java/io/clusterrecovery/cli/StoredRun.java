@@ -15,8 +15,6 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,8 +29,6 @@ import java.util.stream.Stream;
  * @param folder only its owner can read it
  */
 record StoredRun(Path folder) {
-  private static final DateTimeFormatter NAME =
-      DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
   private static final String ASKED = "asked.properties";
   private static final String NEW_MASTERS = "new-masters";
@@ -62,12 +58,12 @@ record StoredRun(Path folder) {
   }
 
   /**
-   * Makes a new one. It keeps the text of the site file, so that a later change does not touch this
-   * run.
+   * Makes a new one, whose name is to be the run's id. It keeps the text of the site file, so that
+   * a later change does not touch this run.
    */
   static StoredRun create(Path runs, Asked asked, String site, Instant now) throws IOException {
     Files.createDirectories(runs, OwnerOnly.folder(runs));
-    Path folder = runs.resolve(NAME.format(now));
+    Path folder = runs.resolve(RunId.startingAt(now).value());
     Files.createDirectory(folder, OwnerOnly.folder(folder));
     StoredRun run = new StoredRun(folder);
     Files.writeString(run.site(), site);
@@ -95,7 +91,7 @@ record StoredRun(Path folder) {
         return new StoredRun(folder);
       }
     }
-    // Locks and reports name a run by the id in its journal.
+    // The id in the journal is another one after an earlier release, and after a follow-up run.
     Optional<StoredRun> byId = all(runs).stream().filter(run -> run.hasId(name)).findFirst();
     if (byId.isPresent()) {
       return byId.get();

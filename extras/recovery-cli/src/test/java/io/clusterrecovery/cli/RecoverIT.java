@@ -107,8 +107,12 @@ class RecoverIT {
     typed.recover("report");
     String run = typed.out().split(" ", 2)[0];
 
+    assertThat(typed.out()).contains("Run " + run + " of ");
+
     // The restore of the first attempt counts, though this attempt changes nothing.
-    answering("no\n", () -> assertThat(typed.status("resume", run)).as(typed.out()).isEqualTo(5));
+    answering(
+        "no\n",
+        () -> assertThat(typed.status("resume", run, "--details")).as(typed.out()).isEqualTo(5));
     assertThat(typed.out()).containsPattern("restore quorum +DONE");
 
     answering("yes\nyes\n", () -> typed.recover("resume", run, options[3]));
@@ -131,8 +135,10 @@ class RecoverIT {
         .startsWith(lab.host("master-1").address() + " ");
     answering("yes\n", () -> typed.recover("rollback", run, "--dns", "--targets"));
     assertThat(typed.out())
-        .containsPattern("records back +UNCHANGED")
-        .containsPattern("targets back +UNCHANGED");
+        .contains(
+            "records back: nothing to change",
+            "targets back: nothing to change",
+            "Nothing had to be changed.");
   }
 
   private void save(Lab lab, LabHost survivor) {

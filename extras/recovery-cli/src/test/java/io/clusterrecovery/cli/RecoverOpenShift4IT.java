@@ -147,8 +147,10 @@ class RecoverOpenShift4IT {
 
   private void assertRecovered(Lab lab, TypedCommands typed) throws Exception {
     LabHost survivor = lab.host("master-0");
-    assertThat(typed.out()).containsPattern("take a fresh backup +DONE");
     assertThat(tasks(typed)).contains("ingress").doesNotContain("optional step");
+    typed.recover("report");
+    typed.recover("report", typed.out().split(" ", 2)[0]);
+    assertThat(typed.out()).containsPattern("take a fresh backup +DONE");
     assertThat(typed.nodes(survivor))
         .containsPattern("master-0 +Ready")
         .containsPattern("master-3 +Ready")

@@ -32,7 +32,7 @@ class StoredRunTest {
     StoredRun run = StoredRun.create(runs, asked, Files.readString(site), NOW);
     Files.writeString(site, "changed");
 
-    assertThat(run.name()).isEqualTo("20261123-010203");
+    assertThat(run.name()).matches("20261123-010203-[0-9a-f]{6}");
     assertThat(StoredRun.find(runs, run.name()).asked()).isEqualTo(asked);
     assertThat(StoredRun.find(runs, run.folder().toString()).site())
         .hasContent("platform: kubeadm");
@@ -59,6 +59,6 @@ class StoredRunTest {
         .isEqualTo(run);
     assertThatThrownBy(() -> StoredRun.find(runs, "other"))
         .hasMessageContaining("there is no run 'other'")
-        .hasMessageEndingWith("Its runs: 20261123-010203");
+        .hasMessageEndingWith("Its runs: " + run.name());
   }
 }

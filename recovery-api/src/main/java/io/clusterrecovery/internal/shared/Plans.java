@@ -6,7 +6,15 @@ import java.util.List;
 
 /** Makes changed copies of a plan. */
 public final class Plans {
+  /** Begins the note of a step that is left out. */
+  public static final String SKIPPED = "Skipped, because ";
+
   private Plans() {}
+
+  /** {@return whether the step is left out, so that its success proves nothing} */
+  public static boolean isSkipped(Plan plan) {
+    return plan.satisfied() && plan.notes().stream().anyMatch(note -> note.startsWith(SKIPPED));
+  }
 
   /** {@return the plan with other facts and notes} */
   public static Plan with(Plan plan, List<Fact> facts, List<String> notes) {

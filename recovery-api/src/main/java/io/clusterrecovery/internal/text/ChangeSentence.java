@@ -38,6 +38,9 @@ public final class ChangeSentence {
   /** An address, a path, a count or an id; "as it is" and "not there" tell nothing. */
   private static final Pattern VALUE = Pattern.compile("[0-9/]");
 
+  /** The state of held controllers. Their release is a step of the same plan. */
+  private static final String HELD = "wait until they are released";
+
   private ChangeSentence() {}
 
   /** {@return what is done and where: "stop etcd on master-0", "point the record a to 10.0.0.5"} */
@@ -70,7 +73,11 @@ public final class ChangeSentence {
     if (WITH_DESTINATION.contains(verb) && to.startsWith("/")) {
       return phrase + (from.startsWith("/") ? " from " + from : "") + " to " + to;
     }
-    boolean told = to.isEmpty() || phrase.endsWith(" " + to) || isImplied(change.what(), to);
+    boolean told =
+        to.isEmpty()
+            || to.equals(HELD)
+            || phrase.endsWith(" " + to)
+            || isImplied(change.what(), to);
     boolean newsOfBefore = VALUE.matcher(from).find() && !phrase.contains(from);
     return phrase
         + (told ? "" : "; afterwards: " + to)

@@ -17,4 +17,14 @@ public final class UnknownEffect {
     }
     return told instanceof TimedOutException t ? t.unknown() : NONE;
   }
+
+  /** {@return the sentence of a failure's message, with a blank before it; "" if all is known} */
+  public static String sentence(String unknown) {
+    if (unknown.equals(NONE)) {
+      return "";
+    }
+    return (unknown.startsWith("whether ") ? " It is not known " : " Begun, with unknown result: ")
+        + unknown
+        + ".";
+  }
 }

@@ -141,7 +141,7 @@ class BackupIT {
             "The backup is possibly stale");
     BackupSite.typed(lab, "rm backups/" + name);
     recover.expect(
-        4, "rollback " + BackupCommands.find(done, "Run (\\d+-\\d+)\\. "), "ROLLBACK_WOULD_LOSE");
+        4, "rollback " + BackupCommands.find(done, "Run ([0-9a-f-]+)\\. "), "ROLLBACK_WOULD_LOSE");
 
     assertThat(state("master-2")).isEqualTo(VALUE);
     assertThat(
@@ -182,7 +182,7 @@ class BackupIT {
     lab.on("systemctl is-enabled etcd", 0, 1, 2);
     recover.expect(
         4,
-        "rollback " + BackupCommands.find(done, "Run (\\d+-\\d+)\\. "),
+        "rollback " + BackupCommands.find(done, "Run ([0-9a-f-]+)\\. "),
         "was empty before the restore");
   }
 

@@ -70,8 +70,8 @@ class BackupLayoutsIT {
           "run site.yaml --age-key key.txt --lost master-0,master-1,master-2 --snapshot %s --new master-0=%s"
               .formatted(name, host.address()),
           "'backups' holds a URL",
-          "take a fresh backup DONE",
-          "keep a fresh snapshot DONE");
+          "take a fresh backup: DONE",
+          "keep a fresh snapshot: DONE");
 
       assertThat(lab.etcdctl("master-0").run("get", "state")).contains("kept");
       assertThat(host.script(modes).orThrow()).isEqualTo(before);

@@ -64,7 +64,7 @@ class EtcdUserIT {
   @Test
   void replace_isKilled_diagnosisAdvisesOnlyItsResume() {
     lab.type(
-        line(PASSWORD, "replace site.yaml master-2"),
+        line(PASSWORD, "replace site.yaml master-2 --details"),
         screen -> screen.matches("(?s).*Type yes.*as learner.*"));
 
     List<String> advised =

@@ -32,7 +32,8 @@ class ExternalEtcdIT {
 
       OutageLab.Typed found =
           lab.type("recover diagnose master-2 --ssh-config " + lab.lab().sshConfig());
-      OutageLab.Typed run = lab.type(OutageDrill.firstCommands(found.screen()).get(0));
+      OutageLab.Typed run =
+          lab.type(OutageDrill.firstCommands(found.screen()).get(0) + " --details");
 
       assertThat(run.status()).isZero();
       assertThat(run.screen().replaceAll("\\s+", " "))

@@ -88,7 +88,7 @@ class PlatformBackupsIT {
           "run site.yaml --lost master-0 --age-key key.txt --snapshot %s --new master-3=%s --new master-4=%s"
               .formatted(name, first, fresh.get(1).address()),
           "Workers will NOT find the cluster",
-          "take a fresh backup DONE",
+          "take a fresh backup: DONE",
           "replace %s by %s in /etc/kubernetes/kubelet.conf".formatted(old.address(), first));
       worker
           .script(
@@ -121,7 +121,7 @@ class PlatformBackupsIT {
       recover.expect(
           0,
           "run site.yaml --lost master-1,master-2 --age-key key.txt --snapshot " + name,
-          "take a fresh backup DONE");
+          "take a fresh backup: DONE");
       assertThat(
               BackupSite.typed(
                   lab, "ls kept/snapshot_*.db && tar -tf kept/static_kuberesources_*.tar.gz"))

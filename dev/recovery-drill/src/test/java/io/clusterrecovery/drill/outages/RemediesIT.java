@@ -154,7 +154,7 @@ class RemediesIT {
         "rm /run/pause %s/pause.conf; systemctl stop etcd; systemctl daemon-reload"
             .formatted(DROP_IN),
         survivor);
-    return Pattern.compile("Run ([0-9-]+)\\.")
+    return Pattern.compile("Run ([0-9a-f-]+)\\.")
         .matcher(screen)
         .results()
         .findFirst()

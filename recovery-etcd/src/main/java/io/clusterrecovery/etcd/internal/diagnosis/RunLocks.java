@@ -30,7 +30,7 @@ public record RunLocks(Map<String, String> byHost) {
   /** The journals of {@code recover} (docs/stored-data.md). Its usual folder need not be typed. */
   private static final Pattern OF_RECOVER =
       Pattern.compile(
-          "(?:.*/cluster-recovery/runs/)?(?<run>(?:/.*/)?\\d{8}-\\d{6})/(?<rollback>rollback-)?journal");
+          "(?:.*/cluster-recovery/runs/)?(?<run>(?:/.*/)?\\d{8}-\\d{6}(?:-[0-9a-f]{6})?)/(?<rollback>rollback-)?journal");
 
   /** The hosts that one run has locked; the entry is empty if it cannot be parsed. */
   private record Held(Optional<LockEntry> entry, List<String> hosts) {}

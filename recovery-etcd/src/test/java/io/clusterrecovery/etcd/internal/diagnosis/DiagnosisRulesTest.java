@@ -432,6 +432,7 @@ class DiagnosisRulesTest {
 
   @ParameterizedTest
   @CsvSource({
+    "damaged, /s/cluster-recovery/runs/20260101-120000-9b1fa0/journal, recover resume 20260101-120000-9b1fa0",
     "damaged, /s/cluster-recovery/runs/20260101-120000/journal, recover resume 20260101-120000",
     "foreign, /own/20260101-120000/journal, recover resume /own/20260101-120000",
     "full, /s/cluster-recovery/runs/20260101-120000/rollback-journal, recover rollback 20260101-120000",

@@ -24,7 +24,7 @@ class CopyLockTest {
     assertThatThrownBy(
             () -> copy(command -> new CommandResult(1, "", "cp: No space", Duration.ZERO)))
         .hasMessageContaining("On m1, copying etcd's data failed with exit status 1: cp: No space.")
-        .hasMessageContaining("Unknown: copying etcd's data.")
+        .hasMessageContaining("Begun, with unknown result: copying etcd's data.")
         .hasMessageNotContaining("sh -c");
   }
 
@@ -57,7 +57,7 @@ class CopyLockTest {
     assertThatThrownBy(() -> copy(broken))
         .isInstanceOf(StepFailedException.class)
         .hasMessageStartingWith("CONNECTION_LOST: broke during: copying etcd's data")
-        .hasMessageContaining("Unknown: its end.");
+        .hasMessageContaining("Begun, with unknown result: its end.");
   }
 
   private static void copy(Function<Command, CommandResult> answer) {

@@ -1,0 +1,40 @@
+package io.clusterrecovery;
+
+import static java.util.Map.entry;
+
+import io.clusterrecovery.internal.shared.Plans;
+import java.util.List;
+import java.util.Map;
+
+/** Says what works after a run. Each step has read its goal back, so its success is the proof. */
+final class Achievements {
+  /** The goals, by a pattern for the names of their steps. Journals keep those names stable. */
+  private static final List<Map.Entry<String, String>> GOALS =
+      List.of(
+          entry(RecoveryPart.RESTORE.title(), "etcd has quorum."),
+          entry("let masters join again", "The masters that joined again are voters."),
+          entry(RecoveryPart.GROWTH.title() + ".*", "The new members are voters."),
+          entry(RecoveryPart.API.title(), "The API works."),
+          entry(RecoveryPart.NODES.title() + ".*", "The masters' nodes are Ready."),
+          entry("renew certificates: .+", "Certificates that were due are renewed."));
+
+  private Achievements() {}
+
+  /** {@return a sentence for each goal whose steps have all succeeded} */
+  static List<String> of(List<Report.Step> steps) {
+    return GOALS.stream()
+        .filter(goal -> isReached(goal.getKey(), steps))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  private static boolean isReached(String names, List<Report.Step> steps) {
+    List<Report.Step> own = steps.stream().filter(step -> step.name().matches(names)).toList();
+    return !own.isEmpty() && own.stream().allMatch(Achievements::isProof);
+  }
+
+  private static boolean isProof(Report.Step step) {
+    Plan plan = step.plan();
+    return step.outcome().exitStatus() == 0 && (plan == null || !Plans.isSkipped(plan));
+  }
+}

@@ -1,0 +1,70 @@
+package io.clusterrecovery;
+
+import io.clusterrecovery.internal.shared.Wrapped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The steps of a plan, each in a few words. */
+final class StepOutline {
+  private static final int FEW_CHANGES = 12;
+  private static final int MOST_TARGETS = 4;
+
+  /** An intent that only waits, checks or saves a file, without a second action. */
+  private static final Pattern HARMLESS =
+      Pattern.compile("(wait|check that|save) (?!.*, (and|then) (?!change nothing)).*");
+
+  private StepOutline() {}
+
+  static List<String> of(RunbookPlan plan) {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < plan.steps().size(); i++) {
+      RunbookPlan.Ahead ahead = plan.steps().get(i);
+      Plan own = ahead.plan();
+      String number = "%2s. ".formatted(i + 1);
+      if (own == null) {
+        lines.add(
+            Wrapped.of(number, ahead.step() + intent(plan, ahead).map(": "::concat).orElse("")));
+      } else if (isSmall(plan) && own.changes().size() > 1) {
+        lines.add(Wrapped.of(number, ahead.step()));
+        own.changes().forEach(change -> lines.add(Wrapped.of("    - ", change.phrase())));
+      } else {
+        lines.add(Wrapped.of(number, ahead.step() + ": " + extent(own)));
+      }
+    }
+    return lines;
+  }
+
+  /** A plan such as that of a rollback would say nothing without its few changes. */
+  private static boolean isSmall(RunbookPlan plan) {
+    return plan.plans().size() == plan.steps().size()
+        && plan.plans().stream().mapToInt(own -> own.changes().size()).sum() <= FEW_CHANGES;
+  }
+
+  /** The title is enough for a harmless step. */
+  private static Optional<String> intent(RunbookPlan plan, RunbookPlan.Ahead ahead) {
+    return StepIntents.of(plan, ahead.step())
+        .or(() -> Optional.of("will " + PlanSummary.undescribed(ahead.scope())))
+        .filter(words -> !HARMLESS.matcher(words).matches());
+  }
+
+  private static String extent(Plan plan) {
+    List<Change> changes = plan.changes();
+    if (changes.isEmpty()) {
+      return plan.satisfied() ? "nothing to change" : "refused";
+    }
+    if (changes.size() == 1) {
+      return changes.get(0).phrase();
+    }
+    // A record is "NAME A in zone ID", and a target "ADDRESS in target group NAME".
+    List<String> targets =
+        changes.stream().map(change -> change.on().split(" in ", 2)[0]).distinct().toList();
+    return "%s changes on %s"
+        .formatted(
+            changes.size(),
+            targets.size() > MOST_TARGETS
+                ? targets.size() + " targets"
+                : String.join(", ", targets));
+  }
+}

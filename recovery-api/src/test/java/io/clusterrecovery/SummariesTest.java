@@ -1,0 +1,119 @@
+package io.clusterrecovery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.internal.shared.Plans;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import org.junit.jupiter.api.Test;
+
+/** The short forms of a plan and of a report. */
+class SummariesTest {
+  private static final Step RESTORE =
+      new Step(
+          plan()
+              .warn("Keep m1 off.")
+              .fact("would be lost", "pods: 1 created")
+              .fact("would be lost", "created pods shop/web")
+              .change(Change.of("a", "move the data", "m0", "/var/old", "/var/new"))
+              .change(Change.of("b", "restart the API", "m0", "old", "new").withoutUndo())
+              .vouched("m1 is off")
+              .forced("acceptAge()")
+              .remains("Wipe m1."));
+
+  private final Runbook.Builder book = Runbook.named("night").clock(new ManualClock());
+
+  @Test
+  void planSummary_withLaterSteps_hasAllThatIsAtStakeAndNoPaths() {
+    book.step("restore quorum", RESTORE);
+    later("wait", "wait until m3, m4 are Ready");
+    later("balance", "wait for m3, and deregister m1");
+
+    assertThat(book.build().plan().summary().replaceFirst(", planned by .*", ""))
+        .isEqualTo(
+            """
+        WARNING: Keep m1 off.
+        Runbook 'night'
+          lost     pods: 1 will disappear
+          no undo  restart the API on m0
+                   later steps may make changes that cannot be undone
+          you say  m1 is off
+          forced   acceptAge()
+         1. restore quorum: 2 changes on m0
+         2. wait
+         3. balance: wait for m3, and deregister m1
+        What remains to do:
+          - Wipe m1.""");
+  }
+
+  @Test
+  void planSummary_fewChangesInAll_listsThem() {
+    book.step("roll back", RESTORE);
+
+    assertThat(book.build().plan().summary()).contains("    - move the data on m0\n");
+  }
+
+  @Test
+  void reportSummary_skippedStep_claimsOnlyWhatWasProven() {
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    book.listener(ConsoleProgress.to(new PrintStream(log, true, UTF_8)));
+    book.step("restore quorum", RESTORE);
+    book.step("wait for the API", new Step(plan()));
+    book.step("wait for the nodes", new Step(plan().note(Plans.SKIPPED + "none can report.")));
+
+    assertThat(book.build().run().summary().lines())
+        .containsExactly(
+            "Runbook 'night': DONE after 0 ms.",
+            "etcd has quorum. The API works.",
+            "What remains to do:",
+            "  - Wipe m1.");
+    assertThat(log.toString(UTF_8)).contains("the API: OK", "the nodes: SKIPPED");
+  }
+
+  @Test
+  void reportSummary_stoppedRun_hasTheAdviceAndClaimsNothing() {
+    book.step("restore quorum", RESTORE);
+    book.step(
+        "grow etcd",
+        results -> new Step(plan().refuse(Code.STEP_REFUSED, "m3 is off.", "Start it.")));
+
+    assertThat(book.build().run().summary())
+        .contains("m3 is off.", "Next: Start it.", "before it made 2", "Wipe m1.")
+        .doesNotContain("has quorum");
+  }
+
+  @Test
+  void runId_given_isThatOfTheReport() {
+    book.step("restore quorum", RESTORE);
+
+    assertThat(book.runId(new RunId("night-1")).build().run().run()).isEqualTo("night-1");
+  }
+
+  private void later(String name, String intent) {
+    book.step(name, results -> RESTORE);
+    book.describe(name, intent);
+  }
+
+  private static Plan.Builder plan() {
+    return Plan.of("work", "m0");
+  }
+
+  private record Step(Plan.Builder wanted) implements RecoveryStep<Boolean> {
+    @Override
+    public String operation() {
+      return "work";
+    }
+
+    @Override
+    public Prepared<Boolean> prepare(RunContext run) {
+      Plan plan = wanted.build();
+      return new Prepared<>(
+          plan,
+          acting -> {
+            plan.changes().forEach(change -> acting.change(change, () -> {}));
+            return true;
+          });
+    }
+  }
+}
