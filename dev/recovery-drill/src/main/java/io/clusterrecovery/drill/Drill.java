@@ -27,14 +27,16 @@ public final class Drill {
   static final String WITHOUT_LAB = "drill: there is no lab here, so it recovers plain processes";
 
   /** How often a plan is made that etcd outdates before it runs, as after it was restarted. */
-  private static final int PLANS = 3;
+  static final int PLANS = 3;
 
   private final DrillOptions options;
   private final PrintStream out;
+  private final DrillScreen screen;
 
   private Drill(DrillOptions options, PrintStream out) {
     this.options = options;
     this.out = out;
+    this.screen = new DrillScreen(out, Boolean.getBoolean("drill.terminal"), options.quiet());
   }
 
   /** Runs the command; see {@code bin/drill --help}. */
@@ -112,22 +114,32 @@ public final class Drill {
   private KillAll.Killed run(List<KillPoint> points) {
     Lab lab;
     try {
-      lab = DrillStage.boot(options, this::tell);
+      lab = DrillStage.boot(options, screen::mention);
     } catch (RuntimeException e) {
+      screen.draw("");
       out.println("drill: the lab does not boot: " + FailureText.of(e));
       return new KillAll.Killed(Exit.PART_MISSING, List.of());
     }
     try (DrillStage stage = DrillStage.open(lab, options, out);
         SteadyWriter writer = SteadyWriter.start(lab)) {
       return recover(stage, writer, points);
-    } catch (RuntimeException e) {
+    } catch (TypedRecovery.Stopped e) {
+      out.println(
+          (options.quiet() ? e.getMessage() : "")
+              + "drill: recover has ended with status "
+              + e.status);
+      return new KillAll.Killed(
+          e.status == Exit.REFUSED.status() ? Exit.REFUSED : Exit.FAILED, List.of());
+    } catch (IOException | RuntimeException e) {
+      screen.draw("");
       out.println("drill: " + e);
       e.printStackTrace(out);
       return new KillAll.Killed(Exit.FAILED, List.of());
     }
   }
 
-  private KillAll.Killed recover(DrillStage stage, SteadyWriter writer, List<KillPoint> points) {
+  private KillAll.Killed recover(DrillStage stage, SteadyWriter writer, List<KillPoint> points)
+      throws IOException {
     Lab lab = stage.lab();
     Path folder = stage.folder();
     DrillLab drill =
@@ -139,19 +151,30 @@ public final class Drill {
               writer.backingUp();
               return options.platform().parts().backUp(lab, folder);
             },
-            this::tell);
+            screen::tell);
     Path objects = folder.resolve("objects.txt");
     DrillObjects.save(drill.digests(), objects);
-    drill.lose(this::tell);
+    // A kill point is an event of the run, and only a listener can stop exactly there.
+    boolean typing = points.isEmpty() && options.platform().parts().typesCommands();
+    TypedRecovery typed = new TypedRecovery(drill, folder, screen);
+    if (typing) {
+      typed.prepare();
+    }
+    drill.lose(screen::tell);
     writeEnv(drill, objects);
     HostTraces traces = new HostTraces(options.platform().parts());
     traces.remember(drill.survivor());
     PlannedRestore planned = new PlannedRestore();
     LabSite site = new LabSite(drill, options.platform().parts(), traces::rememberNew);
-    Survived survived =
-        points.isEmpty()
-            ? new Survived(recovered(site, folder.resolve("journal"), planned), List.of())
-            : new RecoveryRunner(options, site, planned, folder, this::tell).killedAt(points);
+    Survived survived;
+    if (typing) {
+      survived = new Survived(typed.recover(site, options.source(), pause()), List.of());
+      planned.addPlansOf(survived.report());
+    } else if (points.isEmpty()) {
+      survived = new Survived(recovered(site, folder.resolve("journal"), planned), List.of());
+    } else {
+      survived = new RecoveryRunner(options, site, planned, folder, screen::tell).killedAt(points);
+    }
     Report report = survived.report();
     writeEnv(drill, objects);
     DrillReport drillReport =
@@ -159,33 +182,51 @@ public final class Drill {
             lab.id(), versions(lab), report, checks(drill, site, writer, traces, planned, report));
     drillReport.write(folder.resolve("report.json"));
     drillReport.writePage(folder.resolve("report.html"));
-    out.println();
-    out.println(drillReport);
-    out.println("report: " + folder.resolve("report.json") + ", and report.html beside it");
+    showEnd(drillReport, typing, folder);
     return new KillAll.Killed(exit(drillReport), survived.unreached());
   }
 
+  /** A typed command has shown the end of its run itself. */
+  private void showEnd(DrillReport report, boolean typed, Path folder) {
+    screen.draw("");
+    out.println();
+    if (screen.terminal() && !options.quiet()) {
+      out.println(typed ? report.verdict() : report.summary());
+      out.println("report: " + folder.resolve("report.html"));
+    } else {
+      out.println(typed && !options.quiet() ? report.checkTable() : report.toString());
+      out.println("report: " + folder.resolve("report.json") + ", and report.html beside it");
+    }
+  }
+
+  private DrillPause pause() {
+    return new DrillPause(out, Boolean.getBoolean("drill.answers"), System.in);
+  }
+
   private Report recovered(LabSite site, Path journal, PlannedRestore planned) {
-    DrillPause pause = new DrillPause(out, Boolean.getBoolean("drill.answers"), System.in);
-    EventListener listener = planned.andThen(listener());
+    ConsoleProgress progress =
+        screen.terminal() ? ConsoleProgress.terminal(out) : ConsoleProgress.to(out);
+    EventListener listener = options.quiet() ? planned : planned.andThen(progress);
     try (DrillRecovery recovery =
         new DrillRecovery(site, options.platform().parts(), options.source())) {
-      return runAsPlanned(recovery.book(journal, listener, pause), PLANS);
+      return runAsPlanned(
+          recovery.book(journal, listener, progress.pausingFor(pause())), progress, PLANS);
     }
   }
 
   /** As a person does who is told that something has changed since the plan was made. */
-  private Report runAsPlanned(Runbook book, int plans) {
+  private Report runAsPlanned(Runbook book, ConsoleProgress progress, int plans) {
     RunbookPlan plan = book.plan();
-    tell("\n" + plan + "\n");
+    screen.tell("\n" + (screen.terminal() ? plan.summary() : plan.toString()) + "\n");
+    progress.skipWarningsOf(plan);
     try {
       return book.run(plan);
     } catch (RefusedException e) {
       if (e.code() != Code.PLAN_DRIFTED || plans == 1) {
         throw e;
       }
-      tell(FailureText.of(e));
-      return runAsPlanned(book, plans - 1);
+      screen.tell(FailureText.of(e));
+      return runAsPlanned(book, progress, plans - 1);
     }
   }
 
@@ -199,7 +240,7 @@ public final class Drill {
     if (Exit.of(report.outcome()) != Exit.HELD) {
       return List.of();
     }
-    tell("checking by other means");
+    screen.mention("checking by other means");
     try (DrillRecovery again =
         new DrillRecovery(site, options.platform().parts(), options.source())) {
       return new DrillChecks(drill, options, planned)
@@ -226,21 +267,6 @@ public final class Drill {
     more.put("LAB_OBJECTS", objects.toString());
     more.put("LAB_SNAPSHOT", drill.snapshot().toString());
     drill.lab().writeEnv(objects.resolveSibling("lab.env"), more);
-  }
-
-  private EventListener listener() {
-    if (options.quiet()) {
-      return EventListener.NONE;
-    }
-    return Boolean.getBoolean("drill.terminal")
-        ? ConsoleProgress.terminal(out)
-        : ConsoleProgress.to(out);
-  }
-
-  private void tell(String line) {
-    if (!options.quiet()) {
-      out.println(line);
-    }
   }
 
   /** The real parts, as {@code bin/lab-install} prints them: a line "NAME VERSION" each. */

@@ -59,8 +59,8 @@ public record DrillLab(
 
   /** Powers the lost hosts off and wipes them. */
   public void lose(Consumer<String> tell) {
+    tell.accept("powering off and wiping " + String.join(" and ", LOST));
     for (String name : LOST) {
-      tell.accept("powering off and wiping " + name);
       LabHost host = lab.host(name);
       host.powerOff();
       host.wipe();

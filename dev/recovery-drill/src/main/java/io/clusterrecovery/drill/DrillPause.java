@@ -30,14 +30,19 @@ final class DrillPause implements Confirmation {
 
   @Override
   public boolean confirms(String step, Change change) {
-    if (terminal && change.id().startsWith(RELEASE)) {
-      awaitEnter();
+    if (change.id().startsWith(RELEASE)) {
+      offer();
     }
     return true;
   }
 
-  private void awaitEnter() {
-    out.println("The controllers wait. Press Enter to start them; they start in a minute anyway.");
+  /** Waits for Enter, if a person is there. */
+  void offer() {
+    if (!terminal) {
+      return;
+    }
+    out.print("Look around, and press Enter. The drill goes on in a minute anyway. ");
+    out.flush();
     long end = System.nanoTime() + LIMIT.toNanos();
     RunContext.standalone()
         .await(

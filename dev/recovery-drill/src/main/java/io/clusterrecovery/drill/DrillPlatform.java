@@ -53,6 +53,13 @@ interface DrillPlatform {
   /** {@return what the SDK has to know of the platform in that lab} */
   SitePlatform onSite(DrillSite lab);
 
+  /**
+   * {@return whether a drill without kills types {@code recover}, and does not call the Java API}
+   */
+  default boolean typesCommands() {
+    return false;
+  }
+
   /** {@return a new master with all that its certificate may contain} */
   default Master described(Master host) {
     return host;

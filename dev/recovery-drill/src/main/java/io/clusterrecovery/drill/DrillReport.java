@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Report;
+import io.clusterrecovery.internal.shared.Wrapped;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -97,11 +98,31 @@ public record DrillReport(
     return json;
   }
 
-  @Override
-  public String toString() {
-    List<String> lines = new ArrayList<>(List.of(run.toString(), "", "checks"));
+  /** {@return the checks for a terminal: only their names if all hold} */
+  String verdict() {
+    return held() && !checks.isEmpty()
+        ? Wrapped.hanging(
+            "All %s checks hold: ".formatted(checks.size()),
+            String.join(", ", checks.stream().map(Check::id).toList()),
+            "  ")
+        : checkTable();
+  }
+
+  String checkTable() {
+    List<String> lines =
+        new ArrayList<>(List.of(checks.isEmpty() ? "nothing was checked" : "checks"));
     checks.forEach(
         c -> lines.add("  %-4s %-22s %s".formatted(c.ok() ? "ok" : "FAIL", c.id(), c.found())));
     return String.join("\n", lines);
+  }
+
+  /** {@return the end of the run and the checks, for a terminal that has shown the steps} */
+  public String summary() {
+    return run.summary() + "\n\n" + verdict();
+  }
+
+  @Override
+  public String toString() {
+    return run + "\n\n" + checkTable();
   }
 }

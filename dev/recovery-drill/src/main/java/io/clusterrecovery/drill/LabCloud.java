@@ -2,6 +2,7 @@ package io.clusterrecovery.drill;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -11,6 +12,9 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.route53.Route53Client;
+import software.amazon.awssdk.services.route53.model.Change;
+import software.amazon.awssdk.services.route53.model.ChangeAction;
+import software.amazon.awssdk.services.route53.model.RRType;
 
 /** Clients of the simulated AWS. */
 public record LabCloud(
@@ -40,6 +44,21 @@ public record LabCloud(
             .region(Region.US_EAST_1)
             .overrideConfiguration(limits)
             .build());
+  }
+
+  /** Gives each address record of a zone this TTL. */
+  public void setTtl(String zoneId, Duration ttl) {
+    List<Change> changes =
+        route53
+            .listResourceRecordSets(list -> list.hostedZoneId(zoneId))
+            .resourceRecordSets()
+            .stream()
+            .filter(set -> set.type() == RRType.A && set.ttl() != null)
+            .map(set -> set.toBuilder().ttl(ttl.toSeconds()).build())
+            .map(set -> Change.builder().action(ChangeAction.UPSERT).resourceRecordSet(set).build())
+            .toList();
+    route53.changeResourceRecordSets(
+        call -> call.hostedZoneId(zoneId).changeBatch(batch -> batch.changes(changes)));
   }
 
   @Override

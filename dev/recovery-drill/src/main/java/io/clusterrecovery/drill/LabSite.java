@@ -1,15 +1,23 @@
 package io.clusterrecovery.drill;
 
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
 import io.clusterrecovery.testkit.EtcdAccess;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import io.kubernetes.client.openapi.ApiClient;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A drill's lab in this process. One request at a time. */
 final class LabSite implements DrillSite {
+  private static final Duration API_LIMIT = Duration.ofMinutes(3);
+
   private final DrillLab drill;
   private final Lab lab;
   private final DrillPlatform platform;
@@ -59,9 +67,36 @@ final class LabSite implements DrillSite {
   @Override
   public synchronized Master make(String name) {
     if (name.equals(DrillLab.NEW.get(0))) {
-      ApiClient client = LabApi.client(lab.kubeconfig(drill.survivor()));
-      new ForgedRequests(client, platform.bootstrapping(client)).post(name);
+      forgeRequests();
     }
+    return boot(name);
+  }
+
+  /** Posts the forged requests. The API must work. */
+  void forgeRequests() {
+    ApiClient client = LabApi.client(lab.kubeconfig(drill.survivor()));
+
+    new ForgedRequests(client, platform.bootstrapping(client)).post(DrillLab.NEW.get(0));
+  }
+
+  void awaitApi() {
+    RunContext.standalone()
+        .await(Wait.named("the restored API server", API_LIMIT), this::readiness);
+  }
+
+  private Poll<String> readiness() {
+    Tool kubectl =
+        new Tool(
+            lab.bin().resolve("kubectl"),
+            Map.of("KUBECONFIG", lab.kubeconfig(drill.survivor()).toString()));
+    try {
+      return Poll.done(kubectl.run("get", "--raw=/readyz"));
+    } catch (RuntimeException e) {
+      return Poll.notYet(FailureText.of(e));
+    }
+  }
+
+  Master boot(String name) {
     LabHost host = lab.create(name);
     booted.accept(host);
     return master(host);

@@ -5,7 +5,9 @@ import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryPart;
+import io.clusterrecovery.Report;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +26,15 @@ final class PlannedRestore implements EventListener {
       plans.merge(
           planned.step(), planned.plan(), (first, later) -> first.satisfied() ? later : first);
     }
+  }
+
+  /** Takes the plans of a run in another process. */
+  void addPlansOf(Report report) {
+    report
+        .steps()
+        .forEach(
+            step ->
+                Optional.ofNullable(step.plan()).ifPresent(plan -> plans.put(step.name(), plan)));
   }
 
   /** The configmaps that the plan called lost, in the words of {@link #asPlanned}. */

@@ -31,6 +31,11 @@ final class SystemdDrill implements DrillPlatform {
   }
 
   @Override
+  public boolean typesCommands() {
+    return true;
+  }
+
+  @Override
   public boolean writesToNewHosts() {
     return false;
   }

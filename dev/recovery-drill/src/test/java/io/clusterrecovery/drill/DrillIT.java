@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterrecovery.testkit.internal.release.Checkout;
 import io.clusterrecovery.testkit.internal.release.Release;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +33,11 @@ class DrillIT {
           "after:restore-quorum/restore/move-aside",
           "inside:correct-the-load-balancer/targets-of-internal-healthy",
           "after:grow-etcd/grow/add-learner/master-3");
+
+  @BeforeAll
+  static void findCommand() {
+    System.setProperty("launch.root", Checkout.file("").toString());
+  }
 
   /** The first release begins; what is here takes its run up, and is killed twice itself. */
   @Test

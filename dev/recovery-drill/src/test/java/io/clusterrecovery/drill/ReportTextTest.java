@@ -9,6 +9,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class ReportTextTest {
@@ -21,6 +22,17 @@ class ReportTextTest {
     Report report = book.build().run();
 
     assertThat(ReportText.read(report.toJson())).isEqualTo(report);
+  }
+
+  @Test
+  void read_withTheTextOfAStoppedRun_hasItsFailure() {
+    Runbook.Builder book = Runbook.named("book").confirming((step, change) -> step.equals("one"));
+    book.step("one", new Changing());
+    book.step("two", new Changing());
+    Report report = book.build().run();
+
+    assertThat(ReportText.read(report.toJson(), report.toString()).failure())
+        .hasMessage(Objects.requireNonNull(report.failure()).getMessage());
   }
 
   private static final class Changing implements RecoveryStep<String> {

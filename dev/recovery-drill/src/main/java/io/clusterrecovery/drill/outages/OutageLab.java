@@ -8,7 +8,7 @@ import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.drill.LabTools;
-import io.clusterrecovery.drill.Launch;
+import io.clusterrecovery.drill.OperatorShell;
 import io.clusterrecovery.drill.Tool;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
@@ -185,28 +185,16 @@ public final class OutageLab implements AutoCloseable {
     return type(line, screen -> false);
   }
 
-  /** Likewise, and kills the command by SIGKILL as soon as its screen fits. */
+  /**
+   * Likewise, and kills the command by SIGKILL as soon as its screen fits. Changes are on it with
+   * {@code --details}.
+   */
   Typed type(String line, Predicate<String> killAt) {
     out.println("$ " + line);
     Path screen = folder.resolve("screen");
     ProcessBuilder shell =
-        new ProcessBuilder("sh", "-c", "yes yes | " + line)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
+        OperatorShell.of("yes yes | " + line, folder, "-Djava.io.tmpdir=" + temporary())
             .redirectOutput(screen.toFile());
-    shell
-        .environment()
-        .merge(
-            "PATH",
-            Launch.ROOT.resolve("extras/recovery-cli/target/cluster-recovery/bin").toString(),
-            (path, own) -> own + ":" + path);
-    shell.environment().put("XDG_STATE_HOME", folder.resolve("state").toString());
-    shell
-        .environment()
-        .put(
-            "JAVA_TOOL_OPTIONS",
-            "-Drecover.terminal=true -XX:TieredStopAtLevel=1 -Djava.io.tmpdir=" + temporary());
-    shell.environment().putAll(Map.of("AWS_ACCESS_KEY_ID", "lab", "AWS_SECRET_ACCESS_KEY", "lab"));
     try {
       Process process = shell.start();
       Instant end = Instant.now().plus(COMMAND_LIMIT);

@@ -5,6 +5,7 @@ import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.DrillObjects;
 import io.clusterrecovery.drill.LabApi;
 import io.clusterrecovery.drill.LeftTasks;
+import io.clusterrecovery.drill.OperatorShell;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import java.io.IOException;
@@ -139,14 +140,14 @@ public final class TotalLossDrill {
     }
     for (String point : killAt) {
       if (lab.type(
-                  command,
+                  command + " --details",
                   Pattern.compile("(?m)[0-9] (s|min) +" + Pattern.quote(point)).asPredicate())
               .status()
           != KILLED) {
         throw new IllegalStateException(
             "the recovery has ended before the point '%s'".formatted(point));
       }
-      try (Stream<Path> runs = Files.list(lab.folder().resolve("state/cluster-recovery/runs"))) {
+      try (Stream<Path> runs = Files.list(OperatorShell.runs(lab.folder()))) {
         command = "recover resume " + runs.findFirst().orElseThrow().getFileName() + ssh;
       }
     }

@@ -3,7 +3,6 @@ package io.clusterrecovery.drill.processes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.ConsoleProgress;
-import io.clusterrecovery.EventListener;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
@@ -37,6 +36,7 @@ public final class ProcessDrill {
       and a simulated AWS. It has no hosts, no SSH, no certificates and no Kubernetes.
       """;
 
+  private static final boolean TERMINAL = Boolean.getBoolean("drill.terminal");
   private static final Duration DEADLINE = Duration.ofMinutes(10);
 
   private final PrintStream out;
@@ -85,14 +85,17 @@ public final class ProcessDrill {
     told.println("master-1 and master-2 get lost");
     cluster.loseTwo();
     try (ProcessSite site = cluster.site()) {
+      ConsoleProgress progress =
+          TERMINAL ? ConsoleProgress.terminal(told) : ConsoleProgress.to(told);
       Runbook book =
           site.runbook()
               .journal(folder.resolve("journal"))
-              .listener(progress())
+              .listener(progress)
               .deadline(DEADLINE)
               .build();
       RunbookPlan plan = book.plan();
-      told.println("\n" + plan + "\n");
+      told.println("\n" + (TERMINAL ? plan.summary() : plan.toString()) + "\n");
+      progress.skipWarningsOf(plan);
       return reported(book.run(plan));
     }
   }
@@ -109,15 +112,9 @@ public final class ProcessDrill {
     report.write(folder.resolve("report.json"));
     report.writePage(folder.resolve("report.html"));
     out.println();
-    out.println(report);
+    out.println(TERMINAL ? report.summary() : report.toString());
     out.println("report: " + folder.resolve("report.html"));
     return recovered == Exit.HELD && !report.held() ? Exit.CHECK_FAILED : recovered;
-  }
-
-  private EventListener progress() {
-    return Boolean.getBoolean("drill.terminal")
-        ? ConsoleProgress.terminal(told)
-        : ConsoleProgress.to(told);
   }
 
   private static Path temporary() {

@@ -1,0 +1,59 @@
+package io.clusterrecovery.drill;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The screen that {@code bin/drill} leaves on a terminal of 80 columns. */
+// Takes about 150 s: a diagnosis and a whole recovery.
+class DefaultDrillIT {
+  @AfterEach
+  void leaveTerminal() {
+    System.clearProperty("drill.terminal");
+  }
+
+  @Test
+  void drill_onATerminal_showsItsCommandsAndFits(@TempDir Path folder) {
+    System.setProperty("launch.root", Checkout.file("").toString());
+    System.setProperty("drill.terminal", "true");
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+    int status =
+        Drill.status(
+            List.of("--objects", "300", "--report", folder.toString()),
+            new PrintStream(bytes, true, UTF_8));
+
+    String screen = bytes.toString(UTF_8).replaceAll("(?md)^.*\u001b\\[K", "");
+    System.out.println(screen);
+    assertThat(status).isZero();
+    assertThat(screen)
+        .containsSubsequence(
+            "$ recover diagnose", "$ recover run", "etcd has quorum.", "All 15 checks hold");
+    assertThat(rows(screen)).isLessThanOrEqualTo(120);
+    assertThat(rows(screen.substring(screen.indexOf("WARNING"), screen.indexOf("Type yes"))))
+        .isLessThanOrEqualTo(50);
+    assertThat(screen.lines().filter(line -> line.startsWith("WARNING"))).doesNotHaveDuplicates();
+    String run = RunHistory.read(folder.resolve("journal")).run().orElseThrow().value();
+    assertThat(
+            Pattern.compile("\\d{8}-\\d{6}[-\\w]*")
+                .matcher(screen)
+                .results()
+                .map(MatchResult::group))
+        .containsOnly(run);
+  }
+
+  private static int rows(String text) {
+    return text.lines().mapToInt(line -> Math.max(1, (line.length() + 79) / 80)).sum();
+  }
+}
