@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
           inspect  a snapshot of etcd, against etcdutl snapshot status and sha256sum
           many     ten recoveries at once, on delayed fakes, against one
           recover  a whole recovery of three masters with two lost, against an expert's
-                   script; shows the phases of both sides, and has no goal
+                   script, with their phases; and the time until the API serves
           restore  quorum on a host that has the snapshot, against etcdutl, one look at
                    all voters and a start by hand
           startup  the shell's prompt and its first answer, against jshell

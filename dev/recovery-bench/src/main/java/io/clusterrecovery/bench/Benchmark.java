@@ -28,4 +28,9 @@ interface Benchmark {
   default List<String> jvmOptions() {
     return List.of();
   }
+
+  /** {@return the earlier releases whose jars it needs} */
+  default List<String> releases() {
+    return List.of();
+  }
 }

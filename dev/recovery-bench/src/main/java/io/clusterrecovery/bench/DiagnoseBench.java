@@ -49,10 +49,7 @@ final class DiagnoseBench implements Benchmark {
 
   /** A round counts only if the diagnosis is right. Its exit status 1 is no failure. */
   private static Timed diagnosis(Lab lab, String expected) {
-    Path recover =
-        Path.of(
-            System.getProperty("bench.root", "."),
-            "extras/recovery-cli/target/cluster-recovery/bin/recover");
+
     Tool shell = new Tool(Path.of("/bin/sh"), Map.of());
     return Timed.seconds(
         () -> {
@@ -60,7 +57,7 @@ final class DiagnoseBench implements Benchmark {
               shell.run(
                   "-c",
                   "\"$0\" diagnose a --json --ssh-config \"$1\" || [ $? = 1 ]",
-                  recover.toString(),
+                  RecoverCommand.PROGRAM.toString(),
                   lab.sshConfig().toString());
           if (!printed.contains(expected)) {
             throw new IllegalStateException(

@@ -45,7 +45,7 @@ record Phase(String name, double begin, double seconds) {
     for (JsonNode step : new ObjectMapper().readTree(json).path("steps")) {
       double begin = Instant.parse(step.path("started").asText()).toEpochMilli() / 1e3 - start;
       if (phases.isEmpty()) {
-        phases.add(new Phase("start Java, make clients", 0, begin));
+        phases.add(new Phase("start Java, plan, check the plan for drift", 0, begin));
       }
       phases.add(new Phase(step.path("name").asText(), begin, step.path("millis").asLong() / 1e3));
     }

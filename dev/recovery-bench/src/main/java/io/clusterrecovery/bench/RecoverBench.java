@@ -8,26 +8,28 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A control plane of three has lost two masters, and two new ones are there: the SDK's whole
- * recovery with its default settings, its process included, against a script of the same procedure,
- * each on a fresh lab.
+ * A control plane of three has lost two masters, and two new ones are there: {@code recover run}
+ * with its default settings against a script of the same procedure, each on a fresh lab.
  */
 final class RecoverBench implements Benchmark {
   private static final String WHOLE =
       "whole recovery of three with two lost, process included, against an expert's script";
   private static final String WITHOUT_TTL =
       "whole recovery likewise, where the DNS records have a TTL of 0";
-  private static final String OWN =
-      "whole recovery, time in which no other system was waited for, by its packets";
-  private static final Duration USUAL_TTL = Duration.ofSeconds(60);
-  private static final double OWN_SECONDS = 5;
 
-  /** Those of the command {@code recover}. */
-  private static final List<String> JAVA_OPTIONS = List.of("-XX:+UseSerialGC", "-XX:-UsePerfData");
+  private static final String API =
+      "from the start of the command until the API serves, against release "
+          + RecoverCommand.RELEASE;
+  private static final Duration USUAL_TTL = Duration.ofSeconds(60);
 
   @Override
   public List<String> programs() {
     return List.of("curl");
+  }
+
+  @Override
+  public List<String> releases() {
+    return List.of(RecoverCommand.RELEASE);
   }
 
   /** Of the bench itself. The SDK's process has the options of the command {@code recover}. */
@@ -40,16 +42,31 @@ final class RecoverBench implements Benchmark {
   public List<Measurement> run(BenchOptions options, Consumer<String> tell) throws Exception {
     List<Measurement> results = new ArrayList<>();
     if (options.wants(WHOLE)) {
-      results.add(new Sides(USUAL_TTL).measure(WHOLE, options.rounds(), tell));
+      results.add(
+          new Sides(USUAL_TTL)
+              .measure(new Figure(WHOLE, "s", Goal.share(1.3)), options.rounds(), tell));
     }
-    if (options.wants(WITHOUT_TTL) || options.wants(OWN)) {
-      // No packet shows the wait for a TTL, so it would count as the SDK's own time.
-      Sides sides = new Sides(Duration.ZERO);
-      results.add(sides.measure(WITHOUT_TTL, options.rounds(), tell));
-      Duel own = new Duel(new Figure(OWN, "s", Goal.most(OWN_SECONDS)), options.rounds(), tell);
-      results.add(own.alone(sides.own.iterator()::next));
+    Sides sides = new Sides(Duration.ZERO);
+    if (options.wants(WITHOUT_TTL)) {
+
+      results.add(
+          sides.measure(new Figure(WITHOUT_TTL, "s", Goal.share(3.5)), options.rounds(), tell));
+    }
+    if (options.wants(API)) {
+      Duel duel = new Duel(new Figure(API, "s", Goal.share(0.5)), options.rounds(), tell);
+      Timed ours =
+          sides.untilApi.isEmpty()
+              ? () -> measureUntilApi(RecoverCommand.current())
+              : sides.untilApi.iterator()::next;
+      results.add(duel.between(ours, () -> measureUntilApi(RecoverCommand.released())));
     }
     return results;
+  }
+
+  private static double measureUntilApi(RecoverCommand command) throws Exception {
+    try (RecoverStage stage = RecoverStage.open(Duration.ZERO)) {
+      return stage.measureUntilApi(command.plan(stage));
+    }
   }
 
   /** The SDK and the script, on labs whose records have one TTL. Both wait until it has passed. */
@@ -57,14 +74,14 @@ final class RecoverBench implements Benchmark {
     private final Duration ttl;
     private final PhaseTable ourPhases = new PhaseTable("the SDK");
     private final PhaseTable theirPhases = new PhaseTable("the script");
-    private final List<Double> own = new ArrayList<>();
+    private final List<Double> untilApi = new ArrayList<>();
 
     Sides(Duration ttl) {
       this.ttl = ttl;
     }
 
-    Measurement measure(String name, int rounds, Consumer<String> tell) throws Exception {
-      Duel duel = new Duel(new Figure(name, "s", Goal.none()), rounds, tell);
+    Measurement measure(Figure figure, int rounds, Consumer<String> tell) throws Exception {
+      Duel duel = new Duel(figure, rounds, tell);
       Measurement both = duel.between(this::ours, this::byHand);
       ourPhases.lines().forEach(tell);
       theirPhases.lines().forEach(tell);
@@ -72,12 +89,11 @@ final class RecoverBench implements Benchmark {
     }
 
     private double ours() throws Exception {
-      try (RecoverStage stage = RecoverStage.open(ttl);
-          WireWatch wire = WireWatch.start(stage.aws())) {
-        RecoverStage.Ran ran = stage.recoveredBy(command(stage.folder()));
-        own.add(OwnTime.of(wire.packets(), ran.start(), ran.start() + ran.seconds()));
-        String report = Files.readString(stage.folder().resolve(RecoverOnce.REPORT));
-        ourPhases.addRound(Phase.ofReport(report, ran.start()));
+      try (RecoverStage stage = RecoverStage.open(ttl)) {
+        RecoverStage.Ran ran = stage.recoveredBy(RecoverCommand.current().plan(stage));
+        untilApi.add(ran.untilApi());
+
+        ourPhases.addRound(Phase.ofReport(stage.report(), ran.start()));
         return ran.seconds();
       }
     }
@@ -91,18 +107,8 @@ final class RecoverBench implements Benchmark {
     }
   }
 
-  private static List<String> command(Path folder) {
-    List<String> command =
-        new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/java").toString()));
-    command.addAll(JAVA_OPTIONS);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(RecoverOnce.class.getName(), folder.toString()));
-    return command;
-  }
-
   private static Path script() {
-    Path root = Path.of(System.getProperty("bench.root", "."));
-    Path script = root.resolve("dev/recovery-bench/src/main/sh/recover-by-hand.sh");
+    Path script = RecoverCommand.ROOT.resolve("dev/recovery-bench/src/main/sh/recover-by-hand.sh");
     if (!Files.exists(script)) {
       throw new PartMissingException(script + " is not there");
     }

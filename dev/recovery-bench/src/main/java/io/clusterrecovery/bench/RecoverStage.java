@@ -11,7 +11,6 @@ import io.clusterrecovery.drill.NodeChecks;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.route53.model.Change;
 import software.amazon.awssdk.services.route53.model.ChangeAction;
 import software.amazon.awssdk.services.route53.model.RRType;
@@ -31,6 +31,20 @@ import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 final class RecoverStage implements AutoCloseable {
   private static final int OBJECTS = 300;
   private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final String SITE =
+      """
+      platform: systemd
+      masters:
+        master-0: {address: %2$s, ssh: master-0, dns: etcd-0, peerUrl: 'https://etcd-0.%1$s:2380'}
+        master-1: {address: %3$s, ssh: master-1, dns: etcd-1, peerUrl: 'https://etcd-1.%1$s:2380'}
+        master-2: {address: %4$s, ssh: master-2, dns: etcd-2, peerUrl: 'https://etcd-2.%1$s:2380'}
+      ssh: {config: '%5$s'}
+      etcd: {ca: /etc/etcd/pki/ca.crt, certificate: /etc/etcd/pki/peer.crt, key: /etc/etcd/pki/peer.key}
+      kubernetes: {kubeconfig: '%6$s'}
+      systemd: {restarting: [kube-apiserver, kube-controller-manager]}
+      aws: {region: us-east-1, endpoint: '%7$s', zone: %8$s, targetGroups: ['%9$s', '%10$s']}
+      backups: backups
+      """;
 
   private final DrillLab drill;
   private final Path folder;
@@ -40,8 +54,9 @@ final class RecoverStage implements AutoCloseable {
    * A process that has recovered the lab.
    *
    * @param start in seconds since 1970
+   * @param untilApi the seconds until the API served the restored data
    */
-  record Ran(double start, double seconds, String printed) {}
+  record Ran(double start, double untilApi, double seconds, String printed) {}
 
   private RecoverStage(DrillLab drill, Path folder, Duration ttl) {
     this.ttl = ttl;
@@ -70,7 +85,7 @@ final class RecoverStage implements AutoCloseable {
               line -> {});
       drill.lose(line -> {});
       DrillLab.NEW.forEach(lab::create);
-      QuietMachine.await(0.6);
+
       return new RecoverStage(drill, folder, ttl);
     } catch (IOException | RuntimeException e) {
       lab.close();
@@ -104,20 +119,52 @@ final class RecoverStage implements AutoCloseable {
         .build();
   }
 
-  /** {@return where the lab's AWS is} */
-  URI aws() {
-    return drill.lab().awsEndpoint();
+  /** Writes the site file, and returns the arguments by which {@code recover} restores this lab. */
+  List<String> writeSite() throws IOException {
+    Lab lab = drill.lab();
+    Path site = folder.resolve("site.yaml");
+    Files.writeString(
+        site,
+        SITE.formatted(
+            lab.zone(),
+            drill.survivor().address(),
+            lab.host("master-1").address(),
+            lab.host("master-2").address(),
+            lab.sshConfig(),
+            lab.kubeconfig(drill.survivor()),
+            lab.awsEndpoint(),
+            lab.zoneId(),
+            lab.internalTargetGroup(),
+            lab.externalTargetGroup()));
+    return List.of(
+        site.toString(),
+        "--lost=" + String.join(",", DrillLab.LOST),
+        "--snapshot=" + drill.snapshot(),
+        "--new=" + words(DrillLab.NEW).replace(' ', ','));
   }
 
-  /** {@return the folder that the process may write to} */
-  Path folder() {
-    return folder;
+  /** {@return the report of the only run of {@code recover}, as JSON} */
+  String report() throws IOException {
+    try (Stream<Path> runs = Files.list(folder.resolve("cluster-recovery/runs"))) {
+      return Files.readString(runs.findFirst().orElseThrow().resolve("report.json"));
+    }
   }
 
   /**
    * Runs a process that is told of the lab by its environment; the lab is a healthy one afterwards.
    */
   Ran recoveredBy(List<String> command) throws IOException, InterruptedException {
+    Ran ran = run(command, true);
+    requireRecovered();
+    return ran;
+  }
+
+  /** Runs such a process only until the API serves the restored data, and returns the seconds. */
+  double measureUntilApi(List<String> command) throws IOException, InterruptedException {
+    return run(command, false).untilApi();
+  }
+
+  private Ran run(List<String> command, boolean toItsEnd) throws IOException, InterruptedException {
     Path output = folder.resolve("output");
     ProcessBuilder process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
@@ -125,26 +172,38 @@ final class RecoverStage implements AutoCloseable {
     process
         .environment()
         .merge("PATH", drill.lab().bin().toString(), (old, bin) -> bin + ":" + old);
+    RestoredApi api = new RestoredApi(drill);
+    QuietMachine.await(0.6);
     double startedAt = System.currentTimeMillis() / 1e3;
     long start = System.nanoTime();
     Process started = process.start();
-    boolean ended = started.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
-    double seconds = (System.nanoTime() - start) / 1e9;
-    if (!ended || started.exitValue() != 0) {
+    try {
+      api.await(started);
+      double untilApi = (System.nanoTime() - start) / 1e9;
+      boolean well =
+          started.isAlive()
+              && (!toItsEnd
+                  || (started.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)
+                      && started.exitValue() == 0));
+      if (!well) {
+        throw new IllegalStateException(
+            "%s %s:\n%s"
+                .formatted(
+                    command.get(0),
+                    started.isAlive()
+                        ? "did not end within " + LIMIT
+                        : "ended with " + started.exitValue(),
+                    Files.readString(output)));
+      }
+      return new Ran(
+          startedAt, untilApi, (System.nanoTime() - start) / 1e9, Files.readString(output));
+    } finally {
       started.descendants().forEach(ProcessHandle::destroyForcibly);
       started.destroyForcibly();
-      throw new IllegalStateException(
-          "%s %s:\n%s"
-              .formatted(
-                  command.get(0),
-                  ended ? "ended with " + started.exitValue() : "did not end within " + LIMIT,
-                  Files.readString(output)));
     }
-    requireRecovered();
-    return new Ran(startedAt, seconds, Files.readString(output));
   }
 
-  private Map<String, String> variables() {
+  Map<String, String> variables() {
     Lab lab = drill.lab();
     Map<String, String> all = new LinkedHashMap<>();
     all.put("ETCDCTL_API", "3");
@@ -154,8 +213,9 @@ final class RecoverStage implements AutoCloseable {
     all.put("ETCDCTL_KEY", lab.etcd().key().toString());
     all.put("KUBECONFIG", lab.kubeconfig(drill.survivor()).toString());
     all.put("LAB_SSH_CONFIG", lab.sshConfig().toString());
-    all.put("LAB_SSH_KEY", lab.sshKey().toString());
-    all.put("LAB_KNOWN_HOSTS", lab.knownHosts().toString());
+    all.put("AWS_ACCESS_KEY_ID", "lab");
+    all.put("AWS_SECRET_ACCESS_KEY", "lab");
+    all.put("XDG_STATE_HOME", folder.toString());
     all.put("AWS_ENDPOINT_URL", lab.awsEndpoint().toString());
     all.put("LAB_ZONE", lab.zone());
     all.put("LAB_ZONE_ID", lab.zoneId());

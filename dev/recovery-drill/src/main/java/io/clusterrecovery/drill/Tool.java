@@ -45,7 +45,11 @@ public final class Tool {
       reader.join();
       if (process.exitValue() != 0) {
         throw new IllegalStateException(
-            program.getFileName() + " ended with " + process.exitValue() + ": " + errors);
+            program.getFileName()
+                + " ended with "
+                + process.exitValue()
+                + ": "
+                + (errors.isEmpty() ? out : errors));
       }
       return out;
     } catch (IOException e) {
