@@ -36,6 +36,6 @@ cache() {
 
 # Prints the archive of classes for this command, this folder and this Java.
 archive() {
-  made=$(ls -l "$home"/lib/recovery-*.jar "$release" 2> /dev/null | cksum | tr -d ' ')
+  made=$(ls -lL "$home"/lib/recovery-*.jar "$release" 2> /dev/null | cksum | tr -d ' ')
   folder=$(cache) && echo "$folder/$name-$made.jsa"
 }
