@@ -18,6 +18,11 @@ interface AcceptedPlan {
   /** {@return why the step may not carry out this plan} */
   Optional<Refusal> refusal(String step, Plan now);
 
+  /** {@return the plans that were accepted for this very attempt} */
+  default List<Plan> justRead() {
+    return List.of();
+  }
+
   /** Whatever steps come up with is accepted. */
   static AcceptedPlan anything() {
     return (step, now) -> Optional.empty();
@@ -37,8 +42,17 @@ interface AcceptedPlan {
 
   /** Holds all steps to a plan that was just accepted. */
   static AcceptedPlan of(RunbookPlan accepted) {
-    return (step, now) ->
-        accepted.of(step).flatMap(was -> otherChanges(step, was, now, PLAN_AGAIN));
+    return new AcceptedPlan() {
+      @Override
+      public Optional<Refusal> refusal(String step, Plan now) {
+        return accepted.of(step).flatMap(was -> otherChanges(step, was, now, PLAN_AGAIN));
+      }
+
+      @Override
+      public List<Plan> justRead() {
+        return accepted.plans();
+      }
+    };
   }
 
   /**

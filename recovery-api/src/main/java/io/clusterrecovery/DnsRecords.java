@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The port through which a recovery corrects DNS names. Use {@code DnsUpdater} for Route 53, or
@@ -51,5 +52,16 @@ public interface DnsRecords {
   default RecoveryStep<?> replacing(Map<String, String> replacements, List<String> lost) {
     throw new IllegalStateException(
         "this DNS service cannot find records by address: give their names to dns(…)");
+  }
+
+  /**
+   * {@return this service with steps that do not wait for resolvers to forget old answers; empty by
+   * default} A recovery that {@linkplain LostMastersRecoveryBuilder#startEarly starts early} runs
+   * such a step first. Before it needs the names, it runs the ordinary step, which sees the values
+   * that the first has stored with {@link RunContext#once}, and must wait for the time that is
+   * left.
+   */
+  default Optional<DnsRecords> withoutCacheWait() {
+    return Optional.empty();
   }
 }

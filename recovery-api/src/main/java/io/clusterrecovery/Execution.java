@@ -45,7 +45,7 @@ final class Execution {
     this.steps = steps;
     this.settings = settings;
     this.accepted = accepted;
-    this.collector = new ReportCollector(steps.stream().map(s -> s.ref().name()).toList());
+    this.collector = new ReportCollector(StepOrders.names(steps));
   }
 
   /**
@@ -208,6 +208,8 @@ final class Execution {
     try {
       requireTimeFor(stepName, limit);
       run.memory().record(JournalEntry.Kind.STEP, stepName, "");
+      Optional.ofNullable(step.continues())
+          .ifPresent(earlier -> run.memory().share(stepName, earlier));
       outcome = step.run(RunContext.of(run).forStep(stepName), results, accepted);
     } catch (RecoveryException e) {
       failure = e;

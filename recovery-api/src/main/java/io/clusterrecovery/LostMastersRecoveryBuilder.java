@@ -41,6 +41,7 @@ public final class LostMastersRecoveryBuilder<R> {
   private @Nullable List<String> names;
   private @Nullable TargetPool balancer;
   private @Nullable RecoveryStep<?> setUp;
+  private boolean startsEarly;
 
   LostMastersRecoveryBuilder(String firstStep, RecoveryStep<R> restore) {
     this.firstStep = firstStep;
@@ -100,6 +101,20 @@ public final class LostMastersRecoveryBuilder<R> {
   /** Sets the order; {@link RecoveryOrder#GROWTH_LAST} by default. */
   public LostMastersRecoveryBuilder<R> order(RecoveryOrder order) {
     this.order = SetOnce.value("order", this.order, order);
+    return this;
+  }
+
+  /**
+   * Corrects DNS as soon as quorum is restored and the new addresses are known. Only the wait for
+   * old answers stays at its place in the order, with the steps that follow {@link
+   * RecoveryPart#DNS}. With {@link RecoveryOrder#GROWTH_LAST}, the load balancer also checks its
+   * new targets while etcd grows, unless a step of your own follows {@link RecoveryPart#BALANCER}.
+   *
+   * <p>This needs {@link DnsRecords#withoutCacheWait} and {@link TargetPool#registeringOnly}. A run
+   * that began without this setting resumes in its own order.
+   */
+  public LostMastersRecoveryBuilder<R> startEarly() {
+    startsEarly = true;
     return this;
   }
 
@@ -245,6 +260,7 @@ public final class LostMastersRecoveryBuilder<R> {
             lost == null ? List.of() : lost,
             masters == null ? new Given<>(List.of()) : masters,
             order == null ? RecoveryOrder.GROWTH_LAST : order,
+            startsEarly,
             List.copyOf(checks),
             List.copyOf(releaseLooks),
             Map.copyOf(parts),

@@ -25,7 +25,7 @@ record PartIntents(RecoverySettings<?> recovery) {
               forgotten().isEmpty() ? null : "delete the nodes " + String.join(", ", forgotten());
           case APPROVAL -> "approve the requests of %s, and no others".formatted(fresh);
           case NODES ->
-              hasNew()
+              recovery.hasNewMasters()
                   ? "wait until the nodes of the survivors and of %s are Ready".formatted(fresh)
                   : "wait until the survivors' nodes are Ready";
           case DNS -> dns(fresh);
@@ -44,11 +44,6 @@ record PartIntents(RecoverySettings<?> recovery) {
         .map(Master::name)
         .filter(name -> !staying.contains(name))
         .toList();
-  }
-
-  private boolean hasNew() {
-    return !(recovery.masters() instanceof RecoverySettings.Given<?> given
-        && given.masters().isEmpty());
   }
 
   private String dns(String fresh) {

@@ -7,6 +7,7 @@ import io.clusterrecovery.RecoverySettings.Told;
 import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -61,6 +62,9 @@ final class RecipeWriter<R> {
       case ONE_BY_ONE -> oneByOne();
       case SIDE_BY_SIDE -> sideBySide(beside);
       default -> recovery.order().parts().forEach(this::part);
+    }
+    if (recovery.startsEarly()) {
+      startEarly();
     }
     part(RecoveryPart.OPERATORS);
     part(RecoveryPart.CLEANING);
@@ -150,8 +154,12 @@ final class RecipeWriter<R> {
 
   private void part(RecoveryPart part) {
     switch (part) {
-      case DNS -> ofAddresses(part, recovery.dns().isPresent(), recovery::naming);
-      case BALANCER -> ofAddresses(part, recovery.balancer().isPresent(), recovery::serving);
+      case DNS ->
+          recovery.dns().ifPresent(dns -> ofAddresses(part, all -> recovery.naming(dns, all)));
+      case BALANCER ->
+          recovery
+              .balancer()
+              .ifPresent(pool -> ofAddresses(part, all -> recovery.serving(pool, all)));
       default -> step(part);
     }
     extras(part);
@@ -185,20 +193,20 @@ final class RecipeWriter<R> {
         .ifPresent(intent -> book.describe(step.name() + ": " + name, intent));
   }
 
-  /**
-   * Where the new masters are known, so is what is to be done, and the plan shows it beforehand.
-   */
-  private void ofAddresses(
-      RecoveryPart part, boolean wanted, Function<List<Master>, Optional<RecoveryStep<?>>> step) {
-    if (!wanted) {
-      return;
-    }
-    if (recovery.masters() instanceof Given<R> given) {
-      book.step(part.title(), done(step.apply(given.masters()).orElseThrow()));
-    } else {
-      book.step(
-          part.title(), results -> done(step.apply(recovered(results).masters()).orElseThrow()));
-    }
+  private void ofAddresses(RecoveryPart part, Function<List<Master>, RecoveryStep<?>> step) {
+    book.add(recovery.stepFor(part.title(), results -> recovered(results).masters(), step));
+  }
+
+  private void startEarly() {
+    EarlyStart early =
+        new EarlyStart(recovery, results -> recovered(results).masters(), book.lastStep());
+    book.reorder(
+        early::reorder,
+        Map.of(
+            EarlyStart.DNS_WAIT,
+            "wait until resolvers have forgotten the old addresses, and change nothing",
+            EarlyStart.REGISTRATION,
+            "add the new masters to the load balancer"));
   }
 
   private void extras(RecoveryPart part) {

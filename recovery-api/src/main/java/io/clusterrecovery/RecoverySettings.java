@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -28,6 +29,7 @@ record RecoverySettings<R>(
     List<Master> lost,
     NewMasters<R> masters,
     RecoveryOrder order,
+    boolean startsEarly,
     List<RecoveryStep<?>> checks,
     List<RecoveryStep<?>> releaseLooks,
     Map<RecoveryPart, Function<Recovered<R>, RecoveryStep<?>>> parts,
@@ -75,27 +77,53 @@ record RecoverySettings<R>(
     return masters instanceof Given<R> given ? given.masters() : List.of();
   }
 
+  boolean hasNewMasters() {
+    return !(masters instanceof Given<R> given && given.masters().isEmpty());
+  }
+
+  /**
+   * {@return a step for the new masters} If they are given, the plan shows its changes beforehand.
+   */
+  RunbookStep<Boolean> stepFor(
+      String name,
+      Function<Results, List<Master>> found,
+      Function<List<Master>, RecoveryStep<?>> step) {
+    if (masters instanceof Given<R> given) {
+      RecoveryStep<Boolean> built = RecipeWriter.done(step.apply(given.masters()));
+      return new RunbookStep<>(new StepRef<>(name), null, results -> built);
+    }
+    return new RunbookStep<>(
+        new StepRef<>(name),
+        Set.of(),
+        results -> RecipeWriter.done(step.apply(found.apply(results))));
+  }
+
   /** The step that gives all masters their names, if DNS is corrected. */
   Optional<RecoveryStep<?>> naming(List<Master> masters) {
-    if (dns.isPresent() && names.size() > survivors.size() + masters.size()) {
+    return dns.map(port -> naming(port, masters));
+  }
+
+  RecoveryStep<?> naming(DnsRecords port, List<Master> masters) {
+    if (names.size() > survivors.size() + masters.size()) {
       throw new IllegalStateException(
           "dns(…) has more names than there are masters; these names are left over: "
               + names.subList(survivors.size() + masters.size(), names.size()));
     }
-    return pointing(masters);
+    return pointing(port, masters);
   }
 
   /** The step that gives those their names who are known so far, if DNS is corrected. */
   Optional<RecoveryStep<?>> pointing(List<Master> masters) {
-    if (dns.isEmpty()) {
-      return Optional.empty();
-    }
+    return dns.map(port -> pointing(port, masters));
+  }
+
+  private RecoveryStep<?> pointing(DnsRecords port, List<Master> masters) {
     AddressChanges changes =
         setUp.isPresent()
             ? new AddressChanges(List.of(), lost, all(masters))
             : new AddressChanges(survivors, lost, masters);
     if (names.isEmpty()) {
-      return dns.map(port -> port.replacing(changes.replacements(), changes.gone()));
+      return port.replacing(changes.replacements(), changes.gone());
     }
     List<AddressRecord> records = new ArrayList<>();
     List<Master> all = all(masters);
@@ -106,7 +134,7 @@ record RecoverySettings<R>(
     for (int i = 0; i < all.size(); i++) {
       records.add(new AddressRecord(names.get(i), all.get(i).address()));
     }
-    return dns.map(port -> port.pointing(records, changes.gone()));
+    return port.pointing(records, changes.gone());
   }
 
   /**
@@ -114,9 +142,13 @@ record RecoverySettings<R>(
    * new master may have the address of a lost one.
    */
   Optional<RecoveryStep<?>> serving(List<Master> masters) {
+    return balancer.map(pool -> serving(pool, masters));
+  }
+
+  RecoveryStep<?> serving(TargetPool pool, List<Master> masters) {
     List<String> targets = addresses(all(masters));
     List<String> leaving = addresses(lost).stream().filter(a -> !targets.contains(a)).toList();
-    return balancer.map(pool -> pool.serving(targets, leaving));
+    return pool.serving(targets, leaving);
   }
 
   /** Whether a task's subject is an address or a DNS name that a master has after the recovery. */

@@ -23,17 +23,17 @@ record Resumption(RunbookPlan plan, boolean continues) {
   private static final String CONTINUES = "continues run ";
 
   /** Plans the rest of the run, or the next run. Changes nothing, not even the journal. */
-  static Resumption of(
-      String name, List<RunbookStep<?>> steps, RunbookSettings settings, Journal journal) {
+  static Resumption of(String name, StepOrders orders, RunbookSettings settings, Journal journal) {
     Attempts past = Attempts.of(journal.entries());
     RunId id = new RunId(past.run());
     if (isOpen(past) && past.runbook().equals(name)) {
-      RunbookPlan rest = settings.plan(name, steps, id, journal.inMemory(), null);
+      RunbookPlan rest = settings.plan(name, orders.of(journal), id, journal.inMemory(), null);
       if (!any(rest, (step, plan) -> ResumeRules.needsNewRun(step, plan, past))) {
         return new Resumption(naming(rest, CONTINUES + id), true);
       }
     }
-    RunbookPlan next = settings.plan(name, steps, RunId.startingAt(settings.clock.now()), null, id);
+    RunbookPlan next =
+        settings.plan(name, orders.current(), RunId.startingAt(settings.clock.now()), null, id);
     String fact = "begins a new run after run %s, which %s".formatted(id, ending(past.state()));
     return new Resumption(naming(next, fact), false);
   }

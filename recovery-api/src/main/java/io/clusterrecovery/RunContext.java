@@ -10,6 +10,7 @@ import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.report.TimeLedger;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Replanning;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.internal.shared.Task;
 import java.time.Duration;
@@ -125,7 +126,7 @@ public final class RunContext {
     return locked(
         step,
         own -> {
-          Prepared<R> prepared = own.prepare(step);
+          Prepared<R> prepared = Replanning.run(List.of(accepted), () -> own.prepare(step));
           PlanDrift.require(accepted, prepared.plan());
           own.accepted(accepted);
           return own.perform(prepared);
@@ -226,12 +227,12 @@ public final class RunContext {
    * this for random tokens and time stamps.
    */
   public String once(String key, Supplier<String> first) {
-    return settings.memory().once(step + "/" + key, first);
+    return settings.memory().once(settings.memory().keyOf(step, key), first);
   }
 
   /** {@return the stored value for this key, if there is one} */
   public Optional<String> remembered(String key) {
-    return settings.memory().get(step + "/" + key);
+    return settings.memory().get(settings.memory().keyOf(step, key));
   }
 
   /**

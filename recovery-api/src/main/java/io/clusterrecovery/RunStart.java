@@ -5,6 +5,7 @@ import io.clusterrecovery.internal.journal.Attempts;
 import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.Replanning;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Decides from the journal whether a run may begin or go on, and under which accepted plan. */
-record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings settings) {
+record RunStart(String name, StepOrders orders, RunbookSettings settings) {
+  RunbookPlan plan(List<RunbookStep<?>> steps) {
+    return settings.plan(name, steps, RunId.startingAt(settings.clock.now()), null, null);
+  }
 
   /**
    * Runs from the beginning.
@@ -22,6 +26,11 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
    * @param plan the accepted plan, or null to accept whatever steps come up with
    */
   Report run(@Nullable RunbookPlan plan) {
+
+    List<RunbookStep<?>> steps = plan == null ? orders.current() : orders.of(plan);
+    if (plan != null) {
+      AcceptedPlan.requireUnchanged(plan, Replanning.run(plan.plans(), () -> plan(steps)));
+    }
     RunId id = settings.runId == null ? RunId.startingAt(settings.clock.now()) : settings.runId;
     try (Journal journal = settings.openJournal()) {
       if (journal != null) {
@@ -29,6 +38,7 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
           throw refused("already contains a run", "Resume that run, or use another journal file.");
         }
         journal.append(JournalEntry.Kind.RUN, name, id.value());
+        orders.record(steps, journal);
       }
       if (plan == null) {
         return new Execution(name, steps, settings, AcceptedPlan.anything())
@@ -61,14 +71,15 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
         accepted = AcceptedPlan.only(failed);
       }
       journal.append(JournalEntry.Kind.RESUMED, name, id.value());
-      return new Execution(name, steps, settings, accepted)
+      return new Execution(name, orders.of(journal), settings, accepted)
           .run(id, null, journal, decided(Decision.Kind.RESUMED, "the run"));
     }
   }
 
   Report resume(RunbookPlan accepted) {
     try (Journal journal = openWithRun()) {
-      Resumption now = Resumption.of(name, steps, settings, journal);
+      Resumption now =
+          Replanning.run(accepted.plans(), () -> Resumption.of(name, orders, settings, journal));
       AcceptedPlan.requireUnchanged(accepted, now.plan());
       RunId last = new RunId(Attempts.of(journal.entries()).run());
       if (now.continues()) {
@@ -78,13 +89,14 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
       }
       RunId id = RunId.startingAt(settings.clock.now());
       journal.append(JournalEntry.Kind.NEXT_RUN, name, id.value());
+      orders.record(orders.current(), journal);
       return runAccepted(accepted, id, last, journal, run -> {});
     }
   }
 
   RunbookPlan planResume() {
     try (Journal journal = openWithRun()) {
-      return Resumption.of(name, steps, settings, journal).plan();
+      return Resumption.of(name, orders, settings, journal).plan();
     }
   }
 
@@ -103,7 +115,7 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
 
   private Set<String> failedOptionalSteps(Attempts past) {
     List<String> reached = past.steps().stream().map(Report.Step::name).toList();
-    return steps.stream()
+    return orders.plain().stream()
         .filter(step -> step.onFailure() == OnFailure.LEAVE_TASK)
         .map(step -> step.ref().name())
         .filter(step -> reached.contains(step) && !past.succeeded().contains(step))
@@ -119,7 +131,11 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
     if (journal != null) {
       journal.append(JournalEntry.Kind.VALUE, Attempts.ACCEPTED, plan.toJson());
     }
-    return new Execution(name, steps, settings, AcceptedPlan.of(plan))
+    return new Execution(
+            name,
+            journal == null ? orders.of(plan) : orders.of(journal),
+            settings,
+            AcceptedPlan.of(plan))
         .run(id, follows, journal, before.andThen(run -> recordAcceptance(run, plan)));
   }
 
@@ -140,7 +156,7 @@ record RunStart(String name, List<RunbookStep<?>> steps, RunbookSettings setting
     looking.journalCopyOn = null;
     looking.undone = null;
     Report report =
-        new Execution(name, steps, looking, AcceptedPlan.only(Set.of()))
+        new Execution(name, orders.of(inMemory), looking, AcceptedPlan.only(Set.of()))
             .run(id, null, inMemory, decided(Decision.Kind.RESUMED, "the run"));
     RecoveryException failure = report.failure();
     if (failure == null) {

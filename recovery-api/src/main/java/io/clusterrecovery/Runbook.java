@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * A recovery as a list of steps, which run in order, with one deadline and one journal.
@@ -27,12 +29,13 @@ import java.util.function.Function;
  */
 public final class Runbook {
   private final String name;
-  private final List<RunbookStep<?>> steps;
+  private final StepOrders orders;
   private final RunbookSettings settings;
 
   private Runbook(Builder settings) {
     this.name = settings.name;
-    this.steps = List.copyOf(settings.steps);
+    List<RunbookStep<?>> plain = List.copyOf(settings.steps);
+    this.orders = new StepOrders(settings.reordering.apply(plain), plain);
     this.settings = settings.settings.copy();
   }
 
@@ -46,7 +49,7 @@ public final class Runbook {
    * earlier results, the plan shows only its scope. Changes nothing.
    */
   public RunbookPlan plan() {
-    return settings.plan(name, steps, RunId.startingAt(settings.clock.now()), null, null);
+    return starting(settings).plan(orders.current());
   }
 
   /**
@@ -77,8 +80,7 @@ public final class Runbook {
    *     has refusals; or as {@link #run()} does. Nothing was changed, and the journal is as it was
    */
   public Report run(RunbookPlan accepted) {
-    AcceptedPlan.requireUnchanged(accepted, plan());
-    return starting(settings).run(accepted);
+    return starting(settings).run(requireNonNull(accepted, "accepted"));
   }
 
   /**
@@ -166,11 +168,7 @@ public final class Runbook {
   /** {@return this run in a thread of its own, started as by {@link #run(RunbookPlan)}} */
   public Running<Report> start(RunbookPlan accepted) {
     requireNonNull(accepted, "accepted");
-    return started(
-        start -> {
-          AcceptedPlan.requireUnchanged(accepted, plan());
-          return start.run(accepted);
-        });
+    return started(start -> start.run(accepted));
   }
 
   /** {@return this run in a thread of its own, continued as by {@link #resume()}} */
@@ -185,7 +183,7 @@ public final class Runbook {
   }
 
   private Running<Report> started(Function<RunStart, Report> run) {
-    List<String> names = steps.stream().map(s -> s.ref().name()).toList();
+    List<String> names = StepOrders.names(orders.current());
     ProgressCollector progress = new ProgressCollector(names, settings.clock);
     RunbookSettings told = settings.copy();
     told.listener = progress.andThen(settings.listener);
@@ -195,11 +193,11 @@ public final class Runbook {
   @Override
   public String toString() {
     return "Runbook '%s': %s"
-        .formatted(name, String.join(", ", steps.stream().map(s -> s.ref().name()).toList()));
+        .formatted(name, String.join(", ", StepOrders.names(orders.current())));
   }
 
   private RunStart starting(RunbookSettings settings) {
-    return new RunStart(name, steps, settings);
+    return new RunStart(name, orders, settings);
   }
 
   /** Collects the steps and settings of a runbook. Not thread-safe. */
@@ -207,6 +205,7 @@ public final class Runbook {
     private final String name;
     private final List<RunbookStep<?>> steps = new ArrayList<>();
     private final RunbookSettings settings = new RunbookSettings();
+    private UnaryOperator<List<RunbookStep<?>>> reordering = steps -> steps;
 
     private Builder(String name) {
       this.name = requireNonNull(name, "name");
@@ -379,6 +378,20 @@ public final class Runbook {
       return this;
     }
 
+    /**
+     * Gives new runs another order.
+     *
+     * @param intents those of the steps that only the other order has
+     */
+    void reorder(UnaryOperator<List<RunbookStep<?>>> reordering, Map<String, String> intents) {
+      this.reordering = reordering;
+      intents.forEach(settings.intents::putIfAbsent);
+    }
+
+    String lastStep() {
+      return steps.get(steps.size() - 1).ref().name();
+    }
+
     boolean has(String step) {
       return steps.stream().anyMatch(each -> each.ref().name().equals(step));
     }
@@ -389,7 +402,7 @@ public final class Runbook {
         Set<String> scope,
         OnFailure onFailure,
         Function<Results, RecoveryStep<R>> step) {
-      add(new RunbookStep<>(new StepRef<>(name), Set.copyOf(scope), step, onFailure));
+      add(new RunbookStep<>(new StepRef<>(name), Set.copyOf(scope), step, onFailure, null));
     }
 
     /**
@@ -408,7 +421,7 @@ public final class Runbook {
       return new Runbook(this);
     }
 
-    private <R> StepRef<R> add(RunbookStep<R> step) {
+    <R> StepRef<R> add(RunbookStep<R> step) {
       if (has(step.ref().name())) {
         throw new IllegalStateException(
             "the runbook already has a step '" + step.ref().name() + "'");

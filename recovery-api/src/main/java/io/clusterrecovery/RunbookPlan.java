@@ -184,7 +184,7 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return plans().stream().anyMatch(PlanVersion::isOther);
   }
 
-  private List<String> names() {
+  List<String> names() {
     return steps.stream().map(Ahead::step).toList();
   }
 

@@ -80,8 +80,8 @@ final class RunbookSettings {
                 new TaskLog(inMemory),
                 new TimeLedger()));
     String person = person();
-    List<RunbookPlan.Ahead> ahead =
-        steps.stream().map(step -> step.planAhead(run, person)).toList();
+    List<RunbookPlan.Ahead> ahead = new ArrayList<>();
+    steps.forEach(step -> ahead.add(step.planAhead(run, person, ahead)));
     return new RunbookPlan(name, StepIntents.noted(ahead, intents));
   }
 

@@ -2,34 +2,64 @@ package io.clusterrecovery;
 
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
+import io.clusterrecovery.internal.shared.Replanning;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A step as a runbook holds it.
  *
  * @param scope null for a step that is built already, empty for one without a declared scope
+ * @param continues the name of an earlier step that has begun this step's work, or null
  */
 record RunbookStep<R>(
     StepRef<R> ref,
     @Nullable Set<String> scope,
     Function<Results, RecoveryStep<R>> build,
-    OnFailure onFailure) {
+    OnFailure onFailure,
+    @Nullable String continues) {
 
   RunbookStep(
       StepRef<R> ref, @Nullable Set<String> scope, Function<Results, RecoveryStep<R>> build) {
-    this(ref, scope, build, OnFailure.STOP);
+    this(ref, scope, build, OnFailure.STOP, null);
+  }
+
+  /** {@return this step with the stored values of that one, and without its planned changes} */
+  RunbookStep<R> continuing(String earlier) {
+    return new RunbookStep<>(ref, scope, build, onFailure, earlier);
   }
 
   /** Plans the step for a person, who will read the plan. */
-  RunbookPlan.Ahead planAhead(RunContext run, String person) {
+  RunbookPlan.Ahead planAhead(RunContext run, String person, List<RunbookPlan.Ahead> earlier) {
     if (scope != null) {
       return new RunbookPlan.Ahead(ref.name(), null, List.copyOf(scope));
     }
     Plan plan = run.forStep(ref.name()).plan(build.apply(new Results()));
-    return new RunbookPlan.Ahead(ref.name(), PlanMaker.named(plan, person), List.of());
+    return new RunbookPlan.Ahead(
+        ref.name(), PlanMaker.named(rest(plan, earlier), person), List.of());
+  }
+
+  private Plan rest(Plan plan, List<RunbookPlan.Ahead> earlier) {
+    List<String> made =
+        earlier.stream()
+            .filter(ahead -> ahead.step().equals(continues))
+            .flatMap(ahead -> Stream.ofNullable(ahead.plan()))
+            .flatMap(begun -> begun.changes().stream())
+            .map(Change::id)
+            .toList();
+    return made.isEmpty()
+        ? plan
+        : new Plan(
+            plan.operation(),
+            plan.target(),
+            plan.facts(),
+            plan.changes().stream().filter(change -> !made.contains(change.id())).toList(),
+            plan.refusals(),
+            plan.forced(),
+            plan.notes());
   }
 
   /** {@return the hosts that a step which is built already changes} */
@@ -43,7 +73,7 @@ record RunbookStep<R>(
   }
 
   private Outcome carryOut(RunContext run, Results results, AcceptedPlan accepted) {
-    Prepared<R> prepared = run.prepare(built(results));
+    Prepared<R> prepared = Replanning.run(accepted.justRead(), () -> run.prepare(built(results)));
     accepted.require(ref.name(), prepared.plan());
     requireWithinScope(prepared.plan());
     Outcome outcome = prepared.plan().satisfied() ? Outcome.UNCHANGED : Outcome.DONE;

@@ -1,6 +1,7 @@
 package io.clusterrecovery;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The port through which a recovery corrects the targets of a load balancer. Use {@code
@@ -27,4 +28,14 @@ public interface TargetPool {
    * @param leaving the addresses that should no longer get traffic, healthy or not; may be empty
    */
   RecoveryStep<?> serving(List<String> targets, List<String> leaving);
+
+  /**
+   * {@return this pool with steps that only add targets, and wait for no health check; empty by
+   * default} A recovery that {@linkplain LostMastersRecoveryBuilder#startEarly starts early} runs
+   * such a step before etcd grows, and the ordinary step afterwards. Both must give the addition of
+   * a target the same {@link Change#id()}.
+   */
+  default Optional<TargetPool> registeringOnly() {
+    return Optional.empty();
+  }
 }

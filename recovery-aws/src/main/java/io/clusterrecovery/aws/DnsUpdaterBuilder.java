@@ -299,11 +299,22 @@ public final class DnsUpdaterBuilder {
           "the recovery sets the records of this port: do not set record(…) or etcdRecords(…), nor replace(…)");
     }
     settings(List.of(), Map.of(), List.of());
-    return new Port();
+    return new Port(true);
   }
 
   /** Checks the recovery's values as this builder checks a caller's. */
   private final class Port implements DnsRecords {
+    private final boolean awaitsCaches;
+
+    Port(boolean awaitsCaches) {
+      this.awaitsCaches = awaitsCaches;
+    }
+
+    @Override
+    public Optional<DnsRecords> withoutCacheWait() {
+      return Optional.of(new Port(false));
+    }
+
     @Override
     public DnsUpdater pointing(List<AddressRecord> wanted) {
       return pointing(wanted, List.of());
@@ -313,14 +324,16 @@ public final class DnsUpdaterBuilder {
     public DnsUpdater pointing(List<AddressRecord> wanted, List<String> gone) {
       DnsUpdaterBuilder checked = new DnsUpdaterBuilder(route53);
       wanted.forEach(record -> checked.record(record.name(), record.address()));
-      return new DnsUpdater(route53, settings(checked.records, Map.of(), gone));
+      return new DnsUpdater(
+          route53, settings(checked.records, Map.of(), gone).awaitingCaches(awaitsCaches));
     }
 
     @Override
     public DnsUpdater replacing(Map<String, String> pairs, List<String> gone) {
       DnsUpdaterBuilder checked = new DnsUpdaterBuilder(route53);
       pairs.forEach(checked::replace);
-      return new DnsUpdater(route53, settings(List.of(), checked.replacements, gone));
+      return new DnsUpdater(
+          route53, settings(List.of(), checked.replacements, gone).awaitingCaches(awaitsCaches));
     }
   }
 
@@ -362,7 +375,8 @@ public final class DnsUpdaterBuilder {
             requireNonNullElse(callLimit, DEFAULT_CALL_LIMIT),
             requireNonNullElse(syncLimit, DEFAULT_LIMIT),
             requireNonNullElse(oldTtlLimit, DEFAULT_LIMIT)),
-        List.copyOf(resolvers));
+        List.copyOf(resolvers),
+        true);
   }
 
   private DnsUpdaterBuilder chosen(ZoneChoice choice) {

@@ -226,7 +226,18 @@ public final class LoadBalancerUpdaterBuilder {
           "the recovery sets the targets of this port: do not set " + settings.named());
     }
     RequireTarget.groups(settings);
-    return (targets, leaving) -> updater(settings.serving(targets, leaving));
+    return new TargetPool() {
+      @Override
+      public LoadBalancerUpdater serving(List<String> targets, List<String> leaving) {
+        return updater(settings.serving(targets, leaving));
+      }
+
+      @Override
+      public Optional<TargetPool> registeringOnly() {
+        return Optional.of(
+            (targets, leaving) -> updater(settings.serving(targets, leaving).registeringOnly()));
+      }
+    };
   }
 
   /**

@@ -22,10 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import software.amazon.awssdk.services.route53.model.Change;
-import software.amazon.awssdk.services.route53.model.ChangeAction;
-import software.amazon.awssdk.services.route53.model.RRType;
-import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
 /** A fresh lab of three whose two lost masters are gone and whose two new ones are there. */
 final class RecoverStage implements AutoCloseable {
@@ -74,7 +70,9 @@ final class RecoverStage implements AutoCloseable {
             .aws(true)
             .start();
     try {
-      setTtl(lab, ttl);
+      try (LabCloud cloud = LabCloud.of(lab.awsEndpoint())) {
+        cloud.setTtl(lab.zoneId(), ttl);
+      }
       Path folder = Files.createDirectory(lab.directory().resolve("recover"));
       DrillLab drill =
           DrillLab.prepare(
@@ -91,32 +89,6 @@ final class RecoverStage implements AutoCloseable {
       lab.close();
       throw e;
     }
-  }
-
-  private static void setTtl(Lab lab, Duration ttl) {
-    try (LabCloud cloud = LabCloud.of(lab.awsEndpoint())) {
-      List<Change> changes =
-          cloud
-              .route53()
-              .listResourceRecordSets(list -> list.hostedZoneId(lab.zoneId()))
-              .resourceRecordSets()
-              .stream()
-              .filter(set -> set.type() == RRType.A && set.name().startsWith("etcd-"))
-              .map(set -> withTtl(set, ttl))
-              .toList();
-      cloud
-          .route53()
-          .changeResourceRecordSets(
-              change ->
-                  change.hostedZoneId(lab.zoneId()).changeBatch(batch -> batch.changes(changes)));
-    }
-  }
-
-  private static Change withTtl(ResourceRecordSet set, Duration ttl) {
-    return Change.builder()
-        .action(ChangeAction.UPSERT)
-        .resourceRecordSet(set.toBuilder().ttl(ttl.toSeconds()).build())
-        .build();
   }
 
   /** Writes the site file, and returns the arguments by which {@code recover} restores this lab. */

@@ -69,9 +69,12 @@ record KillPoint(When when, String what) {
         : Optional.empty();
   }
 
-  /** What is of one lab alone is left out: ids that AWS gave out, and the lab's network. */
+  /**
+   * What is of one lab alone is left out: ids that AWS gave out, and the lab's network. A
+   * registration has the same name in each order of the steps.
+   */
   static String name(String step, String what) {
-    return (step + "/" + what)
+    return (step.replace("register the new targets", "correct the load balancer") + "/" + what)
         .replaceAll("arn:[^ ]*targetgroup/(\\w+)/[0-9a-f]{16}", "$1")
         .replaceAll("[A-Z0-9]{15,}", "ID")
         .replaceAll("@\\d+\\.\\d+\\.\\d+\\.\\d+", "")

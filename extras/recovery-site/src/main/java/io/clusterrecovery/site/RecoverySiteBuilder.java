@@ -238,7 +238,11 @@ public final class RecoverySiteBuilder {
     return this;
   }
 
-  /** Sets in which order new masters take part; by default the platform's. */
+  /**
+   * Sets in which order new masters take part; by default the platform's, with {@linkplain
+   * io.clusterrecovery.LostMastersRecoveryBuilder#startEarly an early start} of DNS and load
+   * balancer.
+   */
   public RecoverySiteBuilder order(RecoveryOrder order) {
     this.order = SetOnce.value("order", this.order, order);
     return this;
@@ -290,7 +294,7 @@ public final class RecoverySiteBuilder {
             layout.hasKubernetes()
                 ? Optional.of(SetOnce.required("kubernetes", kubernetes))
                 : Optional.empty(),
-            order == null ? platform.order() : order,
+            Optional.ofNullable(order),
             peerUrls == null ? List.of() : peerUrls,
             Optional.ofNullable(dns),
             names == null ? List.of() : names,

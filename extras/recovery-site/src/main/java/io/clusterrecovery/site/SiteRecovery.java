@@ -148,6 +148,9 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .order(layout().stacked() ? settings.order() : RecoveryOrder.GROWTH_LAST)
         .check(Preflight.of(hostsThere()).build())
         .check(new PlanCheck("check the hosts that join", "", this::checkJoining));
+    if (settings.givenOrder().isEmpty()) {
+      recovery.startEarly();
+    }
     if (!layout().rejoining().isEmpty()) {
       recovery
           .after(RecoveryPart.RESTORE, Rejoin.TITLE, found -> rejoin())

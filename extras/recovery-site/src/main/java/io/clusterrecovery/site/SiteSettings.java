@@ -42,7 +42,7 @@ record SiteSettings(
     Function<Master, RemoteHost> hosts,
     EtcdCluster etcd,
     Optional<ApiClient> client,
-    RecoveryOrder order,
+    Optional<RecoveryOrder> givenOrder,
     List<URI> peerUrls,
     Optional<DnsRecords> dns,
     List<String> names,
@@ -91,5 +91,9 @@ record SiteSettings(
       throw new IllegalArgumentException("peerUrls(…) has none for " + master);
     }
     return peerUrls.get(index + 1);
+  }
+
+  RecoveryOrder order() {
+    return givenOrder.orElseGet(platform::order);
   }
 }

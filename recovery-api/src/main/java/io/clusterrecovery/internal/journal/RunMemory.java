@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The values that a run settles once; with a journal they outlive the process. */
 public final class RunMemory {
   private final Map<String, String> values = new HashMap<>();
+  private final Map<String, String> continued = new HashMap<>();
   private final @Nullable Journal journal;
   private final Runnable beforeChange;
 
@@ -29,6 +30,16 @@ public final class RunMemory {
           .filter(e -> e.kind() == JournalEntry.Kind.VALUE)
           .forEach(e -> values.putIfAbsent(e.key(), e.detail()));
     }
+  }
+
+  /** Lets a step read and write the values of an earlier one, whose work it continues. */
+  public synchronized void share(String step, String earlier) {
+    continued.put(step, earlier);
+  }
+
+  /** {@return the key under which a step's value is stored} */
+  public synchronized String keyOf(String step, String key) {
+    return continued.getOrDefault(step, step) + "/" + key;
   }
 
   public synchronized String once(String key, Supplier<String> first) {

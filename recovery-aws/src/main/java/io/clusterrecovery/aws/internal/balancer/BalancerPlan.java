@@ -46,7 +46,9 @@ public final class BalancerPlan {
     decision.allActions().forEach(m -> m.registrations().forEach(plan::change));
     decision.allActions().forEach(m -> m.deregistrations().forEach(plan::change));
     decision.refusals().forEach(plan::refuse);
-    plan.takes("some minutes: AWS checks new targets, and drains old ones");
+    if (!settings.registersOnly()) {
+      plan.takes("some minutes: AWS checks new targets, and drains old ones");
+    }
     if (settings.managedAccepted()) {
       plan.forced("acceptManagedByCluster");
     }

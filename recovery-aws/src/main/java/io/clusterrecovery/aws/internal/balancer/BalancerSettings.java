@@ -52,6 +52,22 @@ public record BalancerSettings(
         finder);
   }
 
+  /** The same, for a step that leaves waits and departures to a later one. */
+  public BalancerSettings registeringOnly() {
+    return new BalancerSettings(
+        groups,
+        ips,
+        instances,
+        List.of(),
+        port,
+        zone,
+        floor,
+        true,
+        managedAccepted,
+        limits,
+        finder);
+  }
+
   /** Every id that was named, be it to stay or to leave. */
   public Set<String> named() {
     Set<String> named = new HashSet<>(ips);

@@ -73,8 +73,10 @@ final class DnsExecution {
     List<String> left = tasks.apply(now, batches.edits());
     run.remainsFor(settings.subject(zone), left);
     OpenTasks.keepOnly(run, left);
-    staleUntil.ifPresent(this::awaitOldTtl);
-    settings.resolvers().forEach(this::awaitResolver);
+    if (settings.awaitsCaches()) {
+      staleUntil.ifPresent(this::awaitOldTtl);
+      settings.resolvers().forEach(this::awaitResolver);
+    }
     return new DnsOutcome(
         zone.id(), records(), run.changed(), staleUntil, batches.edits(), run.remaining());
   }

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param records in the order given
  * @param lost addresses whose records may be taken; empty if any may
  * @param leaving addresses that are replaced or searched for; they include the lost ones
+ * @param awaitsCaches false if a later step waits for the old TTL and for the resolvers
  */
 public record DnsSettings(
     ZoneChoice zone,
@@ -24,7 +25,8 @@ public record DnsSettings(
     DnsAccepted accepted,
     Duration ttlOfNew,
     Limits limits,
-    List<String> resolvers) {
+    List<String> resolvers,
+    boolean awaitsCaches) {
 
   /** The etcd records that shall be: one for each of those addresses. */
   public record Etcd(String domain, List<String> members) {}
@@ -49,5 +51,10 @@ public record DnsSettings(
                 records.stream().map(AddressRecord::name).toList(),
                 etcd.map(Etcd::domain).orElse(""),
                 leaving.all()));
+  }
+
+  public DnsSettings awaitingCaches(boolean awaits) {
+    return new DnsSettings(
+        zone, records, etcd, lost, leaving, accepted, ttlOfNew, limits, resolvers, awaits);
   }
 }

@@ -29,7 +29,8 @@ final class DnsFixtures {
         accepted,
         Duration.ofSeconds(45),
         new DnsSettings.Limits(LIMIT, LIMIT, LIMIT),
-        List.of());
+        List.of(),
+        true);
   }
 
   static ZoneSeen zone(RecordSeen... records) {

@@ -24,10 +24,10 @@ public record LostHost(RemoteHost host, boolean uncheckedAccepted) {
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(10);
 
   /** {@return why a command cannot be run there as root; empty if it can} */
-  Optional<Refusal> tryLogin() {
+  Optional<Refusal> tryLogin(Patience patience) {
     Refusal silent = new Refusal(Code.HOST_UNREACHABLE, "It does not answer.", "");
     return Concurrently.join(
-        Concurrently.start(() -> logIn(host))
+        Concurrently.start(() -> patience.ask(() -> logIn(host), Optional.of(silent)))
             .completeOnTimeout(Optional.of(silent), LOGIN_LIMIT.toSeconds(), TimeUnit.SECONDS));
   }
 
@@ -45,7 +45,7 @@ public record LostHost(RemoteHost host, boolean uncheckedAccepted) {
 
   /** {@return whether the host answers, and that run has changed something there} */
   public boolean hasRecordOf(RunId run) {
-    return tryLogin().isEmpty()
+    return tryLogin(Patience.FULL).isEmpty()
         && host.run(Command.of("test", "-d", RunFolder.of(run)).asRoot()).succeeded();
   }
 }

@@ -27,8 +27,8 @@ record LostHostObserver(RestoreMethod method, RemoteHost survivor, List<EtcdMemb
 
   private static final int SSH_PORT = 22;
 
-  EtcdOnHost observe(LostHost lost, EtcdMember member) {
-    Optional<Refusal> failure = lost.tryLogin();
+  EtcdOnHost observe(LostHost lost, EtcdMember member, Patience patience) {
+    Optional<Refusal> failure = lost.tryLogin(patience);
     if (failure.isPresent()) {
       return LostHostRules.withoutLogin(
           failure.get(), lost.uncheckedAccepted(), () -> hasSshPort(member));

@@ -23,6 +23,8 @@ import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +52,8 @@ public record QuorumObserver(
     Map<String, LostHost> lostHosts,
     Witnesses witnesses,
     RestoreMethod method,
-    boolean emptyHost) {
+    boolean emptyHost,
+    Patience patience) {
 
   /**
    * Looks once.
@@ -63,16 +66,52 @@ public record QuorumObserver(
    */
   public QuorumObservation observe(
       List<EtcdMember> snapshotted, List<EtcdMember> remembered, Supplier<SurvivorData> own) {
-    Optional<Survivor> survivorsEtcd = askSurvivor();
-    if (survivorsEtcd.isEmpty() && emptyHost) {
-      return withoutSurvivor().observation(snapshotted, Optional::empty, Source.SNAPSHOT);
+    CompletableFuture<Optional<Survivor>> asked =
+        Concurrently.start(() -> patience.withSurvivor().ask(this::askSurvivor, Optional.empty()));
+    Listing stored = stored(snapshotted, remembered, own);
+    // The others are asked meanwhile, so that a silent survivor does not double the wait.
+    Optional<EarlyLook> early =
+        asked.isDone() ? Optional.empty() : Optional.of(begin(stored, asked));
+    Listing listing =
+        Concurrently.join(asked)
+            .map(etcd -> survivorNamed(own.get().corrected(etcd.listed())))
+            .map(
+                current ->
+                    new Listing(StoredMembers.withFormer(current, snapshotted), Source.ETCD, true))
+            .orElse(stored);
+    return early
+        .flatMap(look -> look.awaitFor(listing))
+        .orElseGet(() -> observation(listing, asked));
+  }
+
+  /**
+   * The members to ask.
+   *
+   * @param withSurvivor whether the survivor is one of them
+   */
+  private record Listing(List<EtcdMember> members, Source source, boolean withSurvivor) {}
+
+  /** A look that has begun before the survivor could list the members. */
+  private record EarlyLook(Listing guessed, CompletableFuture<QuorumObservation> seen) {
+    /** {@return its result, if it has asked the right members} */
+    Optional<QuorumObservation> awaitFor(Listing listing) {
+      if (guessed.withSurvivor() != listing.withSurvivor()
+          || !Set.copyOf(guessed.members()).equals(Set.copyOf(listing.members()))) {
+        return Optional.empty();
+      }
+      QuorumObservation found = Concurrently.join(seen);
+      List<MemberEvidence> ordered =
+          found.members().stream()
+              .sorted(Comparator.comparing(one -> listing.members().indexOf(one.member())))
+              .toList();
+      return Optional.of(
+          new QuorumObservation(
+              ordered, found.status(), listing.source(), found.highestRevision()));
     }
-    if (survivorsEtcd.isEmpty()) {
-      return silent(snapshotted, remembered, own);
-    }
-    List<EtcdMember> current = survivorNamed(own.get().corrected(survivorsEtcd.get().listed()));
-    return observation(
-        StoredMembers.withFormer(current, snapshotted), () -> survivorsEtcd, Source.ETCD);
+  }
+
+  private EarlyLook begin(Listing guessed, CompletableFuture<Optional<Survivor>> asked) {
+    return new EarlyLook(guessed, Concurrently.start(() -> observation(guessed, asked)));
   }
 
   /**
@@ -83,8 +122,9 @@ public record QuorumObserver(
     List<EtcdMember> known = earlier.members().stream().map(MemberEvidence::member).toList();
     CompletableFuture<Optional<Survivor>> asked = Concurrently.start(this::askSurvivor);
     QuorumObservation seen =
-        (emptyHost && earlier.status().isEmpty() ? withoutSurvivor() : this)
-            .observation(known, () -> Concurrently.join(asked), earlier.source());
+        observation(
+            new Listing(known, earlier.source(), !emptyHost || earlier.status().isPresent()),
+            asked);
     List<String> ids = known.stream().map(EtcdMember::id).toList();
     boolean sameMembers =
         Concurrently.join(asked).stream()
@@ -105,7 +145,8 @@ public record QuorumObserver(
         lostHosts,
         witnesses,
         method,
-        true);
+        true,
+        patience);
   }
 
   /** {@return the status of the survivor's etcd at this moment; empty if it does not answer} */
@@ -124,7 +165,12 @@ public record QuorumObserver(
       EndpointStatus status = client.status();
       CompletableFuture<EndpointAnswer> answer =
           Concurrently.start(
-              () -> ask(endpoint, status.memberId(), new LongAccumulator(Math::max, 0)));
+              () ->
+                  ask(
+                      endpoint,
+                      status.memberId(),
+                      new LongAccumulator(Math::max, 0),
+                      Patience.FULL));
       return Optional.of(new Survivor(listed, status, answer));
     } catch (EtcdCallException e) {
       if (e.kind() == EtcdCallException.Kind.ACCESS_DENIED) {
@@ -139,17 +185,19 @@ public record QuorumObserver(
     }
   }
 
-  private QuorumObservation silent(
+  /** {@return the members to go by while the survivor's etcd does not answer} */
+  private Listing stored(
       List<EtcdMember> snapshotted, List<EtcdMember> remembered, Supplier<SurvivorData> own) {
+    if (emptyHost) {
+      return new Listing(snapshotted, Source.SNAPSHOT, false);
+    }
     if (!remembered.isEmpty()) {
-      return observation(
-          StoredMembers.withFormer(remembered, snapshotted), Optional::empty, Source.THIS_RUN);
+      return new Listing(StoredMembers.withFormer(remembered, snapshotted), Source.THIS_RUN, true);
     }
     List<EtcdMember> owned = survivorNamed(own.get().members());
     return owned.isEmpty()
-        ? observation(survivorNamed(snapshotted), Optional::empty, Source.SNAPSHOT)
-        : observation(
-            StoredMembers.withFormer(owned, snapshotted), Optional::empty, Source.OWN_DATA);
+        ? new Listing(survivorNamed(snapshotted), Source.SNAPSHOT, true)
+        : new Listing(StoredMembers.withFormer(owned, snapshotted), Source.OWN_DATA, true);
   }
 
   /**
@@ -177,11 +225,16 @@ public record QuorumObserver(
       List<EtcdMember> listed, EndpointStatus status, CompletableFuture<EndpointAnswer> answer) {}
 
   private QuorumObservation observation(
+      Listing listing, CompletableFuture<Optional<Survivor>> asked) {
+    return (listing.withSurvivor() ? this : withoutSurvivor())
+        .observation(listing.members(), () -> Concurrently.join(asked), listing.source());
+  }
+
+  private QuorumObservation observation(
       List<EtcdMember> members, Supplier<Optional<Survivor>> survivorsEtcd, Source source) {
     List<EtcdMember> others = members.stream().filter(m -> !isSurvivor(m)).toList();
     LongAccumulator highest = new LongAccumulator(Math::max, 0);
-    CompletableFuture<Map<URI, PeerPort>> ports =
-        Concurrently.start(() -> PeerPorts.ask(survivor, others));
+    CompletableFuture<Map<URI, PeerPort>> ports = Concurrently.start(() -> peerPorts(others));
     CompletableFuture<List<EtcdOnHost>> hosts =
         Concurrently.start(() -> Concurrently.map(members, member -> onItsHost(member, members)));
     CompletableFuture<List<List<Testimony>>> outside =
@@ -202,10 +255,25 @@ public record QuorumObserver(
     return new QuorumObservation(evidence, status, source, highest.get());
   }
 
+  /** In a short look, an open port must not wait for a silent one. */
+  private Map<URI, PeerPort> peerPorts(List<EtcdMember> members) {
+    if (patience == Patience.FULL) {
+      return PeerPorts.ask(survivor, members);
+    }
+    Map<URI, PeerPort> ports = new HashMap<>();
+    Concurrently.map(
+            members.stream().flatMap(member -> member.peerUrls().stream()).toList(),
+            url ->
+                patience.ask(
+                    () -> PeerPorts.askAt(survivor, List.of(url)), Map.of(url, PeerPort.SILENT)))
+        .forEach(ports::putAll);
+    return ports;
+  }
+
   private List<EndpointAnswer> answers(
       EtcdMember member, Supplier<Optional<Survivor>> survivorsEtcd, LongAccumulator highest) {
     if (!isSurvivor(member)) {
-      return member.clientUrls().stream().map(url -> ask(url, member.id(), highest)).toList();
+      return Concurrently.map(member.clientUrls(), url -> ask(url, member.id(), highest, patience));
     }
     return survivorsEtcd.get().stream()
         .map(own -> Concurrently.join(own.answer()).answer())
@@ -217,7 +285,7 @@ public record QuorumObserver(
     LostHostObserver lost = new LostHostObserver(method, survivor, all);
     return given(memberHosts, member, all)
         .map(host -> EtcdOnHost.of(method, host, member))
-        .or(() -> given(lostHosts, member, all).map(host -> lost.observe(host, member)))
+        .or(() -> given(lostHosts, member, all).map(host -> lost.observe(host, member, patience)))
         .orElse(EtcdOnHost.NOT_GIVEN);
   }
 
@@ -258,12 +326,20 @@ public record QuorumObserver(
     return new MemberEvidence(member, standing, answer, PeerPorts.of(member, ports), host, said);
   }
 
-  private EndpointAnswer ask(URI endpoint, String member, LongAccumulator highest) {
+  private EndpointAnswer ask(
+      URI endpoint, String member, LongAccumulator highest, Patience forStatus) {
     try (EtcdClient client = cluster.connect(endpoint)) {
-      EndpointStatus before = client.status();
+      Optional<EndpointStatus> status =
+          forStatus.ask(() -> Optional.of(client.status()), Optional.empty());
+      if (status.isEmpty()) {
+        return new EndpointAnswer(member, ClientAnswer.SILENT);
+      }
+      EndpointStatus before = status.get();
       highest.accumulate(before.revision());
       ClientAnswer answer =
-          readSucceeds(client) ? ClientAnswer.READ_SUCCEEDED : sinceThen(client, before);
+          patience.ask(() -> readSucceeds(client), false)
+              ? ClientAnswer.READ_SUCCEEDED
+              : sinceThen(client, before);
       return new EndpointAnswer(before.memberId(), answer);
     } catch (EtcdCallException e) {
       return new EndpointAnswer(member, answered(e));

@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.hold.EtcdServerList;
 import io.clusterrecovery.etcd.internal.members.LossConfirmation;
+import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
@@ -49,6 +50,7 @@ public final class RestorePlanner {
   private final Plan.Builder plan;
   private final QuorumObserver observer;
   private final String operation;
+  private final Patience patience;
 
   /**
    * Makes a planner.
@@ -61,15 +63,47 @@ public final class RestorePlanner {
       boolean inRecovery,
       String operation,
       RunContext run) {
+    this(
+        settings,
+        holdPolicy,
+        inRecovery,
+        operation,
+        run,
+        isGateAhead(settings, run) ? MemberFacts.accepted().patience() : Patience.FULL);
+  }
+
+  private RestorePlanner(
+      RestoreSettings settings,
+      ControllerHoldPolicy holdPolicy,
+      boolean inRecovery,
+      String operation,
+      RunContext run,
+      Patience patience) {
+    this.patience = patience;
     this.settings = settings;
     this.holdPolicy = holdPolicy;
     this.inRecovery = inRecovery;
     this.run = run;
     this.operation = operation;
     this.plan = Plan.of(operation, settings.memberName() + " on " + settings.survivor().name());
-    this.observer = settings.observer();
+    this.observer = settings.observer(Patience.FULL);
     settings.forced().forEach(plan::forced);
     settings.hosts().stream().flatMap(host -> host.forced().stream()).forEach(plan::forced);
+  }
+
+  /** A caller's own method may pass no gate, and an earlier attempt may have passed it already. */
+  private static boolean isGateAhead(RestoreSettings settings, RunContext run) {
+    return settings.service().isPresent()
+        && !settings.rewind()
+        && RestoreCheckpoint.of(run).isEmpty();
+  }
+
+  private RestorePlanner anew(RestoreSettings now, Patience with) {
+    return new RestorePlanner(now, holdPolicy, inRecovery, operation, run, with);
+  }
+
+  private boolean needsFullLook(QuorumObservation seen) {
+    return patience != Patience.FULL && !MemberFacts.of(seen).equals(MemberFacts.accepted());
   }
 
   public Prepared<RestoreResult> prepared() {
@@ -115,12 +149,15 @@ public final class RestorePlanner {
     }
     Optional<RestoreSettings> renamed = MemberAliases.resolved(settings, seen);
     if (renamed.isPresent()) {
-      return new RestorePlanner(renamed.get(), holdPolicy, inRecovery, operation, run)
-          .prepared(() -> histories);
+      return anew(renamed.get(), patience).prepared(() -> histories);
     }
     Concurrently.join(expired).forEach(plan::refuse);
     MemberData data = MemberData.of(settings, seen);
-    return restore(source, data.applyTo(seen), Concurrently.join(own), data, comparison, histories);
+    QuorumObservation judged = data.applyTo(seen);
+    if (needsFullLook(judged)) {
+      return anew(settings, Patience.FULL).prepared(() -> histories);
+    }
+    return restore(source, judged, Concurrently.join(own), data, comparison, histories);
   }
 
   /** {@return the plan's part that holds while the empty host has no etcd set up} */
@@ -136,8 +173,10 @@ public final class RestorePlanner {
     }
     Optional<RestoreSettings> renamed = MemberAliases.resolved(settings, seen);
     if (renamed.isPresent()) {
-      return new RestorePlanner(renamed.get(), holdPolicy, inRecovery, operation, run)
-          .beforeSetUp();
+      return anew(renamed.get(), patience).beforeSetUp();
+    }
+    if (needsFullLook(seen)) {
+      return anew(settings, Patience.FULL).beforeSetUp();
     }
     describe(seen, source.tellsVoters());
     RestoreGate gate =
@@ -197,16 +236,20 @@ public final class RestorePlanner {
   private @Nullable QuorumObservation observation(
       RestoreSource source, CompletableFuture<SurvivorData> own) {
     try {
-      return run.at("etcd").await(RestoreGate.LOOK, () -> Poll.done(observed(source, own)));
+      return run.at("etcd")
+          .await(RestoreGate.LOOK, () -> Poll.done(observed(source, own, patience)));
     } catch (RefusedException e) {
       e.refusals().forEach(plan::refuse);
       return null;
     }
   }
 
-  private QuorumObservation observed(RestoreSource source, CompletableFuture<SurvivorData> own) {
-    return observer.observe(
-        MemberData.members(settings, source, own), remembered(), () -> Concurrently.join(own));
+  private QuorumObservation observed(
+      RestoreSource source, CompletableFuture<SurvivorData> own, Patience with) {
+    return settings
+        .observer(with)
+        .observe(
+            MemberData.members(settings, source, own), remembered(), () -> Concurrently.join(own));
   }
 
   private List<EtcdMember> remembered() {
@@ -395,8 +438,7 @@ public final class RestorePlanner {
   }
 
   private void describe(QuorumObservation seen, boolean votersKnown) {
-    plan.fact("members, as listed by " + seen.source(), String.join(", ", seen.names()));
-    seen.members().forEach(m -> plan.fact("member", m.fact()));
+    MemberFacts.of(seen).all().forEach(fact -> plan.fact(fact.name(), fact.value()));
     if (settings.kind().emptyHost() && seen.status().isEmpty()) {
       plan.warn(
           "The SDK knows only the members in the snapshot. Make sure that masters that joined later are off too.");
@@ -424,7 +466,7 @@ public final class RestorePlanner {
             ended ->
                 ended.awaited(
                     seen,
-                    () -> earlierRestore(records, source, observed(source, own)),
+                    () -> earlierRestore(records, source, observed(source, own, Patience.FULL)),
                     settings.healthyLimit(),
                     run));
   }

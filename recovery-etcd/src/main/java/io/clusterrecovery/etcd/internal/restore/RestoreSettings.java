@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.history.HistoryObserver;
 import io.clusterrecovery.etcd.internal.members.LostHost;
+import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
@@ -90,7 +91,7 @@ public record RestoreSettings(
   }
 
   /** {@return what asks the members for signs of quorum} */
-  QuorumObserver observer() {
+  QuorumObserver observer(Patience patience) {
     return new QuorumObserver(
         EtcdEndpoints.of(etcd),
         survivor,
@@ -101,7 +102,8 @@ public record RestoreSettings(
         lostHosts,
         witnesses,
         method,
-        kind.emptyHost());
+        kind.emptyHost(),
+        patience);
   }
 
   HistoryObserver histories() {

@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
+import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.internal.shared.InnerSteps;
@@ -127,7 +128,7 @@ final class RewindGate implements PlannedGate {
     new RestoreGate(
             new GateRules(stopped, true, settings.witnessRequired()),
             this::withSurvivor,
-            settings.observer()::survivorStatus)
+            settings.observer(Patience.FULL)::survivorStatus)
         .pass(run);
     passed = true;
   }
