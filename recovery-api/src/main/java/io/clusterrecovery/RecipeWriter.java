@@ -200,6 +200,8 @@ final class RecipeWriter<R> {
   private void startEarly() {
     EarlyStart early =
         new EarlyStart(recovery, results -> recovered(results).masters(), book.lastStep());
+    book.planMeanwhile(
+        RecoveryPart.DNS.title(), EarlyStart.REGISTRATION, RecoveryPart.BALANCER.title());
     book.reorder(
         early::reorder,
         Map.of(

@@ -388,6 +388,11 @@ public final class Runbook {
       intents.forEach(settings.intents::putIfAbsent);
     }
 
+    /** Lets these steps be planned while the first one waits for silent hosts. */
+    void planMeanwhile(String... names) {
+      settings.independent.addAll(List.of(names));
+    }
+
     String lastStep() {
       return steps.get(steps.size() - 1).ref().name();
     }

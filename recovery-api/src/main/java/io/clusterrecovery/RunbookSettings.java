@@ -12,8 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What a runbook was told besides its steps. */
@@ -22,6 +24,10 @@ final class RunbookSettings {
 
   final List<RemoteHost> lockOn = new ArrayList<>();
   final Map<String, String> intents = new HashMap<>();
+
+  /** The steps that may be planned while the others are. */
+  final Set<String> independent = new HashSet<>();
+
   Clock clock = Clock.system();
   EventListener listener = DefaultListener.next();
   Confirmation confirmation = Confirmation.ALL;
@@ -39,6 +45,7 @@ final class RunbookSettings {
     RunbookSettings copy = new RunbookSettings();
     copy.lockOn.addAll(lockOn);
     copy.intents.putAll(intents);
+    copy.independent.addAll(independent);
     copy.clock = clock;
     copy.listener = listener;
     copy.confirmation = confirmation;
@@ -80,8 +87,11 @@ final class RunbookSettings {
                 new TaskLog(inMemory),
                 new TimeLedger()));
     String person = person();
+    List<RunbookStep<?>> started = new ArrayList<>(steps);
+    started.replaceAll(
+        step -> independent.contains(step.ref().name()) ? step.startPlanning(run) : step);
     List<RunbookPlan.Ahead> ahead = new ArrayList<>();
-    steps.forEach(step -> ahead.add(step.planAhead(run, person, ahead)));
+    started.forEach(step -> ahead.add(step.planAhead(run, person, ahead)));
     return new RunbookPlan(name, StepIntents.noted(ahead, intents));
   }
 

@@ -2,9 +2,12 @@ package io.clusterrecovery;
 
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.Replanning;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,26 @@ record RunbookStep<R>(
   /** {@return this step with the stored values of that one, and without its planned changes} */
   RunbookStep<R> continuing(String earlier) {
     return new RunbookStep<>(ref, scope, build, onFailure, earlier);
+  }
+
+  /**
+   * Looks on another thread, and returns a step for {@link #planAhead} that waits for the result.
+   * The hosts' locks are read only then, so that they always appear in the same step's plan.
+   */
+  RunbookStep<R> startPlanning(RunContext run) {
+    if (scope != null) {
+      return this;
+    }
+    RecoveryStep<R> step = build.apply(new Results());
+    CompletableFuture<Prepared<R>> look =
+        Concurrently.start(
+            () -> run.forStep(ref.name()).releasing(own -> PlanOrRefusal.of(step, own)));
+    return new RunbookStep<>(
+        ref,
+        null,
+        results -> new ForwardingStep<>(step, any -> Concurrently.join(look)),
+        onFailure,
+        continues);
   }
 
   /** Plans the step for a person, who will read the plan. */

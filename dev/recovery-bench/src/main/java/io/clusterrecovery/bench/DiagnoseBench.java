@@ -57,7 +57,7 @@ final class DiagnoseBench implements Benchmark {
               shell.run(
                   "-c",
                   "\"$0\" diagnose a --json --ssh-config \"$1\" || [ $? = 1 ]",
-                  RecoverCommand.PROGRAM.toString(),
+                  RecoverVersion.PROGRAM.toString(),
                   lab.sshConfig().toString());
           if (!printed.contains(expected)) {
             throw new IllegalStateException(

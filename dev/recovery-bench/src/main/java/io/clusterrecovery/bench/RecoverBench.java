@@ -19,7 +19,7 @@ final class RecoverBench implements Benchmark {
 
   private static final String API =
       "from the start of the command until the API serves, against release "
-          + RecoverCommand.RELEASE;
+          + RecoverVersion.RELEASE;
   private static final Duration USUAL_TTL = Duration.ofSeconds(60);
 
   @Override
@@ -29,7 +29,7 @@ final class RecoverBench implements Benchmark {
 
   @Override
   public List<String> releases() {
-    return List.of(RecoverCommand.RELEASE);
+    return List.of(RecoverVersion.RELEASE);
   }
 
   /** Of the bench itself. The SDK's process has the options of the command {@code recover}. */
@@ -56,14 +56,14 @@ final class RecoverBench implements Benchmark {
       Duel duel = new Duel(new Figure(API, "s", Goal.share(0.5)), options.rounds(), tell);
       Timed ours =
           sides.untilApi.isEmpty()
-              ? () -> measureUntilApi(RecoverCommand.current())
+              ? () -> measureUntilApi(RecoverVersion.current())
               : sides.untilApi.iterator()::next;
-      results.add(duel.between(ours, () -> measureUntilApi(RecoverCommand.released())));
+      results.add(duel.between(ours, () -> measureUntilApi(RecoverVersion.released())));
     }
     return results;
   }
 
-  private static double measureUntilApi(RecoverCommand command) throws Exception {
+  private static double measureUntilApi(RecoverVersion command) throws Exception {
     try (RecoverStage stage = RecoverStage.open(Duration.ZERO)) {
       return stage.measureUntilApi(command.plan(stage));
     }
@@ -90,7 +90,7 @@ final class RecoverBench implements Benchmark {
 
     private double ours() throws Exception {
       try (RecoverStage stage = RecoverStage.open(ttl)) {
-        RecoverStage.Ran ran = stage.recoveredBy(RecoverCommand.current().plan(stage));
+        RecoverStage.Ran ran = stage.recoveredBy(RecoverVersion.current().plan(stage));
         untilApi.add(ran.untilApi());
 
         ourPhases.addRound(Phase.ofReport(stage.report(), ran.start()));
@@ -108,7 +108,7 @@ final class RecoverBench implements Benchmark {
   }
 
   private static Path script() {
-    Path script = RecoverCommand.ROOT.resolve("dev/recovery-bench/src/main/sh/recover-by-hand.sh");
+    Path script = RecoverVersion.ROOT.resolve("dev/recovery-bench/src/main/sh/recover-by-hand.sh");
     if (!Files.exists(script)) {
       throw new PartMissingException(script + " is not there");
     }

@@ -11,6 +11,7 @@
  *   <li>{@link RestoreSource} is where the restored content comes from.
  *   <li>{@link MemberAliases} finds members without a name by their addresses.
  *   <li>{@link MemberData} tells damaged data from sound data, on each host.
+ *   <li>{@link MemberFacts} spares the check of an accepted plan the wait for silent members.
  *   <li>{@link EarlierRestore} recognizes a restore that is done already.
  *   <li>{@link EndedRestore} waits for one that this run has made, and lets it not be repeated.
  *   <li>{@link RestoreHistories} refuses to fence a host that has the data of another cluster.

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Map;
 
 /** The command {@code recover} of this checkout, or of an earlier release. */
-record RecoverCommand(List<String> start) {
+record RecoverVersion(List<String> start) {
   static final String RELEASE = "cc16eef2";
   static final Path ROOT = Path.of(System.getProperty("bench.root", "."));
   static final Path PROGRAM =
       ROOT.resolve("extras/recovery-cli/target/cluster-recovery/bin/recover");
 
-  static RecoverCommand current() {
-    return new RecoverCommand(List.of(PROGRAM.toString()));
+  static RecoverVersion current() {
+    return new RecoverVersion(List.of(PROGRAM.toString()));
   }
 
   /** The options are those of that release's start script. */
-  static RecoverCommand released() {
+  static RecoverVersion released() {
     String jars = new Tool(ROOT.resolve("bin/released-jars"), Map.of()).run(RELEASE).strip();
-    return new RecoverCommand(
+    return new RecoverVersion(
         List.of(
             Path.of(System.getProperty("java.home"), "bin/java").toString(),
             "-XX:+UseSerialGC",
@@ -34,6 +34,7 @@ record RecoverCommand(List<String> start) {
 
   /** Runs {@code recover plan}, and returns the {@code recover run} that accepts this plan. */
   List<String> plan(RecoverStage stage) throws IOException {
+    QuietMachine.await(0.6);
     List<String> options = stage.writeSite();
     List<String> plan = words("plan", options, "--json");
     String json =
