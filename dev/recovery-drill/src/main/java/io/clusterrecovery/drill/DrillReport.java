@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.Change;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Report;
-import io.clusterrecovery.internal.shared.Wrapped;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -98,13 +97,10 @@ public record DrillReport(
     return json;
   }
 
-  /** {@return the checks for a terminal: only their names if all hold} */
+  /** {@return the checks for a terminal: one line if all hold} */
   String verdict() {
     return held() && !checks.isEmpty()
-        ? Wrapped.hanging(
-            "All %s checks hold: ".formatted(checks.size()),
-            String.join(", ", checks.stream().map(Check::id).toList()),
-            "  ")
+        ? "All %s checks hold. report.json has their findings.".formatted(checks.size())
         : checkTable();
   }
 

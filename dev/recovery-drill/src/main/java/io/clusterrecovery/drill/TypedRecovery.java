@@ -18,7 +18,7 @@ final class TypedRecovery {
   private static final String SETTINGS =
       """
 
-      snapshotFolder: safety
+      snapshotFolder: ../safety
       aws:
         endpoint: %s
         region: us-east-1
@@ -27,16 +27,16 @@ final class TypedRecovery {
       """;
 
   private final DrillLab drill;
-  private final Path folder;
+  private final Path home;
   private final DrillScreen screen;
   private final Typist typist;
 
-  /** Takes the drill's folder, which becomes the operator's home. */
+  /** The operator gets a new home in the drill's folder, which may have a user's own files. */
   TypedRecovery(DrillLab drill, Path folder, DrillScreen screen) {
     this.drill = drill;
-    this.folder = folder;
+    this.home = folder.resolve("operator-" + drill.lab().id());
     this.screen = screen;
-    this.typist = new Typist(folder, screen);
+    this.typist = new Typist(home, screen);
   }
 
   /** Sets up all that an operator has before an outage: SSH, a kubeconfig and the site file. */
@@ -47,13 +47,13 @@ final class TypedRecovery {
       cloud.setTtl(lab.zoneId(), Duration.ZERO);
     }
     Files.createSymbolicLink(
-        Files.createDirectories(folder.resolve(".ssh")).resolve("config"), lab.sshConfig());
+        Files.createDirectories(home.resolve(".ssh")).resolve("config"), lab.sshConfig());
     drill
         .survivor()
         .write("/etc/kubernetes/admin.conf", Files.readAllBytes(lab.kubeconfig()), "0600");
     expect(0, "recover init %s -o site.yaml".formatted(DrillLab.SURVIVOR));
     Files.writeString(
-        folder.resolve("site.yaml"),
+        home.resolve("site.yaml"),
         SETTINGS.formatted(
             lab.awsEndpoint(), lab.zoneId(), lab.internalTargetGroup(), lab.externalTargetGroup()),
         StandardOpenOption.APPEND);
@@ -71,7 +71,7 @@ final class TypedRecovery {
     boolean snapshot = source == DrillOptions.Source.SNAPSHOT;
     command.addAll(
         snapshot
-            ? List.of("--snapshot " + folder.relativize(drill.snapshot()), "--name-loss")
+            ? List.of("--snapshot " + home.relativize(drill.snapshot()), "--name-loss")
             : List.of("--own-data"));
     screen.tell(
         "\nThe drill boots two new hosts"
@@ -105,13 +105,13 @@ final class TypedRecovery {
 
   private Report report(Typist.Typed typed) throws IOException {
     Path run;
-    try (Stream<Path> runs = Files.list(Files.createDirectories(OperatorShell.runs(folder)))) {
+    try (Stream<Path> runs = Files.list(Files.createDirectories(OperatorShell.runs(home)))) {
       run =
           runs.max(Comparator.naturalOrder())
               .filter(last -> Files.exists(last.resolve("report.json")))
               .orElseThrow(() -> new Stopped(typed));
     }
-    Files.copy(run.resolve("journal"), folder.resolve("journal"));
+    Files.copy(run.resolve("journal"), home.resolveSibling("journal"));
     return ReportText.read(
         Files.readString(run.resolve("report.json")), Files.readString(run.resolve("report.txt")));
   }
