@@ -109,6 +109,7 @@ public final class ConsoleProgress implements EventListener {
     if (event instanceof Event.StepStarted e) {
       said.clear();
       step = e.step();
+      warnings.beginStep(step);
       detail(e, e.step());
       begin(e, e.step());
     } else if (event instanceof Event.StepFinished e) {

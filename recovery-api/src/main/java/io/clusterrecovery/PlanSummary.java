@@ -65,7 +65,10 @@ final class PlanSummary {
   /** {@return the plan without paths, single changes and times} */
   static String outline(RunbookPlan plan) {
     List<String> lines = head(plan, Length.SHORT);
-    lines.addAll(StepOutline.of(plan));
+    // Steps that will not run would only push the refusals off the screen.
+    if (plan.refusals().isEmpty()) {
+      lines.addAll(StepOutline.of(plan));
+    }
     return RemainingTasks.after(String.join("\n", lines), plan.remaining());
   }
 
@@ -121,7 +124,7 @@ final class PlanSummary {
     add("  joins    ", all(plans, plan -> plan.values(Participants.NEW)), lines);
     List<Change> changes = plans.stream().flatMap(plan -> plan.changes().stream()).toList();
     if (!changes.isEmpty()) {
-      lines.add(undo(changes));
+      lines.add(undo(changes, length));
       if (!whole) {
         lines.add("           later steps may make changes that cannot be undone");
       }
@@ -166,10 +169,11 @@ final class PlanSummary {
     return List.of(Wrapped.of("  takes    ", String.join("; ", known)));
   }
 
-  private static String undo(List<Change> changes) {
+  private static String undo(List<Change> changes, Length length) {
+    String which = length == Length.FULL ? "listed change" : "change that is planned so far";
     if (changes.size() > 1
         && changes.stream().allMatch(change -> change.undo() == Change.Undo.IMPOSSIBLE)) {
-      return "  no undo  no listed change can be undone";
+      return "  no undo  no %s can be undone".formatted(which);
     }
     String forGood =
         changes.stream()
@@ -178,7 +182,7 @@ final class PlanSummary {
             .distinct()
             .collect(Collectors.joining("; "));
     return forGood.isEmpty()
-        ? "  undo     each listed change can be undone"
+        ? "  undo     each %s can be undone".formatted(which)
         : Wrapped.of("  no undo  ", forGood);
   }
 

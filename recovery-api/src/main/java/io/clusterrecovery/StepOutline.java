@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The steps of a plan, each in a few words. */
+/** The steps of a plan without refusals, each in a few words. */
 final class StepOutline {
   private static final int FEW_CHANGES = 12;
   private static final int MOST_TARGETS = 4;
@@ -52,7 +52,7 @@ final class StepOutline {
   private static String extent(Plan plan) {
     List<Change> changes = plan.changes();
     if (changes.isEmpty()) {
-      return plan.satisfied() ? "nothing to change" : "refused";
+      return "nothing to change";
     }
     if (changes.size() == 1) {
       return changes.get(0).phrase();

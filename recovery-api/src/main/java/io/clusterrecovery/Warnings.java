@@ -11,11 +11,23 @@ final class Warnings {
   /** The release of the controllers repeats the restore's loss, as facts and as a warning. */
   private static final String LACKS = "the restored state lacks";
 
+  private final Set<String> steps = new HashSet<>();
   private final Set<String> shown = new HashSet<>();
   private final Set<String> shownLosses = new HashSet<>();
 
-  /** Remembers a plan that is on the screen already. */
+  /** A step that begins again belongs to another run, whose reader must get all warnings. */
+  void beginStep(String step) {
+    if (steps.contains(step)) {
+      steps.clear();
+      shown.clear();
+      shownLosses.clear();
+    }
+    steps.add(step);
+  }
+
+  /** Remembers a plan that is on the screen already, for the run that follows it. */
   void skip(Plan printed) {
+    steps.clear();
     shown.addAll(printed.warnings());
     shownLosses.addAll(printed.values(PlanSummary.LOSS));
   }

@@ -173,6 +173,18 @@ class ConsoleProgressTest {
         .containsExactly("WARNING: New.", "WARNING: the restored state lacks: a node");
   }
 
+  @Test
+  void to_secondRunWithTheSameListener_warnsAgain() {
+    ConsoleProgress console = ConsoleProgress.to(out);
+
+    for (String step : List.of("restore", "grow", "restore", "grow")) {
+      console.on(new Event.StepStarted(START, step, LIMIT));
+      console.on(new Event.Planned(START, step, Plan.of(step, "h").warn("Keep it off.").build()));
+    }
+
+    assertThat(printed().lines().filter("WARNING: Keep it off."::equals)).hasSize(2);
+  }
+
   /** {@return the text that stays on a terminal} */
   private String left() {
     return printed().replaceAll("(?md)^.*\u001b\\[K", "");

@@ -46,14 +46,14 @@ public record LabCloud(
             .build());
   }
 
-  /** Gives each address record of a zone this TTL. */
+  /** Gives the address records of etcd's members this TTL. */
   public void setTtl(String zoneId, Duration ttl) {
     List<Change> changes =
         route53
             .listResourceRecordSets(list -> list.hostedZoneId(zoneId))
             .resourceRecordSets()
             .stream()
-            .filter(set -> set.type() == RRType.A && set.ttl() != null)
+            .filter(set -> set.type() == RRType.A && set.name().startsWith("etcd-"))
             .map(set -> set.toBuilder().ttl(ttl.toSeconds()).build())
             .map(set -> Change.builder().action(ChangeAction.UPSERT).resourceRecordSet(set).build())
             .toList();
