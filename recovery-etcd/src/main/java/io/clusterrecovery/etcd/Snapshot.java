@@ -9,12 +9,15 @@ import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.internal.client.SnapshotSaving;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotComparison;
+import io.clusterrecovery.etcd.internal.snapshot.SnapshotEntries;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotFacts;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.snapshot.UnpackedSnapshots;
 import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * An etcd snapshot file that was inspected and found undamaged: its checksum, if it has one,
@@ -72,6 +75,14 @@ public record Snapshot(
   }
 
   /**
+   * Makes all checks of {@link #inspect}, but leaves the time of the newest change unknown. This is
+   * faster if many objects are stored as JSON.
+   */
+  public static Snapshot inspectWithoutAge(Path file) {
+    return SnapshotInspection.withoutAge(requireNonNull(file, "file")).snapshot();
+  }
+
+  /**
    * Takes a snapshot of the data of the member at the first endpoint. That works without quorum
    * too.
    *
@@ -109,6 +120,24 @@ public record Snapshot(
    */
   public static SnapshotDiff diff(Snapshot from, Snapshot to) {
     return SnapshotComparison.of(requireNonNull(from, "from"), requireNonNull(to, "to"));
+  }
+
+  /**
+   * Visits each key that exists at the newest revision, once and in no defined order. Memory does
+   * not grow with the file.
+   *
+   * @throws RefusedException if the file can no longer be read, or the thread was interrupted
+   */
+  public void forEachEntry(Consumer<SnapshotEntry> visitor) {
+    new SnapshotEntries(this).visit(Optional.empty(), requireNonNull(visitor, "visitor"));
+  }
+
+  /**
+   * Visits the keys as {@link #forEachEntry(Consumer)} does, and compares each with another
+   * snapshot.
+   */
+  public void forEachEntry(Snapshot compared, Consumer<SnapshotEntry> visitor) {
+    new SnapshotEntries(this).visit(Optional.of(compared), requireNonNull(visitor, "visitor"));
   }
 
   /**

@@ -15,27 +15,18 @@ import java.util.TreeMap;
 public final class Bench {
   static final Map<String, Benchmark> ALL =
       new TreeMap<>(
-          Map.of(
-              "backup",
-              new BackupBench(),
-              "csr",
-              new CsrBench(),
-              "diagnose",
-              new DiagnoseBench(),
-              "expand",
-              new ExpandBench(),
-              "inspect",
-              new InspectBench(),
-              "many",
-              new ManyBench(),
-              "recover",
-              new RecoverBench(),
-              "restore",
-              new RestoreBench(),
-              "startup",
-              new StartupBench(),
-              "upload",
-              new UploadBench()));
+          Map.ofEntries(
+              Map.entry("backup", new BackupBench()),
+              Map.entry("csr", new CsrBench()),
+              Map.entry("diagnose", new DiagnoseBench()),
+              Map.entry("expand", new ExpandBench()),
+              Map.entry("extract", new ExtractBench()),
+              Map.entry("inspect", new InspectBench()),
+              Map.entry("many", new ManyBench()),
+              Map.entry("recover", new RecoverBench()),
+              Map.entry("restore", new RestoreBench()),
+              Map.entry("startup", new StartupBench()),
+              Map.entry("upload", new UploadBench())));
 
   private Bench() {}
 

@@ -28,6 +28,8 @@ import picocli.CommandLine.Parameters;
           diagnose recover diagnose with two silent hosts, and with a hanging command
           expand   one member more, from its add to its vote, against etcdctl and a
                    start by hand
+          extract  one namespace as YAML, against etcdutl, a scratch etcd and API
+                   server, and kubectl
           inspect  a snapshot of etcd, against etcdutl snapshot status and sha256sum
           many     ten recoveries at once, on delayed fakes, against one
           recover  a whole recovery of three masters with two lost, against an expert's

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.backup.internal.extract.StoredObject;
+import io.clusterrecovery.backup.internal.extract.UnreadableValueException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.host.EnvironmentText;
 import io.clusterrecovery.etcd.internal.host.PeerCertificate;
@@ -44,6 +46,14 @@ enum Parser {
       inFile(input, Snapshot::inspect);
     }
   },
+  /** A Kubernetes object as etcd stores it, all the way to YAML. */
+  OBJECT(Set.of(UnreadableValueException.class)) {
+    @Override
+    void read(byte[] input) throws IOException {
+      StoredObject.decode(input).toYaml();
+    }
+  },
+
   LOG(Set.of(IOException.class, BoltFormatException.class)) {
     @Override
     void read(byte[] input) throws IOException {

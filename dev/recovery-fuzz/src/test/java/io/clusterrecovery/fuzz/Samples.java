@@ -28,6 +28,7 @@ final class Samples {
   private static List<byte[]> of(Parser parser) throws IOException {
     return switch (parser) {
       case SNAPSHOT -> List.of(withoutChecksum());
+      case OBJECT -> read(OWN, "deployment.pb", "widget.json");
       case LOG, LOG_HEAD -> read(OWN, "log.wal");
       case RAFT_SNAPSHOT -> read(OWN, "raft.snap");
       case UNIT -> read(OWN, "etcd.env");

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  * <p>Thread-safe. Usable until the cluster's description is closed.
  */
 public final class OpenedBackup implements SnapshotSource {
-  private static final String PROTECTED = ".zst.age";
+  static final String PROTECTED = ".zst.age";
 
   private final ClusterBackups backups;
   private final FetchedBackup fetched;

@@ -49,6 +49,7 @@ import picocli.CommandLine.ScopeType;
       ReportCommand.class,
       InspectCommand.class,
       DiffCommand.class,
+      ExtractCommand.class,
       BackupCommand.class,
       SaveCommand.class,
       RehearseCommand.class,
@@ -59,7 +60,7 @@ import picocli.CommandLine.ScopeType;
     },
     footerHeading = "%nExit status:%n",
     footer = {
-      "  0 done, 1 diagnose or verify has found something, 2 wrong usage or site file,",
+      "  0 done, 1 the command has found a problem, 2 wrong usage or site file,",
       "  3 no suitable Java, 4 refused and nothing changed, 5 a step failed or timed",
       "  out, 6 the controllers wait, 130 interrupted"
     })

@@ -120,6 +120,16 @@ class RecoverTest {
   }
 
   @Test
+  void extract_nothingMatches_endsWithStatus1AndNoFile() throws Exception {
+    assertThat(recover("extract", "snapshot.db.gz", "-n", "shop", "-o", "shop.yaml", "--json"))
+        .isEqualTo(1);
+    assertThat(new ObjectMapper().readTree(out.toString()).at("/problems/0").asText())
+        .contains("no namespace 'shop'");
+    assertThat(folder.resolve("shop.yaml")).doesNotExist();
+    assertThat(recover("extract", "snapshot.db.gz", "-o", "yaml")).isEqualTo(2);
+  }
+
+  @Test
   void diff_sameSnapshot_showsNoDifference() {
     assertThat(recover("diff", "snapshot.db.gz", "snapshot.db.gz")).isZero();
     assertThat(out.toString()).isEqualToIgnoringNewLines("no differences");

@@ -21,6 +21,9 @@ class ManyWordsTest {
   private static final List<String> UNREACHABLE =
       List.of(
           "--accept-lower-revision",
+          "--encryption-config",
+          "--json",
+          "--secrets",
           "--etcd",
           "--etcdutl",
           "--hash-large-databases",

@@ -6,6 +6,12 @@ import java.util.List;
 
 /** Text in lines of at most 80 columns, as every terminal has them. */
 public final class Wrapped {
+  /**
+   * Ends a sentence that a command follows. {@link #of} gives the command one line, so that it can
+   * be copied.
+   */
+  public static final String COMMAND = " with this command: ";
+
   private static final int WIDTH = 80;
 
   private Wrapped() {}
@@ -18,6 +24,13 @@ public final class Wrapped {
    * @param before stands on the first line
    */
   public static String of(String before, String text) {
+    if (text.contains(COMMAND)) {
+      int start = text.indexOf(COMMAND) + COMMAND.length();
+      return of(before, text.substring(0, start - 1))
+          + "\n"
+          + " ".repeat(before.length())
+          + Printable.line(text.substring(start));
+    }
     List<String> words = List.of(text.strip().split("\\s+", -1));
     return String.join(
         "\n", lines(Printable.line(before), words, " ".repeat(before.length()), WIDTH));

@@ -24,6 +24,9 @@ public final class SystemdOutages {
             lab -> crash(lab, BAD_DATABASE, 1, 2)),
         Outage.of("systemd-mistake", THREE_MASTERS, "healthy", lab -> {})
             .mendedBy(Outages::rewind)
+            .losingChanges(),
+        Outage.of("systemd-lost-objects", ONE_MASTER, "healthy", LostObjects::write)
+            .mendedBy(LostObjects::rewindAndExtract)
             .losingChanges());
   }
 }

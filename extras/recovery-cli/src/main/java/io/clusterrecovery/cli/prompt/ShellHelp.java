@@ -2,6 +2,7 @@ package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.backup.ObjectExtractor;
 import io.clusterrecovery.cli.OptionValues;
 import io.clusterrecovery.cli.SiteArgument;
 import io.clusterrecovery.etcd.Snapshot;
@@ -19,6 +20,7 @@ public final class ShellHelp {
         cluster.diagnose()              says what is wrong, and the ways out
         inspect("snapshot.db")          says whether it is whole, and whose it is
         backups(cluster).list()         names the backups; docs/backup.md has more
+        extract("snapshot.db")          gets single objects back; see docs/extract.md
       Then say what has happened:
         cluster = cluster.lost("m1", "m2").masters(new Master("m3", "10.0.0.13"))
       These give builders, with their connections made:
@@ -81,5 +83,10 @@ public final class ShellHelp {
   /** {@return what is in that snapshot of etcd} It is read whole, and not changed. */
   public static Snapshot inspect(String file) {
     return Snapshot.inspect(OptionValues.path(file));
+  }
+
+  /** {@return a builder that writes objects of that snapshot or backup as YAML} */
+  public static ObjectExtractor extract(String file) {
+    return ObjectExtractor.from(OptionValues.path(file));
   }
 }

@@ -76,6 +76,11 @@ public final class ControllerHold {
     return HeldControllers.on(host).isPresent();
   }
 
+  /** Records how to get the lost objects back, for the plan of the release. */
+  public static void recordExtractAdvice(RemoteHost host, String advice) {
+    HeldControllers.on(host).ifPresent(held -> held.withExtractAdvice(advice).writeTo(host));
+  }
+
   /**
    * {@return what waits on that host} Changes nothing.
    *
@@ -98,7 +103,7 @@ public final class ControllerHold {
     String since = before.map(HeldControllers::since).orElseGet(() -> run.clock().now().toString());
     return new ControllerHold(
         host,
-        new HeldControllers(run.runId().value(), since, units, folder, pods, List.of()),
+        new HeldControllers(run.runId().value(), since, units, folder, pods, List.of(), null),
         before.isPresent(),
         wanted,
         lost);
@@ -200,7 +205,8 @@ public final class ControllerHold {
             found.units(),
             found.folder(),
             found.manifests(),
-            lost.get())
+            lost.get(),
+            null)
         .writeTo(host);
     door.firewall().ifPresent(firewall -> close(firewall, run));
     for (String unit : found.units()) {

@@ -79,6 +79,7 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
     plan.warn(
         "Before you release the controllers, create again what the restored state lacks. After that,"
             + " controllers and kubelets remove what belongs to it.");
+    Optional.ofNullable(held.extractAdvice()).ifPresent(plan::warn);
   }
 
   private Change change(HeldControllers held) {

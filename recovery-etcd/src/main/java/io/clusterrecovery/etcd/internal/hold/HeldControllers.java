@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.hold;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.Code;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The record of controllers that wait on a host. While its file is there, they do not start, also
@@ -26,6 +28,8 @@ import java.util.stream.Stream;
  * @param folder where the kubelet looks for manifests
  * @param manifests the file names of the static pods that wait
  * @param lost what the restored state lacks, in words
+ * @param extractAdvice tells how to get the lost objects back; null until the restore has ended,
+ *     and without a safety snapshot
  */
 record HeldControllers(
     String run,
@@ -33,7 +37,8 @@ record HeldControllers(
     List<String> units,
     String folder,
     List<String> manifests,
-    List<String> lost) {
+    List<String> lost,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String extractAdvice) {
   static final String RECORD = "/var/lib/cluster-recovery/controllers-held.json";
 
   /** Where the manifests wait. */
@@ -66,6 +71,10 @@ record HeldControllers(
               .formatted(ASIDE),
           e);
     }
+  }
+
+  HeldControllers withExtractAdvice(String advice) {
+    return new HeldControllers(run, since, units, folder, manifests, lost, advice);
   }
 
   void writeTo(RemoteHost host) {

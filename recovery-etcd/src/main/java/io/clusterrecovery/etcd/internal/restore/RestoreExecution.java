@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
+import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
@@ -27,6 +28,7 @@ import java.util.function.Consumer;
  * Carries a restore out.
  *
  * @param restart restarts the programs that cache etcd's data
+ * @param holding whether the controllers wait after the restore
  * @param inRecovery whether the restore fails if members of the old cluster still run
  */
 record RestoreExecution(
@@ -38,6 +40,7 @@ record RestoreExecution(
     Restoration restoration,
     RestoreRevisions revisions,
     Consumer<RunContext> restart,
+    boolean holding,
     boolean inRecovery) {
 
   private static final String ROLL_BACK =
@@ -56,6 +59,15 @@ record RestoreExecution(
     revisions.resolveIfBumped(verified, run);
     restart.accept(run);
     SafetySnapshot after = safety.after(run);
+    if (holding) {
+      adviseExtract(
+          settings.rewind()
+              ? wayBack.result()
+              : before
+                  .filter(saved -> saved.file().isPresent())
+                  .orElseGet(() -> safety.keptBefore(run, "an earlier attempt")),
+          after);
+    }
     OldMembers old = oldMembers(run);
     List<String> asking =
         old.asking(restoration, verified.answered().plus(settings.oldMembersWatch()), run);
@@ -77,6 +89,17 @@ record RestoreExecution(
         after,
         ChangesWithTasks.of(
             run, new RestoreFacts(revisions.revisionBump().snapshot(), former, old.among(asking))));
+  }
+
+  private void adviseExtract(SafetySnapshot before, SafetySnapshot after) {
+    if (source instanceof RestoreSource.FromSnapshot from) {
+      ExtractAdvice.afterRestore(before, after, from.snapshot().contents().revision())
+          .ifPresent(
+              advice ->
+                  settings
+                      .apiHosts()
+                      .forEach(host -> ControllerHold.recordExtractAdvice(host, advice)));
+    }
   }
 
   /** Old members are those that this run or the snapshot names. */

@@ -332,6 +332,9 @@ public final class RestorePlanner {
     }
     if (!restoration.inPlace()) {
       plan.addAll(comparison.found());
+      if (settings.rewind() && kubernetes) {
+        plan.note(ExtractAdvice.INSTEAD_OF_REWIND);
+      }
     }
     if (!restoration.inPlace() || histories.hasNewWord()) {
       histories.tell(source, seen, plan);
@@ -342,7 +345,16 @@ public final class RestorePlanner {
     plan.addAll(looked.build());
     RestoreExecution execution =
         new RestoreExecution(
-            settings, source, memory, safety, gate, restoration, revisions, restart, inRecovery);
+            settings,
+            source,
+            memory,
+            safety,
+            gate,
+            restoration,
+            revisions,
+            restart,
+            waiting,
+            inRecovery);
     return new Prepared<>(plan.build(), acting -> execution.execute(acting.at("etcd")));
   }
 

@@ -46,6 +46,7 @@
  *   <li>{@link EncryptionConfig} reads its file.
  *   <li>{@link SafetySnapshots} are taken before the restore and after it.
  *   <li>{@link RestoreExecution} carries the plan out, by the platform's own way.
+ *   <li>{@link ExtractAdvice} tells how to get the lost objects back.
  *   <li>{@link RestoreMarker} marks on the host that a restore has begun.
  *   <li>{@link RestoreVerification} reads the restored cluster back.
  *   <li>{@link VerifiedEtcd} is that cluster once it reads and writes.

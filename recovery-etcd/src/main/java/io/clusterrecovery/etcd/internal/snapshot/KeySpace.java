@@ -17,10 +17,15 @@ final class KeySpace {
 
   private final EncryptionTally encryption = new EncryptionTally();
   private final KubernetesTally kubernetes = new KubernetesTally();
+  private final KubernetesTally.ObjectReader reader;
   private LiveKeys live = LiveKeys.first(SLOTS);
   private long revision;
   private long keys;
   private boolean raised;
+
+  KeySpace(KubernetesTally.ObjectReader reader) {
+    this.reader = reader;
+  }
 
   /** Takes an entry, of the first pass. */
   void see(ByteBuffer page, int keyAt, int keySize, int valueSize) {
@@ -28,7 +33,7 @@ final class KeySpace {
     StoredKey stored = StoredKey.read(page, keyAt + keySize, valueSize);
     raised |= stored.keySize() == 0;
     keep(page, keyAt, keySize, stored);
-    kubernetes.see(page, stored);
+    reader.read(kubernetes, page, stored);
   }
 
   /** Goes over the database once more for those keys for which there was no room before. */

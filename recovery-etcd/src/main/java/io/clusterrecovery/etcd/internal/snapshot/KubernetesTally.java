@@ -35,15 +35,28 @@ public final class KubernetesTally {
 
   private long newest;
 
+  /** One of the two ways to take a revision: {@link #see} or {@link #seeIdentity}. */
+  interface ObjectReader {
+    void read(KubernetesTally tally, ByteBuffer page, StoredKey stored);
+  }
+
+  /** Reads only the object that identifies a cluster, and leaves the age unknown. */
+  void seeIdentity(ByteBuffer page, StoredKey stored) {
+    int prefix = stored.keySize() - KUBE_SYSTEM.length;
+    if (stored.keyEndsWith(page, KUBE_SYSTEM) && prefix <= LONGEST_PREFIX) {
+      identify(
+          prefix(page, stored.keyAt(), prefix),
+          stored,
+          KubernetesObject.read(page, stored.valueAt(), stored.valueSize()));
+    }
+  }
+
   void see(ByteBuffer page, StoredKey stored) {
     KubernetesObject object = KubernetesObject.read(page, stored.valueAt(), stored.valueSize());
     if (object.newest() > newest && object.newest() < END_OF_TIME) {
       newest = object.newest();
     }
-    int prefix = stored.keySize() - KUBE_SYSTEM.length;
-    if (stored.keyEndsWith(page, KUBE_SYSTEM) && prefix <= LONGEST_PREFIX) {
-      identify(prefix(page, stored.keyAt(), prefix), stored, object);
-    }
+    seeIdentity(page, stored);
   }
 
   /** {@return the cluster whose namespace kube-system is this value, if the value can be read} */

@@ -30,7 +30,7 @@ import java.util.TreeMap;
  */
 public final class SnapshotComparison {
   /** 8 MiB for each of the two tables: almost 400,000 keys in one go. */
-  private static final int SLOTS = 1 << 19;
+  static final int SLOTS = 1 << 19;
 
   private static final int MOST_KINDS = 1000;
   private static final int LONGEST_NAME = 1000;
@@ -76,7 +76,7 @@ public final class SnapshotComparison {
     return new SnapshotDiff(from, to, List.copyOf(kinds.values()), objects);
   }
 
-  private static LiveKeys filled(LiveKeys table, SnapshotKeys keys) throws IOException {
+  static LiveKeys filled(LiveKeys table, SnapshotKeys keys) throws IOException {
     keys.forEach(
         (page, key, deletes) -> {
           long print = key.fingerprint(page);

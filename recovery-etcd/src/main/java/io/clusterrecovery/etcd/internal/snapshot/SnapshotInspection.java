@@ -37,8 +37,10 @@ public final class SnapshotInspection {
   private final Path file;
   private final String name;
   private final LongConsumer hashed;
+  private final KubernetesTally.ObjectReader reader;
 
-  private SnapshotInspection(Path file, LongConsumer hashed) {
+  private SnapshotInspection(Path file, LongConsumer hashed, KubernetesTally.ObjectReader reader) {
+    this.reader = reader;
     this.file = file;
     this.name = PrivateFolder.origin(file);
     this.hashed = hashed;
@@ -50,11 +52,21 @@ public final class SnapshotInspection {
    * @param hashed is told now and then how many bytes are done
    */
   public static InspectedSnapshot of(Path file, LongConsumer hashed) {
-    SnapshotInspection inspection = new SnapshotInspection(file, hashed);
+    return run(file, hashed, KubernetesTally::see);
+  }
+
+  /** Makes the same checks, but does not parse each object for its time stamps. */
+  public static InspectedSnapshot withoutAge(Path file) {
+    return run(file, hashed -> {}, KubernetesTally::seeIdentity);
+  }
+
+  private static InspectedSnapshot run(
+      Path file, LongConsumer hashed, KubernetesTally.ObjectReader reader) {
+    SnapshotInspection inspection = new SnapshotInspection(file, hashed, reader);
     inspection.requireRegular();
     try {
       return UnpackedSnapshots.inspect(
-          file, plain -> new SnapshotInspection(plain, hashed).unchanged());
+          file, plain -> new SnapshotInspection(plain, hashed, reader).unchanged());
     } catch (ClosedByInterruptException e) {
       throw inspection.interrupted(e);
     } catch (IOException e) {
@@ -164,9 +176,9 @@ public final class SnapshotInspection {
     }
   }
 
-  private static Walked walk(BoltFile bolt) {
+  private Walked walk(BoltFile bolt) {
     try {
-      return SnapshotWalk.of(bolt);
+      return SnapshotWalk.of(bolt, reader);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -15,6 +15,9 @@ import java.nio.file.StandardOpenOption;
 
 /** The keys of a snapshot that was inspected before, gone over as often as need be. */
 final class SnapshotKeys implements AutoCloseable {
+  /** A page with its overflow has at most 32 MiB. The other bits address 256 GiB. */
+  private static final int SIZE_BITS = 26;
+
   private final FileChannel channel;
   private final BoltFile file;
   private final BoltBucket keys;
@@ -55,6 +58,25 @@ final class SnapshotKeys implements AutoCloseable {
             visitor.revision(page, key, KeyRevision.deletes(page, keyAt, keySize));
           }
         });
+  }
+
+  /** {@return position and size of a part of a visited page, as one number for {@link #read}} */
+  long extent(ByteBuffer page, int at, int size) {
+    // A page begins with its id, unless the bucket is inline.
+    long start = keys.root() == 0 ? 0 : page.getLong(0) * file.meta().pageSize();
+    return ((start + at) << SIZE_BITS) | size;
+  }
+
+  /** {@return a copy of the bytes of an extent} */
+  byte[] read(long extent) throws IOException {
+    long position = extent >>> SIZE_BITS;
+    byte[] bytes = new byte[(int) (extent - (position << SIZE_BITS))];
+    if (keys.root() == 0) {
+      keys.inline().get((int) position, bytes);
+    } else {
+      new LocalBytes(channel).read(position, ByteBuffer.wrap(bytes));
+    }
+    return bytes;
   }
 
   /** Whether a revision is there, with the same content. */

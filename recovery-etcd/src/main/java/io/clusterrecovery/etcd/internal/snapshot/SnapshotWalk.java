@@ -30,7 +30,7 @@ final class SnapshotWalk {
   private final BoltFile file;
   private final BoltPages pages;
   private final CRC32C crc = new CRC32C();
-  private final KeySpace keySpace = new KeySpace();
+  private final KeySpace keySpace;
   private final Map<String, SmallBucket> small = new HashMap<>();
 
   /** What the walk gives; {@link InspectedSnapshot} has the same. */
@@ -40,14 +40,15 @@ final class SnapshotWalk {
       ServingState serving,
       boolean votersKnown) {}
 
-  private SnapshotWalk(BoltFile file) {
+  private SnapshotWalk(BoltFile file, KubernetesTally.ObjectReader reader) {
+    this.keySpace = new KeySpace(reader);
     this.file = file;
     this.pages = new BoltPages(file);
     SMALL.forEach(name -> small.put(name, new SmallBucket(name)));
   }
 
-  static Walked of(BoltFile file) throws IOException {
-    return new SnapshotWalk(file).walked();
+  static Walked of(BoltFile file, KubernetesTally.ObjectReader reader) throws IOException {
+    return new SnapshotWalk(file, reader).walked();
   }
 
   private Walked walked() throws IOException {

@@ -108,7 +108,8 @@ class ApiServerFirewallIT {
             List.of("kube-scheduler"),
             "/m",
             List.of(),
-            List.of())
+            List.of(),
+            null)
         .writeTo(held.ssh);
 
     assertThatThrownBy(() -> held.hold(true)).isInstanceOf(StepFailedException.class);

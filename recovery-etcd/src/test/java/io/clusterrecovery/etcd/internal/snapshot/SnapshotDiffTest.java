@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.KindChanges;
@@ -11,6 +12,10 @@ import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +89,46 @@ class SnapshotDiffTest {
     assertThat(diff.unnamed()).isEqualTo(5);
     assertThat(diff.kinds())
         .containsExactly(new KindChanges("pods", SnapshotDiff.MOST_NAMED + 5, 0, 0));
+  }
+
+  @Test
+  void forEachEntry_keysWithAHistory_givesEachLivingKeyOnce() throws Exception {
+    Snapshot older = snapshot("older", someKeys());
+    Snapshot newer =
+        snapshot(
+            "newer",
+            someKeys()
+                .put(4, "/registry/configmaps/a/one", "other")
+                .put(5, "/registry/configmaps/a/one", "1")
+                .put(6, "/registry/configmaps/a/two", "new")
+                .delete(7, "/registry/secrets/a/key"));
+    List<String> seen = new ArrayList<>();
+
+    newer.forEachEntry(
+        older,
+        entry ->
+            seen.add(
+                entry.name() + " " + new String(entry.value(), UTF_8) + " " + entry.isUnchanged()));
+
+    assertThat(seen).containsExactlyInAnyOrder("a/one 1 true", "a/two new false");
+  }
+
+  @Test
+  void forEachEntry_moreKeysThanOneTableHolds_givesEachOnce() throws Exception {
+    int count = 3000;
+    EtcdBytes many = new EtcdBytes();
+    for (int i = 1; i <= count; i++) {
+      many.put(i, "k" + i, "" + i);
+    }
+    IntStream.Builder seen = IntStream.builder();
+
+    new SnapshotEntries(snapshot("many", many), 1024)
+        .visit(
+            Optional.empty(),
+            entry -> seen.add(Integer.parseInt(new String(entry.value(), UTF_8))));
+
+    assertThat(seen.build().sorted().toArray())
+        .isEqualTo(IntStream.rangeClosed(1, count).toArray());
   }
 
   @Test

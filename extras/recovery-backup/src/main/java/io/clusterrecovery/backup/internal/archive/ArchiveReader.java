@@ -81,15 +81,42 @@ public final class ArchiveReader {
    * @throws RefusedException if the backup is damaged, or made for other keys
    */
   public Contents read(Path encrypted, List<Secret> keys, LongConsumer progress) {
+    return decrypt(
+        encrypted,
+        keys,
+        (plain, channel) -> {
+          TarArchiveInputStream tar = new TarArchiveInputStream(plain, UTF_8.name());
+          for (TarArchiveEntry entry = tar.getNextEntry();
+              entry != null;
+              entry = tar.getNextEntry()) {
+            take(entry, tar, () -> progress.accept(position(channel)));
+          }
+          // age proves that nothing was cut off only with its last chunk.
+          plain.transferTo(OutputStream.nullOutputStream());
+          return contents();
+        });
+  }
+
+  /** Decrypts a safety snapshot into a new file. It has a backup's envelope, but is no archive. */
+  public void readSafetySnapshot(Path encrypted, List<Secret> keys, Path target) {
+    decrypt(
+        encrypted,
+        keys,
+        (plain, channel) -> {
+          try (OutputStream out = ScratchFile.create(target, channel.size())) {
+            return plain.transferTo(out);
+          }
+        });
+  }
+
+  private interface PlainReader<T> {
+    T read(InputStream plain, FileChannel encrypted) throws IOException;
+  }
+
+  private <T> T decrypt(Path encrypted, List<Secret> keys, PlainReader<T> reader) {
     try (FileChannel channel = FileChannel.open(encrypted);
         InputStream plain = new BufferedInputStream(Envelope.opening(channel, keys), BUFFER)) {
-      TarArchiveInputStream tar = new TarArchiveInputStream(plain, UTF_8.name());
-      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-        take(entry, tar, () -> progress.accept(position(channel)));
-      }
-      // age proves that nothing was cut off only with its last chunk.
-      plain.transferTo(OutputStream.nullOutputStream());
-      return contents();
+      return reader.read(plain, channel);
     } catch (UnsupportedRecipientStanzaException e) {
       throw refused(
           Code.BACKUP_KEY_WRONG,

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  * @param credentials the files by which the site reaches etcd and the API
  */
 public record Places(List<String> paths, List<String> units, List<String> credentials) {
+  /** The whole file system, for a reader that installs no file. */
+  public static final Places ANYWHERE = new Places(List.of(""), List.of(), List.of());
+
   private static final List<String> USUAL =
       List.of(
           "/etc/kubernetes",

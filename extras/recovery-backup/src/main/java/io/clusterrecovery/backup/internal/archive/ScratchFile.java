@@ -76,7 +76,8 @@ public final class ScratchFile extends FilterOutputStream {
     }
   }
 
-  private static RefusedException unwritable(IOException e) {
+  /** {@return the refusal for a failed write in the temporary folder} */
+  public static RefusedException unwritable(IOException e) {
     return Thread.currentThread().isInterrupted()
         ? refused(
             Code.INTERRUPTED,

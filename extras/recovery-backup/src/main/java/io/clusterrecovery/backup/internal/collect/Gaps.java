@@ -99,7 +99,8 @@ public final class Gaps {
         .toList();
   }
 
-  private static Stream<JsonNode> encryptionConfigurations(List<MasterFile> files) {
+  /** {@return the API servers' encryption configurations among the files} */
+  public static Stream<JsonNode> encryptionConfigurations(List<MasterFile> files) {
     return files.stream()
         .map(MasterFile::text)
         .filter(text -> text.contains("EncryptionConfig"))

@@ -1,0 +1,152 @@
+package io.clusterrecovery.drill.outages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterrecovery.internal.shared.Resources;
+import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A real API server judges the output of {@code recover extract}. It encrypts with all three local
+ * providers.
+ */
+// Takes about 180 s: two labs with Kubernetes, the deletion of a namespace, and a rewind.
+class ExtractIT {
+
+  private static final String KINDS =
+      "deployments,statefulsets,jobs,services,ingresses,pvc,pv,serviceaccounts,roles,rolebindings,configmaps,secrets,widgets,crd";
+
+  private static final String ENCRYPT =
+      """
+    set -e
+    sed -i 's|--secure-port=6443|& --encryption-provider-config=/etc/kubernetes/encryption.yaml|' /etc/systemd/system/kube-apiserver.service
+    systemctl daemon-reload
+    systemctl kill -s KILL kube-apiserver
+    systemctl restart kube-apiserver
+    """;
+
+  @TempDir Path reports;
+
+  @BeforeAll
+  static void findTheCommand() {
+    System.setProperty("launch.root", Checkout.file("").toString());
+  }
+
+  @Test
+  void extract_namespaceWasDeleted_bringsItBackAsItWas() throws IOException {
+    OutageLab lab = new OutageLab(SystemdOutages.ONE_MASTER, reports, System.out);
+    try (lab) {
+      createShop(lab);
+      Map<String, JsonNode> before = readShop(lab);
+      assertThat(before).hasSize(18);
+      lab.saveSnapshot();
+      BackupSite.write(lab, BackupSite.uid(lab), "");
+      String backup = new BackupCommands(lab).take();
+
+      OutageLab.Typed keyless =
+          lab.type("recover extract snapshot.db -n shop --secrets -o part.yaml");
+      assertThat(keyless.status()).isEqualTo(1);
+      assertThat(keyless.screen())
+          .contains("aescbc", "aesgcm", "secretbox", "--encryption-config", "1 deployments");
+      String extract = "recover extract snapshot.db --secrets --encryption-config encryption.yaml ";
+      BackupSite.typed(lab, extract + "-n shop -o back.yaml");
+      BackupSite.typed(lab, extract + "--kind crd -o definitions.yaml");
+      BackupSite.typed(
+          lab,
+          "recover extract backups/"
+              + backup
+              + " --age-key key.txt --secrets -n shop -o same.yaml");
+      assertThat(lab.folder().resolve("same.yaml"))
+          .hasSameBinaryContentAs(lab.folder().resolve("back.yaml"));
+
+      // Over the living cluster, all its objects are accepted, and change nothing.
+      BackupSite.typed(lab, extract + "-o all.yaml");
+      kubectl(lab, "apply -f all.yaml");
+      assertThat(readShop(lab)).isEqualTo(before);
+      awaitPhase(lab, "pvc/data", "Bound");
+
+      kubectl(lab, "delete namespace/shop crd/widgets.example.com crd/gadgets.example.com");
+      awaitPhase(lab, "pv/disk", "Released");
+      kubectl(lab, "apply -f definitions.yaml");
+      kubectl(lab, "wait --for=condition=Established crd/widgets.example.com");
+      kubectl(lab, "apply -f back.yaml");
+      kubectl(
+          lab,
+          BackupCommands.find(
+                  Files.readString(Checkout.file("docs/extract.md")), "kubectl (patch pv .*)")
+              .replace("VOLUME", "disk"));
+
+      awaitShop(lab);
+      assertThat(readShop(lab)).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void drill_rewindHasLostObjects_printedCommandBringsThemBack() {
+    assertThat(OutageDrill.run(List.of("systemd-lost-objects"), reports, System.out)).isTrue();
+  }
+
+  private static void createShop(OutageLab lab) throws IOException {
+    for (String name : List.of("shop.yaml", "encryption.yaml")) {
+      Files.writeString(lab.folder().resolve(name), Resources.text(ExtractIT.class, name));
+    }
+    lab.lab()
+        .host("master-0")
+        .write(
+            "/etc/kubernetes/encryption.yaml",
+            Files.readAllBytes(lab.folder().resolve("encryption.yaml")),
+            "0600");
+    lab.on(ENCRYPT, 0);
+    lab.await("the shop's objects", () -> kubectl(lab, "apply -f shop.yaml"));
+    awaitShop(lab);
+  }
+
+  private static void awaitShop(OutageLab lab) {
+    awaitPhase(lab, "pvc/data", "Bound");
+    kubectl(lab, "wait -n shop --timeout=2m --for=jsonpath={.status.replicas}=2 deployment/web");
+    lab.await(
+        "the namespace's defaults",
+        () -> kubectl(lab, "get -n shop sa/default cm/kube-root-ca.crt"));
+  }
+
+  private static void awaitPhase(OutageLab lab, String object, String phase) {
+    kubectl(
+        lab, "wait -n shop --timeout=2m --for=jsonpath={.status.phase}=" + phase + " " + object);
+  }
+
+  /**
+   * {@return labels, specifications and data} UIDs, versions and allocated addresses are masked.
+   */
+  private static Map<String, JsonNode> readShop(OutageLab lab) throws IOException {
+    String json =
+        lab.kubectl("master-0", "get", KINDS, "-n", "shop", "-o", "json")
+            .replaceAll("(uid|resourceVersion)\": \"[-0-9a-f]+", "$1\": \"")
+            .replaceAll("\"10(\\.\\d+){3}\"", "\"address\"");
+    Map<String, JsonNode> objects = new TreeMap<>();
+    for (JsonNode item : new ObjectMapper().readTree(json).path("items")) {
+      objects.put(item.path("kind").asText() + " " + item.at("/metadata/name").asText(), item);
+      ((ObjectNode) item).remove("status");
+      ((ObjectNode) item.path("metadata")).retain("labels");
+    }
+    return objects;
+  }
+
+  private static void kubectl(OutageLab lab, String arguments) {
+    BackupSite.typed(
+        lab,
+        "%s/kubectl --cache-dir cache --kubeconfig %s %s"
+            .formatted(
+                lab.lab().bin(), lab.lab().kubeconfig(lab.lab().host("master-0")), arguments));
+  }
+}

@@ -1,0 +1,222 @@
+package io.clusterrecovery.backup;
+
+import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.backup.internal.archive.ArchiveReader;
+import io.clusterrecovery.backup.internal.archive.Contents;
+import io.clusterrecovery.backup.internal.archive.Places;
+import io.clusterrecovery.backup.internal.archive.ScratchFile;
+import io.clusterrecovery.backup.internal.collect.Gaps;
+import io.clusterrecovery.backup.internal.extract.EncryptionKeys;
+import io.clusterrecovery.backup.internal.extract.Extraction;
+import io.clusterrecovery.backup.internal.extract.Findings;
+import io.clusterrecovery.backup.internal.extract.ManifestFile;
+import io.clusterrecovery.backup.internal.extract.Selection;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.SetOnce;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes Kubernetes objects from a snapshot or a backup as YAML for {@code kubectl apply}. It needs
+ * no cluster.
+ *
+ * <pre>{@code
+ * ExtractedObjects shop =
+ *     ObjectExtractor.from(Path.of("snapshot.db")).namespaces("shop").writeTo(Path.of("shop.yaml"));
+ * }</pre>
+ *
+ * <p>An object must match one of the namespaces, one of the kinds and one of the names, as far as
+ * these are given. Not thread-safe.
+ */
+public final class ObjectExtractor {
+
+  private final Path source;
+  private final List<String> namespaces = new ArrayList<>();
+  private final List<String> kinds = new ArrayList<>();
+  private final List<String> names = new ArrayList<>();
+  private final List<Path> configurations = new ArrayList<>();
+  private @Nullable Path older;
+  private @Nullable AgeKey key;
+  private boolean secrets;
+  private boolean everything;
+
+  private ObjectExtractor(Path source) {
+    this.source = source;
+  }
+
+  /**
+   * {@return an extractor for a snapshot, which can be packed, a backup, or an encrypted safety
+   * snapshot}
+   */
+  public static ObjectExtractor from(Path file) {
+    return new ObjectExtractor(requireNonNull(file, "file"));
+  }
+
+  /**
+   * Selects namespaces: their objects, the Namespaces themselves, and the volumes of their claims.
+   */
+  public ObjectExtractor namespaces(String... namespaces) {
+    return select(this.namespaces, namespaces);
+  }
+
+  /**
+   * Selects kinds, such as {@code Deployment}, {@code configmaps} or {@code widgets.example.com}.
+   */
+  public ObjectExtractor kinds(String... kinds) {
+    return select(this.kinds, kinds);
+  }
+
+  /**
+   * Selects names. An object that is selected by kind and name is written even if a controller owns
+   * it.
+   */
+  public ObjectExtractor names(String... names) {
+    return select(this.names, names);
+  }
+
+  private ObjectExtractor select(List<String> into, String... values) {
+    if (Stream.of(values).anyMatch(String::isBlank)) {
+      throw new IllegalArgumentException("a namespace, kind or name must not be empty");
+    }
+    Stream.of(values).map(String::strip).forEach(into::add);
+    return this;
+  }
+
+  /** Selects only the objects that are new or changed against an older snapshot or backup. */
+  public ObjectExtractor since(Path older) {
+    this.older = SetOnce.value("since", this.older, older);
+    return this;
+  }
+
+  /** Sets the private key for backups and encrypted safety snapshots. */
+  public ObjectExtractor ageKey(AgeKey key) {
+    this.key = SetOnce.value("ageKey", this.key, key);
+    return this;
+  }
+
+  /** Adds the keys of an API server's {@code EncryptionConfiguration}. A backup brings its own. */
+  public ObjectExtractor encryptionConfiguration(Path file) {
+    configurations.add(requireNonNull(file, "file"));
+    return this;
+  }
+
+  /** Writes the selected Secrets too, unencrypted. */
+  public ObjectExtractor includeSecrets() {
+    secrets = true;
+    return this;
+  }
+
+  /**
+   * Keeps the objects and fields that the cluster makes itself. Such a file is for reading. Secrets
+   * still need {@link #includeSecrets()}.
+   */
+  public ObjectExtractor keepEverything() {
+    everything = true;
+    return this;
+  }
+
+  /**
+   * Writes the objects to a new file of mode 0600. An unreadable object does not stop this: check
+   * {@link ExtractedObjects#isComplete()}.
+   *
+   * @throws RefusedException if an input is unreadable or damaged as a whole, or if the file exists
+   *     or cannot be written
+   */
+  public ExtractedObjects writeTo(Path file) {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw refused(
+          Code.FILE_UNWRITABLE,
+          "%s exists already.".formatted(file),
+          "Delete it, or name another file.");
+    }
+    EncryptionKeys keys = new EncryptionKeys();
+    configurations.forEach(keys::read);
+    Findings findings = new Findings();
+    List<Snapshot> opened = new ArrayList<>();
+    PrivateFolder folder = ScratchFile.folder();
+    try (ManifestFile manifests = new ManifestFile(folder)) {
+      opened.add(open(source, folder.file("source.db"), keys, findings));
+      Optional<Snapshot> compared =
+          Optional.ofNullable(older)
+              .map(path -> open(path, folder.file("older.db"), keys, findings));
+      compared.ifPresent(opened::add);
+      new Extraction(
+              new Selection(namespaces, kinds, names),
+              keys,
+              secrets,
+              everything,
+              manifests,
+              findings)
+          .run(opened.get(0), compared);
+      return new ExtractedObjects(manifests.writeTo(file), findings);
+    } catch (IOException e) {
+      throw refused(
+          Code.FILE_UNWRITABLE,
+          "%s cannot be written: %s.".formatted(file, FailureText.of(e, file)),
+          "Name a new file in a folder that exists and has room.",
+          e);
+    } finally {
+      opened.forEach(Snapshot::release);
+      ScratchFile.remove(folder);
+    }
+  }
+
+  private Snapshot open(Path file, Path scratch, EncryptionKeys keys, Findings findings) {
+    boolean encrypted =
+        Files.isRegularFile(file)
+            && file.toString().toLowerCase(Locale.ROOT).endsWith(OpenedBackup.PROTECTED);
+    if (encrypted) {
+      decrypt(file, scratch, keys, findings);
+    }
+    Snapshot snapshot = Snapshot.inspectWithoutAge(encrypted ? scratch : file);
+    if (snapshot.checksum() == Snapshot.Checksum.ABSENT) {
+      findings
+          .notes()
+          .add("%s has no checksum, so a changed value can go unnoticed.".formatted(file));
+    }
+    return snapshot;
+  }
+
+  private void decrypt(Path file, Path scratch, EncryptionKeys keys, Findings findings) {
+    if (key == null) {
+      throw refused(
+          Code.BACKUP_KEY_WRONG,
+          "%s is encrypted.".formatted(file),
+          "Give the private key with ageKey(…).");
+    }
+    ArchiveReader reader =
+        new ArchiveReader(
+            file.toString(), Places.ANYWHERE, false, Map.of(Contents.SNAPSHOT, scratch));
+    if (ClusterBackups.isBackup(file)) {
+      Gaps.encryptionConfigurations(reader.read(file, key.keys(), read -> {}).files())
+          .forEach(keys::add);
+      findings
+          .notes()
+          .add("The backup's signature was not checked. 'recover backup verify' checks it.");
+    } else {
+      reader.readSafetySnapshot(file, key.keys(), scratch);
+    }
+    PrivateFolder.setOrigin(scratch, "in " + file);
+  }
+
+  @Override
+  public String toString() {
+    return Printable.line("extractor of " + source);
+  }
+}

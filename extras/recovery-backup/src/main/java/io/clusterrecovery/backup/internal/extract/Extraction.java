@@ -1,0 +1,179 @@
+package io.clusterrecovery.backup.internal.extract;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.SnapshotEntry;
+import io.clusterrecovery.internal.shared.Sha256;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the selected objects of a snapshot into a file. Each of them is written, counted as left
+ * out, or named as a problem.
+ *
+ * @param secrets whether Secrets are written
+ * @param everything whether objects and fields stay that the cluster makes itself
+ */
+public record Extraction(
+    Selection selection,
+    EncryptionKeys keys,
+    boolean secrets,
+    boolean everything,
+    ManifestFile file,
+    Findings findings) {
+
+  private static final String NOT_ASKED = "written only with includeSecrets()";
+
+  /**
+   * Extracts all selected objects, or only those that are new or changed against an older snapshot.
+   */
+  public void run(Snapshot snapshot, Optional<Snapshot> older) {
+    Map<String, String> oldDigests =
+        older.map(old -> digestChanged(old, snapshot)).orElse(Map.of());
+    List<String> clusters = new ArrayList<>();
+    Consumer<SnapshotEntry> visitor =
+        entry -> {
+          ObjectId id = ObjectId.of(entry);
+          if (entry.key().endsWith("/namespaces/kube-system")) {
+            clusters.add(entry.key());
+          }
+          try {
+            if (selection.offer(id, namespaceOf(id, entry)) && !entry.isUnchanged()) {
+              extract(id, entry, oldDigests.get(entry.key()));
+            }
+          } catch (UnreadableValueException e) {
+            findings.problems().add("%s is not written: %s.".formatted(id, FailureText.of(e)));
+          }
+        };
+    older.ifPresentOrElse(
+        old -> snapshot.forEachEntry(old, visitor), () -> snapshot.forEachEntry(visitor));
+    findings.problems().addAll(0, selection.misses());
+    if (clusters.size() > 1) {
+      findings
+          .problems()
+          .add(
+              0,
+              "The snapshot has several clusters, and the file mixes their objects: %s."
+                  .formatted(String.join(", ", clusters)));
+    }
+    if (older.isEmpty() && findings.written().isEmpty() && findings.problems().isEmpty()) {
+      findings.problems().add("No object is left to write.");
+    }
+  }
+
+  /** A namespace includes its own object, and the volumes of its claims. */
+  private String namespaceOf(ObjectId id, SnapshotEntry entry) throws UnreadableValueException {
+    if (id.is(ObjectId.VOLUMES) && selection.dependsOnNamespace(id)) {
+      return decode(entry).tree().at("/spec/claimRef/namespace").asText();
+    }
+    return id.is("namespaces") ? id.name() : id.namespace();
+  }
+
+  private void extract(ObjectId id, SnapshotEntry entry, @Nullable String oldDigest)
+      throws UnreadableValueException {
+    Optional<String> reason = reasonToSkip(id);
+    if (reason.isPresent()) {
+      findings.leaveOut(id, reason.get());
+      return;
+    }
+    StoredObject object = decode(entry);
+    // Below an unknown prefix, the key does not show the kind.
+    if (!secrets && object.tree().path("kind").asText().equals("Secret")) {
+      findings.leaveOut(id, NOT_ASKED);
+    } else if (omitsObjects() && OmissionRules.isMadeAgain(id, object.tree())) {
+      findings.leaveOut(id, "a controller makes them again");
+    } else if (oldDigest != null
+        && lostFields(object).isEmpty()
+        && oldDigest.equals(digest(id, object))) {
+      findings.leaveOut(id, "changed only by the server");
+    } else {
+      write(id, object);
+    }
+  }
+
+  private Optional<String> reasonToSkip(ObjectId id) {
+    if (OmissionRules.isNoObject(id)) {
+      return Optional.of("no objects of the API");
+    }
+    if (id.is("secrets") && !secrets) {
+      return Optional.of(NOT_ASKED);
+    }
+    return omitsObjects() && OmissionRules.isRuntimeState(id)
+        ? Optional.of("state of the running cluster")
+        : Optional.empty();
+  }
+
+  private boolean omitsObjects() {
+    return !everything && !selection.isExact();
+  }
+
+  private void write(ObjectId id, StoredObject object) {
+    if (object.tree().path("metadata").hasNonNull("deletionTimestamp")) {
+      findings
+          .notes()
+          .add(
+              "The file has %s that were being deleted when the snapshot was taken."
+                  .formatted(id.kind()));
+    }
+    if (!everything) {
+      findings.removedFields().addAll(ServerFields.strip(id, object.tree()));
+    }
+    String lost = String.join(", ", lostFields(object));
+    if (!lost.isEmpty()) {
+      findings
+          .problems()
+          .add("%s is written without fields that the SDK does not know: %s.".formatted(id, lost));
+    }
+    file.add(
+        id,
+        (lost.isEmpty() ? "" : "# Incomplete. Unknown fields: " + lost + "\n") + object.toYaml());
+    findings.addWritten(id, object.tree());
+  }
+
+  private List<String> lostFields(StoredObject object) {
+    return object.unknownFields().stream()
+        .filter(field -> everything || !field.startsWith("status."))
+        .toList();
+  }
+
+  /**
+   * {@return the digests of the old objects whose bytes have changed, by key} A new status or a new
+   * encryption key changes the bytes too.
+   */
+  private Map<String, String> digestChanged(Snapshot older, Snapshot newer) {
+    Map<String, String> digests = new HashMap<>();
+    older.forEachEntry(
+        newer,
+        entry -> {
+          ObjectId id = ObjectId.of(entry);
+          if (!entry.isUnchanged() && reasonToSkip(id).isEmpty()) {
+            try {
+              digests.put(entry.key(), digest(id, decode(entry)));
+            } catch (UnreadableValueException e) {
+              // Without a digest, the newer object counts as changed, and is written.
+            }
+          }
+        });
+    return digests;
+  }
+
+  private String digest(ObjectId id, StoredObject object) {
+    ObjectNode tree = object.tree().deepCopy();
+    if (!everything) {
+      ServerFields.strip(id, tree);
+    }
+    return Sha256.hex((tree.toString() + lostFields(object)).getBytes(UTF_8));
+  }
+
+  private StoredObject decode(SnapshotEntry entry) throws UnreadableValueException {
+    return StoredObject.decode(keys.decrypt(entry.key(), entry.value()));
+  }
+}

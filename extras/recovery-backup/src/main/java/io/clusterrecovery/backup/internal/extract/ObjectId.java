@@ -1,0 +1,38 @@
+package io.clusterrecovery.backup.internal.extract;
+
+import io.clusterrecovery.etcd.SnapshotEntry;
+import java.util.Map;
+
+/**
+ * Names an object by its key, so that it has a name even if its value is unreadable.
+ *
+ * @param kind the resource, such as {@code deployments} or {@code widgets.example.com}
+ * @param namespace empty for an object of the whole cluster
+ */
+record ObjectId(String kind, String namespace, String name) {
+
+  static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
+  static final String VOLUMES = "persistentvolumes";
+  static final String CLAIMS = "persistentvolumeclaims";
+
+  /** See {@code SpecialDefaultResourcePrefixes} in Kubernetes' {@code pkg/kubeapiserver}. */
+  private static final Map<String, String> RESOURCES =
+      Map.of("controllers", "replicationcontrollers", "ingress", "ingresses");
+
+  static ObjectId of(SnapshotEntry entry) {
+    int slash = entry.name().indexOf('/');
+    return new ObjectId(
+        RESOURCES.getOrDefault(entry.kind(), entry.kind()),
+        entry.name().substring(0, Math.max(slash, 0)),
+        entry.name().substring(slash + 1));
+  }
+
+  boolean is(String resource) {
+    return kind.equals(resource);
+  }
+
+  @Override
+  public String toString() {
+    return kind + " " + (namespace.isEmpty() ? "" : namespace + "/") + name;
+  }
+}

@@ -1,0 +1,114 @@
+package io.clusterrecovery.backup.internal.extract;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Removes the fields that an API server sets, or that it refuses in a new object. */
+final class ServerFields {
+
+  private static final String ANNOTATIONS = "/metadata/annotations";
+
+  private final ObjectNode object;
+  private final Set<String> removed = new TreeSet<>();
+
+  private ServerFields(ObjectNode object) {
+    this.object = object;
+  }
+
+  /** Changes the object, and returns the names of the removed fields that had a value. */
+  static Set<String> strip(ObjectId id, ObjectNode object) {
+    ServerFields fields = new ServerFields(object);
+    fields.stripOfKind(id.kind());
+    fields.remove("", "status");
+    // The garbage collector deletes an object whose owner has come back with another UID.
+    fields.remove("/metadata", "ownerReferences");
+    fields.remove(
+        "/metadata",
+        "uid",
+        "resourceVersion",
+        "generation",
+        "selfLink",
+        "creationTimestamp",
+        "deletionTimestamp",
+        "deletionGracePeriodSeconds",
+        "managedFields");
+    fields.remove(ANNOTATIONS, "kubectl.kubernetes.io/last-applied-configuration");
+    if (object.path("metadata") instanceof ObjectNode metadata) {
+      metadata.removeIf(ServerFields::isBlank);
+    }
+    return fields.removed;
+  }
+
+  private void stripOfKind(String kind) {
+    switch (kind) {
+      case "deployments" -> remove(ANNOTATIONS, "deployment.kubernetes.io/revision");
+      case "jobs" -> stripGeneratedSelector();
+      case "services" -> {
+        // Another Service may have got the address meanwhile.
+        if (!object.at("/spec/clusterIP").asText().equals("None")
+            && !isSetByClient("clusterIP")
+            && !isSetByClient("clusterIPs")) {
+          remove("/spec", "clusterIP", "clusterIPs");
+        }
+      }
+      case "pods" -> {
+        remove("/spec", "ephemeralContainers", "priority");
+        if (!isSetByClient("nodeName")) {
+          remove("/spec", "nodeName");
+        }
+      }
+      // With these marks, the volume controller takes a new claim for lost (pv_controller.go).
+      case ObjectId.CLAIMS ->
+          remove(
+              ANNOTATIONS,
+              "pv.kubernetes.io/bind-completed",
+              "pv.kubernetes.io/bound-by-controller");
+      // The claim's name stays, so that no other claim gets the volume.
+      case ObjectId.VOLUMES -> remove("/spec/claimRef", "uid", "resourceVersion");
+      case "secrets" -> {
+        // The token is valid only for the old account's UID. The token controller makes a new one.
+        if (object.path("type").asText().equals("kubernetes.io/service-account-token")) {
+          remove(ANNOTATIONS, "kubernetes.io/service-account.uid");
+          remove("/data", "token");
+        }
+      }
+      default -> {}
+    }
+  }
+
+  /** The server refuses a selector and labels with the old Job's UID. */
+  private void stripGeneratedSelector() {
+    if (!object.at("/spec/manualSelector").asBoolean()) {
+      remove("/spec", "selector");
+      for (String labels : List.of("/metadata/labels", "/spec/template/metadata/labels")) {
+        remove(labels, "controller-uid", "batch.kubernetes.io/controller-uid");
+      }
+    }
+  }
+
+  /** A field that the server has allocated has no manager. */
+  private boolean isSetByClient(String specField) {
+    return object
+        .at("/metadata/managedFields")
+        .valueStream()
+        .anyMatch(entry -> entry.at("/fieldsV1/f:spec").has("f:" + specField));
+  }
+
+  private void remove(String pointer, String... names) {
+    if (object.at(pointer) instanceof ObjectNode parent) {
+      for (String name : names) {
+        JsonNode value = parent.remove(name);
+        if (value != null && !isBlank(value)) {
+          removed.add(name);
+        }
+      }
+    }
+  }
+
+  private static boolean isBlank(JsonNode value) {
+    return value.isEmpty() && value.asText().isEmpty();
+  }
+}

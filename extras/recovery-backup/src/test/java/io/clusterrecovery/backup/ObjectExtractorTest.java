@@ -1,0 +1,309 @@
+package io.clusterrecovery.backup;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.backup.internal.archive.Envelope;
+import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
+import io.clusterrecovery.testkit.internal.etcdfiles.ProtobufBytes;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
+import java.util.List;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ObjectExtractorTest {
+
+  private static final String OWNED = ",'ownerReferences':[{'kind':'Other','controller':true}]";
+
+  @TempDir Path folder;
+  private final EtcdBytes etcd = new EtcdBytes();
+  private int counter;
+
+  @Test
+  void writeTo_allObjects_ordersThemAndCountsTheRest() throws IOException {
+    put("example.com/widgets/a/w", "", "");
+    put("resourcequotas/a/quota", "", "");
+    put("apiextensions.k8s.io/customresourcedefinitions/definition", "", "");
+    put("namespaces/a", ",'uid':'u'", ",'status':{'phase':'Active'}");
+    put("pods/a/p", OWNED, "");
+    put("persistentvolumeclaims/a/claim", OWNED, "");
+    put("secrets/a/s", "", "");
+    put("events/a/e", "", "");
+
+    ExtractedObjects result = write(extractor());
+
+    assertThat(names(result)).containsExactly("a", "definition", "claim", "w", "quota");
+    assertThat(result.leftOut())
+        .containsExactly(
+            "1 pods (a controller makes them again)",
+            "1 events (state of the running cluster)",
+            "1 secrets (written only with includeSecrets())");
+    assertThat(result.removedFields()).containsExactly("ownerReferences", "status", "uid");
+    assertThat(result.isComplete()).isTrue();
+    ExtractedObjects all = write(extractor().keepEverything());
+    assertThat(names(all)).contains("p", "e").doesNotContain("s");
+    assertThat(text(all)).contains("uid: u", "phase: Active");
+    assertThat(names(write(extractor().kinds("pod").names("p")))).containsExactly("p");
+    assertThat(write(extractor().kinds("pod")).isComplete()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Deployment, deployments, true",
+    "deployments.apps, deployments, true",
+    "NetworkPolicy, networkpolicies, true",
+    "ingress, ingress, true",
+    "svc, services/specs, true",
+    "Gateway, example.com/gateways, true",
+    "widgets.example.com, example.com/widgets, true",
+    "widgets.example.org, example.com/widgets, false",
+    "services.serving.knative.dev, services/specs, false"
+  })
+  void kinds_asKubectlSpellsThem_select(String typed, String stored, boolean selected)
+      throws IOException {
+    put(stored + "/a/x", "", "");
+
+    assertThat(write(extractor().kinds(typed)).file().isPresent()).isEqualTo(selected);
+  }
+
+  @Test
+  void writeTo_valueMatchesNothing_saysWhatTheSnapshotHas() throws IOException {
+    put("configmaps/a/x", "", "");
+    put("roles/b/z", "", "");
+
+    assertThat(write(extractor().namespaces("a", "c")).problems())
+        .containsExactly("The snapshot has no namespace 'c'. It has: a, b.");
+    assertThat(write(extractor().namespaces("a").kinds("role").names("z")).problems())
+        .containsExactly("The snapshot has no kind 'role' for namespace a. It has: configmaps.");
+  }
+
+  @Test
+  void writeTo_services_keepsOnlyAChosenAddress() throws IOException {
+    put("services/specs/a/allocated", "", ",'spec':{'clusterIP':'10.0.0.1'}");
+    put(
+        "services/specs/a/chosen",
+        ",'managedFields':[{'fieldsV1':{'f:spec':{'f:clusterIP':{}}}}]",
+        ",'spec':{'clusterIP':'10.0.0.2'}");
+
+    assertThat(text(write(extractor()))).contains("10.0.0.2").doesNotContain("10.0.0.1");
+  }
+
+  @Test
+  void since_olderSnapshot_writesNewAndChangedObjects() throws IOException {
+    List.of("same", "changed", "status", "deleted")
+        .forEach(name -> put("deployments/a/" + name, "", ""));
+    Path older = snapshot();
+    put("deployments/a/changed", "", ",'spec':1");
+    put("deployments/a/status", "", ",'status':1");
+    put("deployments/a/new", "", "");
+    etcd.delete(++counter, "/registry/deployments/a/deleted");
+
+    assertThat(names(write(extractor().since(older)))).containsExactly("changed", "new");
+    ExtractedObjects none = write(extractor().since(older).names("same"));
+    assertThat(none.file()).isEmpty();
+    assertThat(none.isComplete()).isTrue();
+  }
+
+  @Test
+  void writeTo_unreadableValues_costOnlyTheirObjects() throws IOException {
+    put("configmaps/a/good", "", "");
+    put("configmaps/a/cut", "", ",'data':hidden");
+    put("configmaps/a/deep", "", ",'data':" + "[".repeat(201) + "]".repeat(201));
+    put("configmaps/a/kms", "k8s:enc:kms:v2:vault:hidden".getBytes(UTF_8));
+    put(
+        "configmaps/a/newer",
+        protobuf(
+            "v1",
+            "ConfigMap",
+            new ProtobufBytes()
+                .message(1, new ProtobufBytes().text(1, "newer").text(15, "").number(99, 1))
+                .done()));
+    // The byte '{' opens a group of protobuf, and '|' closes it.
+    put(
+        "configmaps/a/groups",
+        protobuf("v1", "ConfigMap", ("{".repeat(50_000) + "|".repeat(50_000)).getBytes(UTF_8)));
+    put("routes/a/r", protobuf("route.openshift.io/v1", "Route", new byte[0]));
+
+    ExtractedObjects result = write(extractor());
+
+    assertThat(names(result)).containsExactly("good", "newer");
+    assertThat(result.problems()).hasSize(6);
+    assertThat(result.problems().toString())
+        .contains(
+            "a/cut",
+            "a/deep",
+            "a/groups",
+            "KMS plugin 'vault'",
+            "know: metadata.#99.",
+            "kind Route")
+        .doesNotContain("hidden");
+  }
+
+  @Test
+  void writeTo_oddNames_stayText() throws IOException {
+    String name = "../../x\u001b[2J\n---\n\"\\";
+    ObjectNode object =
+        new ObjectMapper().createObjectNode().put("apiVersion", "v1").put("kind", "Thing");
+    object.putObject("metadata").put("name", name);
+    object.putObject("data").put("k".repeat(2000), "\u0085\uFFFF").put(name, "null");
+    put("\u001bthings/a/" + name, object.toString().getBytes(UTF_8));
+    put("things/a/" + name, new byte[1]);
+
+    ExtractedObjects result = write(extractor());
+
+    assertThat(new YAMLMapper().readTree(text(result))).isEqualTo(object);
+    assertThat(result + text(result)).doesNotContain("\u001b");
+  }
+
+  @Test
+  void includeSecrets_encryptedSecret_needsItsKey() throws Exception {
+    byte[] key = "k".repeat(32).getBytes(UTF_8);
+    Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
+    cipher.init(
+        Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(key, 0, 16));
+    put(
+        "secrets/a/s",
+        ("k8s:enc:aescbc:v1:one:"
+                + "k".repeat(16)
+                + new String(cipher.doFinal(json("s", "", "")), ISO_8859_1))
+            .getBytes(ISO_8859_1));
+    ObjectExtractor extractor = extractor().includeSecrets();
+
+    assertThat(write(extractor).problems().toString()).contains("needs the aescbc key 'one'");
+    assertThat(
+            write(extractor.encryptionConfiguration(configuration(new byte[32])))
+                .problems()
+                .toString())
+        .contains("does not decrypt");
+    ExtractedObjects result = write(extractor.encryptionConfiguration(configuration(key)));
+    assertThat(names(result)).containsExactly("s");
+    assertThat(Files.getPosixFilePermissions(result.file().orElseThrow()))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertRefused(
+        extractor.encryptionConfiguration(result.file().orElseThrow()),
+        folder.resolve("new"),
+        Code.FILE_UNREADABLE);
+  }
+
+  @Test
+  void ageKey_backupOfARealCluster_isReadWholeAndLeavesNoCopy() throws IOException {
+    List<String> before = TestSite.privateFiles();
+    ObjectExtractor extractor =
+        ObjectExtractor.from(TestSite.FORMAT_1.resolve(TestSite.STORED))
+            .includeSecrets()
+            .keepEverything();
+    assertRefused(extractor, folder.resolve("new"), Code.BACKUP_KEY_WRONG);
+
+    ExtractedObjects result = write(extractor.ageKey(TestSite.KEY));
+
+    assertThat(result.problems()).isEmpty();
+    assertThat(names(result)).contains("kube-system", "kubeadm-config", "master-0");
+    assertThat(TestSite.privateFiles()).isEqualTo(before);
+  }
+
+  @Test
+  void ageKey_encryptedSafetySnapshot_isRead() throws IOException {
+    put("configmaps/a/x", "", "");
+    Path file = folder.resolve("run-before.db.zst.age");
+    try (OutputStream out =
+        Envelope.sealing(Files.newOutputStream(file), TestSite.KEY.recipients())) {
+      out.write(etcd.done());
+    }
+
+    assertThat(names(write(ObjectExtractor.from(file).ageKey(TestSite.KEY)))).containsExactly("x");
+  }
+
+  @Test
+  void writeTo_fileExistsOrFolderIsMissing_isRefused() throws IOException {
+    put("configmaps/a/x", "", "");
+    Path file = Files.writeString(folder.resolve("mine"), "mine");
+
+    assertRefused(extractor(), file, Code.FILE_UNWRITABLE);
+    assertRefused(extractor(), folder.resolve("missing/new"), Code.FILE_UNWRITABLE);
+    assertThat(file).hasContent("mine");
+  }
+
+  private static void assertRefused(ObjectExtractor extractor, Path file, Code code) {
+    assertThatThrownBy(() -> extractor.writeTo(file))
+        .isInstanceOfSatisfying(RefusedException.class, e -> assertThat(e.code()).isEqualTo(code));
+  }
+
+  /** In UTF-16 and with CRLF, as Windows PowerShell saves a file. */
+  private Path configuration(byte[] key) throws IOException {
+    return Files.writeString(
+        newFile(),
+        "resources:\r\n- providers: [{aescbc: {keys: [{name: one, secret: %s}]}}]\r\n"
+            .formatted(Base64.getEncoder().encodeToString(key)),
+        UTF_16);
+  }
+
+  private void put(String key, String metadata, String fields) {
+    put(key, json(key.substring(key.lastIndexOf('/') + 1), metadata, fields));
+  }
+
+  private void put(String key, byte[] value) {
+    etcd.put(++counter, "/registry/" + key, value);
+  }
+
+  private static byte[] json(String name, String metadata, String fields) {
+    return "{'apiVersion':'v1','kind':'Thing','metadata':{'name':'%s'%s}%s}"
+        .formatted(name, metadata, fields)
+        .replace('\'', '"')
+        .getBytes(UTF_8);
+  }
+
+  private static byte[] protobuf(String apiVersion, String kind, byte[] raw) {
+    byte[] envelope =
+        new ProtobufBytes()
+            .message(1, new ProtobufBytes().text(1, apiVersion).text(2, kind))
+            .bytes(2, raw)
+            .done();
+    return ("k8s\0" + new String(envelope, ISO_8859_1)).getBytes(ISO_8859_1);
+  }
+
+  private Path newFile() {
+    return folder.resolve("file-" + ++counter);
+  }
+
+  private Path snapshot() throws IOException {
+    return Files.write(newFile(), etcd.done());
+  }
+
+  private ObjectExtractor extractor() throws IOException {
+    return ObjectExtractor.from(snapshot());
+  }
+
+  private ExtractedObjects write(ObjectExtractor extractor) {
+    return extractor.writeTo(newFile());
+  }
+
+  private static String text(ExtractedObjects result) throws IOException {
+    return Files.readString(result.file().orElseThrow());
+  }
+
+  private static List<String> names(ExtractedObjects result) throws IOException {
+    return new YAMLMapper()
+        .readerFor(JsonNode.class).<JsonNode>readValues(text(result)).readAll().stream()
+            .map(object -> object.at("/metadata/name").asText())
+            .toList();
+  }
+}

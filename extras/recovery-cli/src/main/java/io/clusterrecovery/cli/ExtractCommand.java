@@ -1,0 +1,115 @@
+package io.clusterrecovery.cli;
+
+import io.clusterrecovery.backup.AgeKey;
+import io.clusterrecovery.backup.ExtractedObjects;
+import io.clusterrecovery.backup.ObjectExtractor;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "extract",
+    sortOptions = false,
+    customSynopsis = "recover extract SNAPSHOT|BACKUP -o FILE [OPTIONS]",
+    description = {
+      "Write objects of a snapshot or backup as YAML for kubectl.",
+      "Needs no cluster. The status is 1 if an object is missing or incomplete."
+    })
+final class ExtractCommand implements Callable<Integer> {
+
+  @Parameters(paramLabel = "SNAPSHOT|BACKUP", description = "The file. A snapshot can be packed.")
+  Path source = Path.of("");
+
+  @Option(
+      names = {"-o", "--output"},
+      required = true,
+      paramLabel = "FILE",
+      description = "The new YAML file. It gets mode 0600.")
+  Path file = Path.of("");
+
+  @Option(
+      names = {"-n", "--namespace"},
+      split = ",",
+      paramLabel = "NAME",
+      description = "Only these namespaces, with the volumes of their claims.")
+  String[] namespaces = {};
+
+  @Option(
+      names = "--kind",
+      split = ",",
+      paramLabel = "KIND",
+      description = "Only these kinds, such as Deployment or configmaps.")
+  String[] kinds = {};
+
+  @Option(
+      names = "--name",
+      split = ",",
+      paramLabel = "NAME",
+      description = "Only objects with these names.")
+  String[] names = {};
+
+  @Option(
+      names = "--since",
+      paramLabel = "OLDER",
+      description = "Only objects that are new or changed against this snapshot or backup.")
+  @Nullable Path older;
+
+  @Option(names = "--secrets", description = "Write Secrets too, unencrypted.")
+  boolean secrets;
+
+  @Option(
+      names = "--encryption-config",
+      paramLabel = "FILE",
+      description = "The API server's EncryptionConfiguration. A backup brings its own.")
+  List<Path> configurations = List.of();
+
+  @Option(names = "--age-key", paramLabel = "FILE", description = BackupOptions.KEY)
+  @Nullable Path key;
+
+  @Option(
+      names = "--everything",
+      description =
+          "Keep the objects and fields that the cluster makes itself. Such a file is for reading.")
+  boolean everything;
+
+  @Mixin Output output = new Output();
+
+  @Override
+  public Integer call() {
+    return Interruption.cleaningUp(() -> output.printFailure(Failure.INTERRUPTED), this::extract);
+  }
+
+  private int extract() {
+    if (List.of("-", "yaml", "json").contains(String.valueOf(file.getFileName()))) {
+      throw new IllegalArgumentException("-o takes the name of a new file, such as objects.yaml");
+    }
+    ObjectExtractor extractor =
+        ObjectExtractor.from(source).namespaces(namespaces).kinds(kinds).names(names);
+    Optional.ofNullable(older).ifPresent(extractor::since);
+    Optional.ofNullable(key).map(AgeKey::read).ifPresent(extractor::ageKey);
+    configurations.forEach(extractor::encryptionConfiguration);
+    RestoreOptions.when(secrets, extractor::includeSecrets);
+    RestoreOptions.when(everything, extractor::keepEverything);
+    ExtractedObjects result = extractor.writeTo(file);
+    output.out().println(output.json ? json(result) : OptionWords.of(result.toString()));
+    return result.isComplete() ? 0 : 1;
+  }
+
+  private static String json(ExtractedObjects result) {
+    return new Facts()
+        .field("file", result.file().map(Path::toString).orElse(null))
+        .field("complete", result.isComplete())
+        .field("written", result.written())
+        .field("leftOut", result.leftOut().stream().map(OptionWords::of).toList())
+        .field("removedFields", result.removedFields())
+        .field("notes", result.notes())
+        .field("problems", result.problems().stream().map(OptionWords::of).toList())
+        .json();
+  }
+}
