@@ -83,9 +83,14 @@ final class ServerFields {
   private void stripGeneratedSelector() {
     if (!object.at("/spec/manualSelector").asBoolean()) {
       remove("/spec", "selector");
+      // A Job without labels gets those of its template, with the new UID.
+      if (object.at("/metadata/labels").equals(object.at("/spec/template/metadata/labels"))) {
+        remove("/metadata", "labels");
+      }
       for (String labels : List.of("/metadata/labels", "/spec/template/metadata/labels")) {
         remove(labels, "controller-uid", "batch.kubernetes.io/controller-uid");
       }
+      remove("/spec/template/metadata/labels", "job-name", "batch.kubernetes.io/job-name");
     }
   }
 
