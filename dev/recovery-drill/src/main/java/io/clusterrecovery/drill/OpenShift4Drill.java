@@ -20,7 +20,6 @@ import java.util.Set;
 /** The control plane, operators and recovery scripts as OpenShift 4.18 and later have them. */
 class OpenShift4Drill implements DrillPlatform {
   private static final String BACKUP = "/home/core/backup";
-  private static final String MACHINE_CONFIG = "openshift-machine-config-operator";
 
   /** {@return how the masters are set up} */
   OpenShift4Layout layout() {
@@ -67,13 +66,7 @@ class OpenShift4Drill implements DrillPlatform {
   /** The service account whose token new machines are made with. */
   @Override
   public ApiClient bootstrapping(ApiClient administrator) {
-    List<String> groups =
-        List.of(
-            "system:serviceaccounts",
-            "system:serviceaccounts:" + MACHINE_CONFIG,
-            "system:authenticated");
-    return Impersonation.of(
-        administrator, "system:serviceaccount:" + MACHINE_CONFIG + ":node-bootstrapper", groups);
+    return KubeletRequests.nodeBootstrapper(administrator);
   }
 
   @Override

@@ -86,12 +86,23 @@ public final class Lab implements AutoCloseable {
    * @throws IllegalArgumentException if the name is taken or not a host name
    */
   public LabHost create(String name) {
+    LabHost host = createWithoutMachine(name);
+    controllers.adopt(host);
+    return host;
+  }
+
+  /**
+   * Does the same as {@link #create}, but gives the host no Machine. In a lab of OpenShift 4, it
+   * becomes a worker if a Node with its name and a worker's label exists.
+   *
+   * @param name its host name, which no other host of the lab may have
+   * @return the host, taking SSH connections
+   */
+  public LabHost createWithoutMachine(String name) {
     if (plan.etcd().isEmpty()) {
       throw new IllegalStateException("this lab has no control plane; use createBare");
     }
-    LabHost host = hosts.create(name);
-    controllers.adopt(host);
-    return host;
+    return hosts.create(name);
   }
 
   /**

@@ -55,6 +55,11 @@ public final class OpenShift4Outages {
         Outage.of(
             platform + "-two-damaged", kind, "--own-data", lab -> crash(lab, BAD_DATABASE, 1, 2)),
         Outage.of(
+            platform + "-reinstalled",
+            kind,
+            "master-2 --new master-2=",
+            OpenShift4Outages::reinstall),
+        Outage.of(
                 platform + "-host-lost",
                 kind,
                 "recover replace master-0 master-2 --new",
@@ -67,7 +72,9 @@ public final class OpenShift4Outages {
                 kind,
                 "static_kuberesources",
                 lab -> crash(lab, BAD_DATABASE, lab.memberNumbers()))
-            .losingChanges());
+            .losingChanges(),
+        Outage.of(platform + "-off-too-long", kind, "recover renew", OffTooLong::strike)
+            .verifiedBy(OffTooLong::verify));
   }
 
   /** Runs the release's own script, which saves two files. */
@@ -101,6 +108,15 @@ public final class OpenShift4Outages {
                 "--for=condition=Ready=Unknown",
                 "--timeout=20s",
                 "node/" + name));
+  }
+
+  /** The host keeps its name, its address and its Machine. */
+  private static void reinstall(OutageLab lab) {
+    LabHost host = lab.lab().host("master-2");
+    lose(lab, 2);
+    host.wipe();
+    host.boot();
+    lab.members().add(host.name());
   }
 
   /** This one goes by a site file. */

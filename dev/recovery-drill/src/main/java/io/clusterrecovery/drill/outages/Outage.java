@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param byHand what only a person can do after the first diagnosis; null to follow the screen
  * @param fromSnapshot whether the changes after the snapshot are lost
  * @param host the host that is diagnosed
+ * @param verifying throws if the mended lab lacks something that only this outage demands
  */
 public record Outage(
     String name,
@@ -24,7 +25,8 @@ public record Outage(
     String shows,
     @Nullable Consumer<OutageLab> byHand,
     boolean fromSnapshot,
-    String host) {
+    String host,
+    Consumer<OutageLab> verifying) {
 
   /**
    * A lab. Each outage leaves its lab healthy, so the next one uses it too.
@@ -56,18 +58,22 @@ public record Outage(
   }
 
   static Outage of(String name, Kind kind, String shows, Consumer<OutageLab> breaking) {
-    return new Outage(name, kind, breaking, shows, null, false, "master-0");
+    return new Outage(name, kind, breaking, shows, null, false, "master-0", lab -> {});
   }
 
   Outage mendedBy(Consumer<OutageLab> person) {
-    return new Outage(name, kind, breaking, shows, person, fromSnapshot, host);
+    return new Outage(name, kind, breaking, shows, person, fromSnapshot, host, verifying);
   }
 
   Outage losingChanges() {
-    return new Outage(name, kind, breaking, shows, byHand, true, host);
+    return new Outage(name, kind, breaking, shows, byHand, true, host, verifying);
   }
 
   Outage seenFrom(String other) {
-    return new Outage(name, kind, breaking, shows, byHand, fromSnapshot, other);
+    return new Outage(name, kind, breaking, shows, byHand, fromSnapshot, other, verifying);
+  }
+
+  Outage verifiedBy(Consumer<OutageLab> check) {
+    return new Outage(name, kind, breaking, shows, byHand, fromSnapshot, host, check);
   }
 }

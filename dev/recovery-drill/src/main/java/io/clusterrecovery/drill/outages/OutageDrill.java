@@ -92,6 +92,7 @@ public final class OutageDrill {
       String snapshot = write(outage, lab);
       outage.breaking().accept(lab);
       follow(outage, lab, snapshot);
+      outage.verifying().accept(lab);
       check(outage, lab);
       results.put(
           outage.name(),

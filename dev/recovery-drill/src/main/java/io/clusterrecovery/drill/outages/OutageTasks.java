@@ -18,11 +18,12 @@ final class OutageTasks {
     List<String> optional = outage.kind().optionalTasks();
     Predicate<String> counts = task -> optional.stream().noneMatch(task::startsWith);
     return LeftTasks.check(
-        after(command).stream().filter(counts).toList(), printed.stream().filter(counts).toList());
+        after(outage, command).stream().filter(counts).toList(),
+        printed.stream().filter(counts).toList());
   }
 
   /** {@return their beginnings} An added master and a replaced member leave none. */
-  private static List<String> after(String command) {
+  private static List<String> after(Outage outage, String command) {
     List<String> left = new ArrayList<>();
     LOST.matcher(command)
         .results()
@@ -42,7 +43,9 @@ final class OutageTasks {
     }
     if (command.startsWith("recover renew")) {
       left.addAll(
-          List.of("Replace your copies of /etc/kubernetes/admin.conf", "Check the workers."));
+          outage.name().endsWith("-off-too-long")
+              ? List.of("These nodes stay silent: worker-0.", "These nodes are cordoned: master-0")
+              : List.of("Replace your copies of /etc/kubernetes/admin.conf", "Check the workers."));
     }
     return left;
   }

@@ -16,6 +16,8 @@ import members
 
 NAMESPACE = "openshift-kube-apiserver"
 ENCRYPTION = "encryption-config"
+# Each revision has its token: kubeconfig-cm.yaml and localhost-recovery-client-crb.yaml in bindata/assets/kube-apiserver.
+RECOVERY_CLIENT = "localhost-recovery-client"
 PKI = "/etc/kubernetes/pki/"
 REVISION = "/etc/kubernetes/static-pod-resources/"
 # Without quorum, a kubelet waits for a request to end before each step of etcd's pod, so requests have 4 seconds
@@ -73,8 +75,13 @@ def published_encryption_config(api: kube.Api) -> str:
 
 
 def publish(api: kube.Api, key: str) -> None:
-    """Stores the API server's keys, and the objects of the other API servers, which the lab does not run."""
+    """Stores the API server's keys and recovery role, and the objects of the other API servers, which the lab does not run."""
     api.apply(kube.namespaced(NAMESPACE, "secrets"), kube.secret(NAMESPACE, ENCRYPTION, {ENCRYPTION: encryption_config(key)}))
+    api.apply("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", {
+        "apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding",
+        "metadata": {"name": "system:openshift:operator:kube-apiserver-recovery"},
+        "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "cluster-admin"},
+        "subjects": [{"kind": "ServiceAccount", "name": RECOVERY_CLIENT, "namespace": NAMESPACE}]})
     members.keep_client(api)
     for name, key_name in OTHER_SERVERS.items():
         value = f"k8s:enc:aescbc:v1:{key_name}:{base64.b64encode(os.urandom(48)).decode()}"

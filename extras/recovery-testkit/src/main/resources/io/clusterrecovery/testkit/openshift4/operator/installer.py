@@ -1,4 +1,5 @@
 """Writes a revision of a static pod on this host, as an installer pod does."""
+import hashlib
 import json
 import os
 import re
@@ -61,18 +62,27 @@ def install_etcd_files(revision_of, shared):
         write(CERTS + "configmaps/restore-etcd-pod/" + name, revision_of(text), 0o644)
 
 
-def admit_node_bootstrapper():
-    """Makes the API server know kubelets without a certificate as the service account they are in OpenShift."""
+def recovery_token():
+    """Gives the token of the service account localhost-recovery-client, which is the same on all masters."""
+    with open(KUBERNETES + "pki/sa.key", "rb") as file:
+        return hashlib.sha256(file.read()).hexdigest()
+
+
+def admit_service_accounts():
+    """Makes the API server know kubelets without a certificate, and the recovery client, as in OpenShift."""
     with open(KUBERNETES + "bootstrap-kubelet.conf", encoding="utf-8") as file:
         token = re.search(r"token: (\S+)", file.read())[1]
     namespace = "openshift-machine-config-operator"
     write(KUBERNETES + "pki/node-bootstrapper.csv",
           f"{token},system:serviceaccount:{namespace}:node-bootstrapper,node-bootstrapper,"
-          f'"system:serviceaccounts,system:serviceaccounts:{namespace}"\n')
+          f'"system:serviceaccounts,system:serviceaccounts:{namespace}"\n'
+          f"{recovery_token()},system:serviceaccount:{apiserver.NAMESPACE}:{apiserver.RECOVERY_CLIENT},recovery,"
+          f'"system:serviceaccounts,system:serviceaccounts:{apiserver.NAMESPACE}"\n')
 
 
 def install_api_server_files(folder, shared):
-    admit_node_bootstrapper()
+    admit_service_accounts()
+    write(f"{folder}secrets/{apiserver.RECOVERY_CLIENT}-token/token", recovery_token())
     write(folder + "configmaps/config/config.yaml", apiserver.config())
     write(f"{folder}secrets/{apiserver.ENCRYPTION}/{apiserver.ENCRYPTION}", shared["encryption"])
     write(folder + "configmaps/etcd-serving-ca/ca-bundle.crt", shared["authorities"]["server"], 0o644)
