@@ -15,10 +15,12 @@ import java.util.Optional;
  * within 30 days. Needs neither etcd nor an API.
  *
  * <ol>
- *   <li>Refuses if an authority has expired, or its key is not on the host.
+ *   <li>Refuses if an authority has expired, or if kubeadm can renew none of the ending
+ *       certificates.
  *   <li>Copies the old files to {@code /var/lib/cluster-recovery/RUN/old-certificates}.
- *   <li>Runs {@code kubeadm certs renew all}, and renews the kubelet's client certificate, which
- *       that command leaves out.
+ *   <li>Lets kubeadm renew each certificate whose authority's key is on the host, also the
+ *       kubelet's, with its kind of key and its lifetime. Another certificate that ends becomes a
+ *       task, and fails the step if it has expired.
  *   <li>Restarts the kubelet and the static pods of the control plane. If the master's etcd served
  *       before, waits until it serves again.
  * </ol>
@@ -49,6 +51,14 @@ public final class KubeadmCertificates implements RecoveryStep<Boolean> {
   public static KubeadmCertificates on(RemoteHost master) {
     return new KubeadmCertificates(
         new CertificateRenewal(requireNonNull(master, "master"), Optional.empty(), OPERATION));
+  }
+
+  /**
+   * {@return a warning if etcd would lose its quorum while this master restarts} Changes nothing.
+   * The plan lacks it, because the renewal of another master can change the answer.
+   */
+  public Optional<String> findQuorumRisk() {
+    return renewal.findQuorumRisk();
   }
 
   @Override

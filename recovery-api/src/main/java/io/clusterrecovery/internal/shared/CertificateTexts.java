@@ -56,6 +56,16 @@ public final class CertificateTexts {
     return spans;
   }
 
+  /** {@return the certificates of a file; none if it has none that can be read} */
+  public List<X509Certificate> certificates(String path) {
+    try {
+      return Certificates.all(
+          texts.getOrDefault(path, new StringBuilder()).toString().strip().getBytes(US_ASCII));
+    } catch (CertificateException e) {
+      return List.of();
+    }
+  }
+
   private static HostState.CertificateSpan span(String path, List<X509Certificate> all) {
     X509Certificate first = all.get(0);
     X509Certificate counts =

@@ -31,6 +31,29 @@ public final class KubeadmOutages {
       expire $kubelet $kubelet ca && openssl pkey -in $kubelet >> /tmp/old && cat /tmp/old > $kubelet
       """;
 
+  /**
+   * One certificate has an ECDSA key and lasts ten days. etcd's files are missing as with external
+   * etcd.
+   */
+  private static final String SHORT_LIVED =
+      """
+      set -e
+      cd /etc/kubernetes/pki
+      mkdir /root/aside
+      mv etcd/ca.key etcd/healthcheck-client.* /root/aside
+      openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout front-proxy-client.key -subj /CN=front-proxy-client -addext extendedKeyUsage=clientAuth |
+        openssl x509 -req -copy_extensions copy -CA front-proxy-ca.crt -CAkey front-proxy-ca.key -days 10 -out front-proxy-client.crt
+      cp front-proxy-client.crt /root/before.crt
+      """;
+
+  private static final String RENEWED_ALIKE =
+      """
+      cd /etc/kubernetes/pki && mv /root/aside/* etcd && ! cmp front-proxy-client.crt /root/before.crt &&
+        openssl x509 -in front-proxy-client.crt -text | grep -q ecPublicKey &&
+        ! openssl x509 -in front-proxy-client.crt -checkend $((11 * 86400)) &&
+        openssl x509 -in apiserver.crt -checkend $((360 * 86400))
+      """;
+
   private static final String WEBHOOK =
       """
       apiVersion: admissionregistration.k8s.io/v1
@@ -99,6 +122,9 @@ public final class KubeadmOutages {
             ONE_MASTER,
             "recover renew",
             lab -> lab.whileStopped(EXPIRE, 0)),
+        Outage.of("kubeadm-short-lived", ONE_MASTER, "healthy", lab -> lab.on(SHORT_LIVED, 0))
+            .mendedBy(lab -> lab.recover("renew master-0"))
+            .verifiedBy(lab -> lab.on(RENEWED_ALIKE, 0)),
         Outage.of(
                 "kubeadm-expired-without-data",
                 ONE_MASTER,

@@ -24,13 +24,24 @@ public record CertificateDates(Instant now, List<HostState.CertificateSpan> span
 
   /** Reads those of the files that exist. */
   public static CertificateDates of(RemoteHost host, List<String> files) {
-    String printed =
-        runScript(
-                host,
-                "reading certificates",
-                SCRIPT,
-                files.stream().distinct().toArray(String[]::new))
-            .wholeOut();
+    String printed = print(host, files);
+    long seconds = Long.parseLong(new HostAnswers(printed).text("now"));
+    return new CertificateDates(
+        Instant.ofEpochSecond(seconds), parse(printed).spans(new ArrayList<>()));
+  }
+
+  /** {@return the whole certificates in those of the files that exist} */
+  public static CertificateTexts readTexts(RemoteHost host, List<String> files) {
+    return parse(print(host, files));
+  }
+
+  private static String print(RemoteHost host, List<String> files) {
+    return runScript(
+            host, "reading certificates", SCRIPT, files.stream().distinct().toArray(String[]::new))
+        .wholeOut();
+  }
+
+  private static CertificateTexts parse(String printed) {
     CertificateTexts texts = new CertificateTexts();
     for (String line : printed.lines().toList()) {
       if (line.startsWith("certificate=")) {
@@ -41,8 +52,7 @@ public record CertificateDates(Instant now, List<HostState.CertificateSpan> span
         texts.add(line);
       }
     }
-    long now = Long.parseLong(new HostAnswers(printed).text("now"));
-    return new CertificateDates(Instant.ofEpochSecond(now), texts.spans(new ArrayList<>()));
+    return texts;
   }
 
   /** {@return the files that etcd's settings name} */

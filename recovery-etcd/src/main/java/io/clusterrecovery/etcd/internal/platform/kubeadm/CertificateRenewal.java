@@ -10,7 +10,7 @@ import io.clusterrecovery.HostState;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
-import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.growth.MembershipObserver;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.KubernetesCertificates;
 import io.clusterrecovery.etcd.internal.host.DataFiles;
@@ -26,6 +27,7 @@ import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
+import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRules;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodService;
@@ -34,7 +36,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,13 +47,7 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
   private static final String SCRIPT =
       ToolFolders.IN_PATH + HostScripts.load(CertificateRenewal.class, "renew-certificates.sh");
 
-  /**
-   * What ends sooner is renewed, so that one run serves for a cluster whose masters joined in turn.
-   */
-  private static final Duration SOON = Duration.ofDays(30);
-
   private static final Duration RETURN_LIMIT = Duration.ofMinutes(5);
-  private static final String NODE = "CN=system:node:";
 
   public Prepared<Boolean> prepared(RunContext run) {
     Plan.Builder plan = Plan.of(operation, host.name());
@@ -66,37 +61,48 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
     List<String> used =
         new ArrayList<>(CertificateDates.ofEtcd(new StaticPodService().settings(host)));
     used.addAll(KubernetesCertificates.on(host));
+    Stream.of("--etcd-cafile", "--requestheader-client-ca-file")
+        .flatMap(flag -> api.flatMap(pod -> pod.flag(flag)).stream())
+        .filter(file -> file.endsWith("ca.crt"))
+        .forEach(used::add);
     CertificateDates dates = CertificateDates.of(host, used);
-    List<HostState.CertificateSpan> ending =
-        dates.endingWithin(SOON).stream().filter(span -> !isAuthority(span)).toList();
+    List<HostState.CertificateSpan> ending = RenewalRules.ending(dates);
     boolean begun = run.remembered("renewing").isPresent() && run.remembered("restarted").isEmpty();
-    authorities(dates, pki, api.isPresent(), !ending.isEmpty()).forEach(plan::refuse);
-    if (ending.isEmpty() && !begun) {
-      return new Prepared<>(
-          plan.note("No certificate in use ends within 30 days.").build(), acting -> false);
+    RenewalRules rules =
+        new RenewalRules(
+            host.name(),
+            dates,
+            ending.isEmpty() && !begun
+                ? List.of()
+                : RenewableCertificates.read(host, pki, files.etcd().isPresent()));
+    rules.judgeAuthorities(plan);
+    if (!rules.hasWork() && !begun) {
+      if (ending.isEmpty()) {
+        plan.note("Apart from authorities, no certificate in use ends within 30 days.");
+      } else if (rules.hasExpiredForeign() || run.remembered("restarted").isEmpty()) {
+        plan.refuse(
+            Code.FILE_UNREADABLE,
+            rules.describeForeign(),
+            RenewalRules.OTHER_WAY + " To renew only the other hosts, name them.");
+      }
+      return new Prepared<>(plan.build(), acting -> false);
     }
+    rules.warn(plan);
     ending.forEach(span -> plan.fact("ends at " + span.until(), span.path()));
     boolean dataless = files.etcd().isPresent() && lacksData(files.etcd().get());
     if (dataless) {
       plan.warn(
           "etcd on %s has no data, and a start could found an empty cluster. The kubelet stays stopped; 'recover diagnose' tells how to go on."
               .formatted(host.name()));
-      plan.change(stopping()).change(renewing());
+      plan.change(stopping()).change(renewing(rules));
     } else {
-      plan.change(renewing()).change(restarting());
+      plan.change(renewing(rules)).change(restarting());
     }
     plan.remains(
         "Replace your copies of /etc/kubernetes/admin.conf, such as ~/.kube/config: they keep the old certificate.");
     plan.remains(
         "Check the workers. A kubelet whose certificate has expired needs a new kubelet.conf, from 'kubeadm kubeconfig user' on a master.");
-    String kubelet =
-        ending.stream()
-            .map(HostState.CertificateSpan::subject)
-            .flatMap(subject -> Stream.of(subject.split(",", -1)))
-            .filter(part -> part.startsWith(NODE))
-            .map(part -> part.substring("CN=".length()))
-            .findFirst()
-            .orElse("");
+
     String address = api.flatMap(pod -> pod.flag("--advertise-address")).orElse("");
     return new Prepared<>(
         plan.build(),
@@ -112,18 +118,8 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
                         "stopping the kubelet",
                         Command.of("systemctl", "stop", "kubelet").asRoot()));
           }
-          acting.change(
-              renewing(),
-              () ->
-                  runScript(
-                      host,
-                      "renewing the certificates",
-                      SCRIPT,
-                      RunFolder.of(acting.runId()) + "/old-certificates",
-                      address,
-                      pki,
-                      kubelet));
-          verify(CertificateDates.of(host, used), acting);
+          acting.change(renewing(rules), () -> renew(rules, address, pki, acting));
+          verify(rules.stillEnding(CertificateDates.of(host, used)), acting);
           if (!dataless) {
             acting.change(restarting(), () -> new StaticPodHost(host, files).restart(acting));
           }
@@ -133,6 +129,13 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
                 () -> serves() ? Poll.done(true) : Poll.notYet("no linearizable read succeeds"));
           }
           acting.once("restarted", () -> "yes");
+          if (rules.hasExpiredForeign()) {
+            throw acting.failure(
+                Code.CERTIFICATE_EXPIRED,
+                rules.describeForeign(),
+                RenewalRules.OTHER_WAY + " Then resume the run.",
+                null);
+          }
           return true;
         });
   }
@@ -154,47 +157,43 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
     return !(files.data() instanceof HostData.Of);
   }
 
-  private static boolean isAuthority(HostState.CertificateSpan span) {
-    return span.path().endsWith("ca.crt");
+  private void renew(RenewalRules rules, String address, String pki, RunContext run) {
+    List<String> arguments =
+        new ArrayList<>(List.of(RunFolder.of(run.runId()) + "/old-certificates", address, pki));
+    rules.toRenew().forEach(one -> arguments.addAll(one.arguments()));
+    runScript(host, "renewing the certificates", SCRIPT, arguments.toArray(String[]::new));
   }
 
-  private List<Refusal> authorities(
-      CertificateDates dates, String pki, boolean master, boolean needed) {
-    List<Refusal> refusals = new ArrayList<>();
-    for (HostState.CertificateSpan span : dates.expired()) {
-      if (isAuthority(span)) {
-        refusals.add(
-            new Refusal(
-                Code.CERTIFICATE_EXPIRED,
-                "%s: the authority %s expired at %s."
-                    .formatted(host.name(), span.path(), span.until()),
-                "Follow 'Manual Rotation of CA Certificates' in the documentation of Kubernetes. If the clock of the host is wrong, correct the clock instead."));
-      }
-    }
-    if (needed
-        && !(master && host.run(Command.of("test", "-f", pki + "/ca.key").asRoot()).succeeded())) {
-      refusals.add(
-          new Refusal(
-              Code.FILE_UNREADABLE,
-              "%s lacks %s/ca.key or the API server's manifest, so kubeadm cannot renew its certificates."
-                  .formatted(host.name(), pki),
-              "Put the missing file back. With an external authority, have that sign new certificates."));
-    }
-    return refusals;
-  }
-
-  private void verify(CertificateDates now, RunContext run) {
-    if (!now.expired().isEmpty()) {
+  private void verify(List<String> stillEnding, RunContext run) {
+    if (!stillEnding.isEmpty()) {
       throw run.failure(
           Code.CERTIFICATE_EXPIRED,
           "kubeadm has not renewed these certificates on %s: %s."
-              .formatted(
-                  host.name(),
-                  now.expired().stream()
-                      .map(HostState.CertificateSpan::path)
-                      .collect(Collectors.joining(", "))),
-          "They are not kubeadm's. Renew them in the way that they were made, then resume the run.",
+              .formatted(host.name(), String.join(", ", stillEnding)),
+          "Renew them in the way that they were made, then resume the run.",
           null);
+    }
+  }
+
+  /** {@return a warning if a restart of this master would take etcd's quorum away} */
+  public Optional<String> findQuorumRisk() {
+    if (!serves()) {
+      return Optional.empty();
+    }
+    try {
+      List<VoterReport> voters =
+          new MembershipObserver(EtcdEndpoints.of(etcd.orElseThrow())).reports();
+      return RenewalRules.quorumRisk(
+          voters.size(),
+          voters.stream()
+              .filter(voter -> !voter.isHealthy())
+              .map(voter -> voter.voter().name())
+              .sorted()
+              .toList());
+    } catch (RefusedException e) {
+      return Optional.of(
+          "The SDK cannot tell whether etcd keeps its quorum during the restart of %s."
+              .formatted(host.name()));
     }
   }
 
@@ -212,13 +211,15 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
     }
   }
 
-  private Change renewing() {
+  private Change renewing(RenewalRules rules) {
     return Change.of(
         "renew/certificates@" + host.name(),
         "renew the certificates",
         host.name(),
         "kept in /var/lib/cluster-recovery/RUN/old-certificates",
-        "new ones for a year");
+        rules.toRenew().stream().allMatch(one -> one.lifetime().equals(RenewableCertificate.YEAR))
+            ? "new ones for a year"
+            : "new ones with the same lifetime");
   }
 
   private Change stopping() {

@@ -1,9 +1,11 @@
 # shellcheck shell=sh
 # Renews a master's certificates without an API; safe to repeat.
 # Arguments: the folder for the old files, the API server's address, the folder of the certificates,
-# and the kubelet's user if its certificate is to be renewed too.
+# and for each certificate its name, kind of key and lifetime. The kubelet's comes last, with its user as name.
 set -eu
-kept=$1 address=$2 pki=$3
+# A host of etcd alone has no API server. kubeadm wants an address, and a renewal does not use it.
+kept=$1 address=${2:-192.0.2.1} pki=$3
+shift 3
 kubelet_pki=/var/lib/kubelet/pki
 current=$kubelet_pki/kubelet-client-current.pem
 umask 077
@@ -11,8 +13,9 @@ cd / # cp --parents looks for the folders from here
 if [ ! -e "$kept" ]; then
   rm -rf -- "$kept.part"
   mkdir -p "$kept.part"
-  cp -a --parents -- "$pki" /etc/kubernetes/*.conf "$kept.part"
-  [ ! -d "$kubelet_pki" ] || cp -a --parents -- "$kubelet_pki" "$kept.part"
+  for old in "$pki" /etc/kubernetes/*.conf "$kubelet_pki"; do
+    [ ! -e "$old" ] || cp -a --parents -- "$old" "$kept.part"
+  done
   sync
   mv -T -- "$kept.part" "$kept"
 fi
@@ -26,7 +29,16 @@ minor=$(printf '%s' "$version" | cut -d . -f 2)
 api=v1beta4
 [ "$minor" -ge 31 ] || api=v1beta3
 [ "$minor" -ge 22 ] || api=v1beta2
-cat > "$work/config.yaml" << CONFIG
+configure() {
+  if [ $api = v1beta4 ]; then
+    kind="encryptionAlgorithm: $1
+certificateValidityPeriod: $2"
+  elif [ "$1" = ECDSA-P256 ]; then
+    kind='featureGates: {PublicKeysECDSA: true}'
+  else
+    kind=
+  fi
+  cat > "$work/config.yaml" << CONFIG
 apiVersion: kubeadm.k8s.io/$api
 kind: InitConfiguration
 localAPIEndpoint: {advertiseAddress: '$address'}
@@ -35,13 +47,23 @@ apiVersion: kubeadm.k8s.io/$api
 kind: ClusterConfiguration
 kubernetesVersion: $version
 certificatesDir: $pki
+$kind
 CONFIG
-kubeadm certs renew all --config "$work/config.yaml"
+}
+while [ $# -gt 0 ]; do
+  configure "$2" "$3"
+  case $1 in system:node:*) break ;; esac
+  kubeadm certs renew "$1" --config "$work/config.yaml"
+  shift 3
+done
 
 # That command leaves the kubelet's certificate alone. The new one goes where the kubelet rotates
 # it, and kubelet.conf names that file, as after "kubeadm init phase kubelet-finalize".
-[ -n "${4:-}" ] || exit 0
-kubeadm kubeconfig user --config "$work/config.yaml" --org system:nodes --client-name "$4" > "$work/kubelet.conf"
+[ $# -gt 0 ] || exit 0
+lifetime=$3
+[ $api = v1beta4 ] || lifetime=
+kubeadm kubeconfig user --config "$work/config.yaml" --org system:nodes --client-name "$1" \
+  ${lifetime:+"--validity-period=$lifetime"} > "$work/kubelet.conf"
 mkdir -p "$kubelet_pki"
 file=$kubelet_pki/kubelet-client-$(date -u +%Y-%m-%d-%H-%M-%S).pem
 for part in certificate key; do

@@ -1,0 +1,156 @@
+package io.clusterrecovery.etcd.internal.platform.kubeadm;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.HostState.CertificateSpan;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.etcd.internal.health.CertificateDates;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides about the renewal on one host: pure functions.
+ *
+ * @param used the certificates in use
+ */
+record RenewalRules(String host, CertificateDates used, List<RenewableCertificate> renewable) {
+  /**
+   * Certificates that end sooner are renewed, so that one run serves for a cluster whose masters
+   * joined in turn.
+   */
+  private static final Duration SOON = Duration.ofDays(30);
+
+  /** A renewal takes less than this. */
+  private static final Duration JUST_NOW = Duration.ofMinutes(30);
+
+  static final String OTHER_WAY =
+      "Renew them in the way that they were made, and restart the programs that use them. Or put the key of their kubeadm authority, such as etcd/ca.key, on that host for one renewal.";
+
+  /** {@return the certificates that prompt a renewal} */
+  static List<CertificateSpan> ending(CertificateDates dates) {
+    return dates.endingWithin(SOON).stream().filter(span -> !isAuthority(span)).toList();
+  }
+
+  private static boolean isAuthority(CertificateSpan span) {
+    return span.path().endsWith("ca.crt");
+  }
+
+  /** {@return the ending certificates that kubeadm cannot renew there} */
+  List<CertificateSpan> foreign() {
+    return ending(used).stream().filter(span -> find(span).isEmpty()).toList();
+  }
+
+  boolean hasWork() {
+    return ending(used).size() > foreign().size();
+  }
+
+  boolean hasExpiredForeign() {
+    return foreign().stream().anyMatch(used.expired()::contains);
+  }
+
+  String describeForeign() {
+    return "kubeadm cannot renew these certificates on %s, because their authority's key is not there, or they are not its own: %s."
+        .formatted(
+            host,
+            foreign().stream()
+                .map(span -> "%s (until %s)".formatted(span.path(), span.until()))
+                .collect(Collectors.joining(", ")));
+  }
+
+  /**
+   * {@return the certificates to renew} A kubelet rotates its own, so that is renewed only if it
+   * ends.
+   */
+  List<RenewableCertificate> toRenew() {
+    return Stream.concat(
+            renewable.stream().filter(one -> !one.isKubelets()),
+            ending(used).stream()
+                .flatMap(span -> find(span).stream())
+                .filter(RenewableCertificate::isKubelets)
+                .limit(1))
+        .toList();
+  }
+
+  /** Refuses an authority that has expired, and warns of one that ends. */
+  void judgeAuthorities(Plan.Builder plan) {
+    String rotate =
+        "Follow 'Manual Rotation of CA Certificates' in the documentation of Kubernetes.";
+    for (CertificateSpan span :
+        used.endingWithin(SOON).stream().filter(RenewalRules::isAuthority).toList()) {
+      if (used.expired().contains(span)) {
+        plan.refuse(
+            Code.CERTIFICATE_EXPIRED,
+            "%s: the authority %s expired at %s.".formatted(host, span.path(), span.until()),
+            rotate + " If the clock of the host is wrong, correct the clock instead.");
+      } else {
+        plan.warn(
+            "The authority %s ends at %s, and all its certificates with it. A renewal does not extend it. %s"
+                .formatted(span.path(), span.until(), rotate));
+      }
+    }
+  }
+
+  /** Warns of each way in which the renewal falls short. */
+  void warn(Plan.Builder plan) {
+    if (!foreign().isEmpty()) {
+      plan.warn(describeForeign()).remains(describeForeign() + " " + OTHER_WAY);
+    }
+    toRenew().stream()
+        .filter(one -> !one.key().equals(one.oldKey()))
+        .forEach(
+            one ->
+                plan.warn(
+                    "kubeadm on %s makes no %s keys, so %s gets %s."
+                        .formatted(host, one.oldKey(), one.path(), one.key())));
+    toRenew().stream()
+        .map(RenewableCertificate::lifetime)
+        .filter(time -> time.compareTo(SOON) <= 0)
+        .min(Comparator.naturalOrder())
+        .ifPresent(
+            time ->
+                plan.warn(
+                    "Certificates on %s keep their short lifetime, and end again in %s hours."
+                        .formatted(host, time.toHours())));
+  }
+
+  /**
+   * {@return the renewed files that still end soon} One with a short lifetime must have all of it
+   * left.
+   */
+  List<String> stillEnding(CertificateDates after) {
+    return ending(after).stream()
+        .filter(
+            span ->
+                find(span)
+                    .filter(
+                        one ->
+                            span.until().isBefore(after.now().plus(one.lifetime()).minus(JUST_NOW)))
+                    .isPresent())
+        .map(CertificateSpan::path)
+        .toList();
+  }
+
+  /**
+   * {@return a warning if etcd has quorum, and loses it while one more voter restarts} A single
+   * voter has no choice.
+   */
+  static Optional<String> quorumRisk(int voters, List<String> down) {
+    if (voters == 1 || voters - down.size() != voters / 2 + 1) {
+      return Optional.empty();
+    }
+    String loss = "etcd loses its quorum during each restart, and the API stops for that time: ";
+    return Optional.of(
+        down.isEmpty()
+            ? loss + "it has only two voters."
+            : loss
+                + "no read succeeds on %s. To avoid that, bring those members back first."
+                    .formatted(String.join(", ", down)));
+  }
+
+  private Optional<RenewableCertificate> find(CertificateSpan span) {
+    return renewable.stream().filter(one -> one.path().equals(span.path())).findFirst();
+  }
+}
