@@ -30,3 +30,10 @@ rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [get]
+# Only for readmitNode and NodeSurvey; the leases are those in kube-node-lease.
+- apiGroups: [""]
+  resources: [nodes]
+  verbs: [list]
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  verbs: [list]

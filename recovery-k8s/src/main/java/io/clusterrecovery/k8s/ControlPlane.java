@@ -13,6 +13,7 @@ import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
+import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
@@ -31,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -93,6 +95,19 @@ public final class ControlPlane implements RecoveryStep<Readiness> {
                     && node.isReady()
                     && node.internalIps().stream().anyMatch(master.addresses()::contains))
         .isPresent();
+  }
+
+  /**
+   * {@return when the Node of that name was created, by the API server's clock; empty if there is
+   * none} Changes nothing.
+   *
+   * @throws io.clusterrecovery.RecoveryException if the API cannot be used
+   */
+  public static Optional<Instant> findRegistration(ApiClient client, String node) {
+    KubeApi api = KubeApi.of(requireNonNull(client, "client"));
+    return new ApiCalls(api, RunContext.standalone())
+        .read("read the node " + node, () -> api.find("/api/v1/nodes/" + node))
+        .map(reply -> JsonDocument.created(reply.body()));
   }
 
   @Override

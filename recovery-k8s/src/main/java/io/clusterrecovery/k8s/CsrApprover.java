@@ -27,6 +27,7 @@ import io.clusterrecovery.k8s.internal.csr.ExpectedNodes;
 import io.clusterrecovery.k8s.internal.csr.Judgement;
 import io.clusterrecovery.k8s.internal.csr.KubeletHosts;
 import io.clusterrecovery.k8s.internal.csr.Permissions;
+import io.clusterrecovery.k8s.internal.csr.Readmission;
 import io.clusterrecovery.k8s.internal.csr.RequesterRule;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
@@ -60,6 +61,9 @@ import org.jspecify.annotations.Nullable;
  * does not show which one comes from the kubelet. To solve this, give the node's host, or use
  * {@link Builder#approveRequest} or {@link Builder#allowNewest}.
  *
+ * <p>A client request for an existing Node stays pending, unless its old host is {@linkplain
+ * Builder#lost lost} or the node is {@linkplain Builder#readmitNode readmitted}.
+ *
  * <p>Clusters older than Kubernetes 1.19 use {@code v1beta1}. Before 1.18, requests have no signer
  * name; then usages, subject and names show the kind of the request.
  *
@@ -67,19 +71,22 @@ import org.jspecify.annotations.Nullable;
  * missing that every approval needs, the plan refuses.
  *
  * <p>Immutable and thread-safe. Safe to run again. Kubernetes deletes issued requests after an
- * hour; then a node counts as done if it has registered since {@link Builder#createdAfter}, has an
- * expected address, and its kubelet reports.
+ * hour; then a node counts as done if its kubelet has reported from an expected address since
+ * {@link Builder#createdAfter}, and is not that of a lost host.
  */
 public final class CsrApprover implements RecoveryStep<CsrReport> {
 
   private final KubeApi api;
   private final CsrSettings settings;
   private final ObjectFeed.Source feeds;
+  private final boolean readmitting;
 
-  private CsrApprover(KubeApi api, CsrSettings settings, ObjectFeed.Source feeds) {
+  private CsrApprover(
+      KubeApi api, CsrSettings settings, ObjectFeed.Source feeds, boolean readmitting) {
     this.api = api;
     this.settings = settings;
     this.feeds = feeds;
+    this.readmitting = readmitting;
   }
 
   /**
@@ -131,16 +138,20 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
             .requester()
             .orElseGet(() -> calls.read("ask who requests", () -> ClusterRequester.of(api)));
     CsrJudge judge = new CsrJudge(settings, limit, requester);
-    Judgement seen = calls.read("list certificate requests", () -> judge.judge(observer.readAll()));
-    List<String> todo =
-        settings.names().stream()
-            .filter(n -> run.remembered(CsrExecution.ISSUED + n).isEmpty())
-            .toList();
     Permissions permissions = new Permissions(api);
     List<String> denied =
         calls.read("ask for permissions", () -> permissions.missingToApprove(csrs));
     boolean mayRequest =
         !settings.hosts().isEmpty() && calls.read("ask for permissions", permissions::mayRequest);
+    if (readmitting) {
+      return new Readmission(api, csrs, observer, judge).prepare(run, denied, mayRequest);
+    }
+    Judgement seen = calls.read("list certificate requests", () -> judge.judge(observer.readAll()));
+    List<String> todo =
+        settings.names().stream()
+            .filter(n -> run.remembered(CsrExecution.ISSUED + n).isEmpty())
+            .toList();
+
     return new Prepared<>(
         CsrPlanner.plan(api.address(), judge, todo, seen, denied, mayRequest),
         own ->
@@ -173,6 +184,7 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
   public static final class Builder {
     private final ApiClient client;
     private final Map<String, ExpectedNode> nodes = new LinkedHashMap<>();
+    private final Set<String> readmitted = new LinkedHashSet<>();
     private final Set<String> lost = new LinkedHashSet<>();
     private final Set<String> named = new LinkedHashSet<>();
     private final Map<String, RemoteHost> hosts = new LinkedHashMap<>();
@@ -208,11 +220,7 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
     public Builder expectNode(String name, String address, String... more) {
       List<String> addresses = new ArrayList<>(List.of(more));
       addresses.add(requireNonNull(address, "address"));
-      ExpectedNode node = ExpectedNode.of(requireNonNull(name, "name"), addresses);
-      if (nodes.putIfAbsent(name, node) != null) {
-        throw new IllegalStateException("node " + name + " is expected already");
-      }
-      return this;
+      return add(name, addresses);
     }
 
     /**
@@ -234,6 +242,50 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
       String[] more = addresses.subList(1, addresses.size()).toArray(String[]::new);
       expectNode(name, addresses.get(0), more);
       hosts.put(name, host);
+      return this;
+    }
+
+    /**
+     * Adds an existing Node whose kubelet's certificates have expired. Call this once for each
+     * node, in place of {@link #expectNode}; {@link #createdAfter} is then optional.
+     *
+     * <p>Its client request passes only while its lease is stale, and its serving request only with
+     * the addresses that the Node has in the plan. All other rules stay. Name only nodes whose
+     * kubelets run: a stranger's request for a dead node has no rival.
+     *
+     * <p>Masters come first. The approval ends when the nodes are Ready. A worker that does not
+     * come back is no failure: it becomes a task of the run, and {@link CsrReport#nodes()} lacks
+     * it.
+     *
+     * @throws IllegalArgumentException if the name cannot be a node's name
+     * @throws IllegalStateException if that node was already added
+     */
+    public Builder readmitNode(String name) {
+      add(name, List.of());
+      readmitted.add(name);
+      return this;
+    }
+
+    /**
+     * Adds such a Node whose host can be reached. Only a client request whose key is on that host
+     * passes. If the kubelet's certificate has expired or is missing, a key is made there, and the
+     * kubelet is restarted with the new certificate. This needs root and openssl on the host, and
+     * permission to create certificate requests.
+     *
+     * @param host stays open; the caller closes it
+     */
+    public Builder readmitNode(String name, RemoteHost host) {
+      requireNonNull(host, "host");
+      readmitNode(name);
+      hosts.put(name, host);
+      return this;
+    }
+
+    private Builder add(String name, List<String> addresses) {
+      ExpectedNode node = ExpectedNode.of(requireNonNull(name, "name"), addresses);
+      if (nodes.putIfAbsent(name, node) != null) {
+        throw new IllegalStateException("node " + name + " is expected already");
+      }
       return this;
     }
 
@@ -327,17 +379,23 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
      * {@return the approver}
      *
      * @throws IllegalStateException if no node is expected, two nodes share an address, or {@link
-     *     #createdAfter} is missing
+     *     #createdAfter} is missing; or if {@link #readmitNode} is mixed with settings for new
+     *     nodes
      */
     public CsrApprover build() {
       @Nullable String problem = ExpectedNodes.problem(nodes.values());
       if (problem != null) {
         throw new IllegalStateException(problem);
       }
+      if (!readmitted.isEmpty()
+          && (readmitted.size() < nodes.size() || !lost.isEmpty() || serving)) {
+        throw new IllegalStateException(
+            "readmitNode(…) does not go with expectNode(…), lost(…) or awaitServing(): use another approver for new nodes");
+      }
       CsrSettings settings =
           new CsrSettings(
               nodes,
-              createdAfter.required(),
+              readmitted.isEmpty() ? createdAfter.required() : createdAfter.or(Instant.EPOCH),
               requester.optional().map(Requester::rule),
               lost,
               named,
@@ -347,7 +405,7 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
               clientLimit.or(CsrSettings.CLIENT_LIMIT),
               servingLimit.or(CsrSettings.SERVING_LIMIT),
               serving);
-      return new CsrApprover(KubeApi.of(client), settings, feeds);
+      return new CsrApprover(KubeApi.of(client), settings, feeds, !readmitted.isEmpty());
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * The certificate requests of a cluster after the approval: the request for which each expected
  * node has waited is issued.
  *
- * @param nodes the expected nodes
+ * @param nodes the expected nodes; of readmitted nodes, those that are Ready
  * @param requests every request that existed at the end, and earlier requests of expected nodes
  *     (the latest 1000), with the verdict of every rule
  * @param forced each safety check that the caller has overridden

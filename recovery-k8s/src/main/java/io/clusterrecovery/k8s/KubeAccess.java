@@ -56,7 +56,26 @@ public final class KubeAccess {
   public static KubeAccess onHost(RemoteHost host, String path) {
     return new KubeAccess(
         new AccessSource.OnHost(
-            requireNonNull(host, "host"), requireNonNull(path, "path"), System.getenv()),
+            requireNonNull(host, "host"),
+            requireNonNull(path, "path"),
+            Optional.empty(),
+            System.getenv()),
+        Optional.empty());
+  }
+
+  /**
+   * {@return access with the server and the authority of a kubeconfig on a host, and with a token
+   * there in place of the kubeconfig's login} Use it if the client certificate has expired.
+   *
+   * @param tokenFile an absolute path on the host, which is read like the kubeconfig
+   */
+  public static KubeAccess onHost(RemoteHost host, String path, String tokenFile) {
+    return new KubeAccess(
+        new AccessSource.OnHost(
+            requireNonNull(host, "host"),
+            requireNonNull(path, "path"),
+            Optional.of(tokenFile),
+            System.getenv()),
         Optional.empty());
   }
 

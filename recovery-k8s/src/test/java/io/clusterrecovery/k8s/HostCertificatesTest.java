@@ -115,7 +115,7 @@ class HostCertificatesTest extends ApproverSetup {
       String request = Pkcs10s.pem(KEY, RequestFixture.subject(NODE));
       return result(statusOfKey, "Welcome to this host.\n" + request);
     }
-    if (script.contains("openssl x509")) {
+    if (script.contains("kubelet-client-updated")) {
       installed = statusOfInstallation == 0;
       return result(statusOfInstallation, "");
     }

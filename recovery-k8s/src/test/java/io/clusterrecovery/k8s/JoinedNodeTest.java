@@ -101,14 +101,28 @@ class JoinedNodeTest extends ApproverSetup {
   }
 
   @ParameterizedTest
-  @CsvSource({"20, master-9, approved", "-5, master-9, not approved", "20, master-3, not approved"})
-  void plan_oldNodeWithoutRequests_countsIfItHasBecomeReadyAndIsNotLost(
+  @CsvSource({
+    "20, master-9, approved",
+    "-5, master-9, approved",
+    "-5, master-3, not approved",
+    "20, master-3, not approved"
+  })
+  void plan_oldNodeWithoutRequests_countsIfItIsReadyAndIsNotLost(
       int ready, String lost, String client) throws InterruptedException {
     node(-9, 90, IP);
     readySince(ready);
 
     assertThat(run().plan(approver().lost(lost).build()).facts())
         .contains(new Fact(NODE + " client", client));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-8", "5"})
+  void plan_readyNodeJoinedBeforeTheRecovery_isSatisfied(int ready) throws InterruptedException {
+    node(-9, 90, IP);
+    readySince(ready);
+
+    assertThat(run().plan(approver().build()).satisfied()).isTrue();
   }
 
   @Test

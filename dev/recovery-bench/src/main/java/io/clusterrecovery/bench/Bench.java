@@ -23,6 +23,7 @@ public final class Bench {
               Map.entry("extract", new ExtractBench()),
               Map.entry("inspect", new InspectBench()),
               Map.entry("many", new ManyBench()),
+              Map.entry("readmit", new ReadmitBench()),
               Map.entry("recover", new RecoverBench()),
               Map.entry("restore", new RestoreBench()),
               Map.entry("startup", new StartupBench()),

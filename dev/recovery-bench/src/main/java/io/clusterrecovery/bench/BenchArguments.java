@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
                    server, and kubectl
           inspect  a snapshot of etcd, against etcdutl snapshot status and sha256sum
           many     ten recoveries at once, on delayed fakes, against one
+          readmit  500 silent nodes with three requests each, against 50
           recover  a whole recovery of three masters with two lost, against an expert's
                    script, with their phases; and the time until the API serves
           restore  quorum on a host that has the snapshot, against etcdutl, one look at

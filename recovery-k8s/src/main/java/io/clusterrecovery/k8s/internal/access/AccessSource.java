@@ -1,6 +1,7 @@
 package io.clusterrecovery.k8s.internal.access;
 
 import static io.clusterrecovery.internal.shared.Refusals.refused;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
@@ -66,7 +67,8 @@ public sealed interface AccessSource {
   }
 
   /** A kubeconfig on a host, which is read as root. */
-  record OnHost(RemoteHost host, String path, Map<String, String> environment)
+  record OnHost(
+      RemoteHost host, String path, Optional<String> tokenFile, Map<String, String> environment)
       implements AccessSource {
     public OnHost {
       environment = Map.copyOf(environment);
@@ -82,7 +84,27 @@ public sealed interface AccessSource {
                           "No kubeconfig was found at " + this + ".",
                           "Use the path of a kubeconfig on that host.",
                           null));
-      return made(Kubeconfigs.embedded(content, toString()), context, toString(), environment);
+      KubeConfig config = Kubeconfigs.embedded(content, toString());
+      tokenFile.ifPresent(file -> replaceLogins(config, file));
+      return made(config, context, toString(), environment);
+    }
+
+    private void replaceLogins(KubeConfig config, String file) {
+      String token =
+          host.read(file)
+              .map(bytes -> new String(bytes, UTF_8).strip())
+              .filter(text -> !text.isEmpty())
+              .orElseThrow(
+                  () ->
+                      unreadable(
+                          "No token was found at %s on %s.".formatted(file, host.name()),
+                          "Use the path of a token on that host.",
+                          null));
+      for (Object user : config.getUsers()) {
+        Map<String, Object> login = KubeFields.of(user).inner("user").map();
+        login.clear();
+        login.put("token", token);
+      }
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * What is wanted of the objects of one kind, by namespace and name. Of others nothing is kept. Used
@@ -19,6 +20,8 @@ public class KnownObjects<T> {
   private final Map<String, T> known;
   private final BiFunction<JsonObject, Optional<T>, Optional<T>> reader;
 
+  private Predicate<JsonObject> skipped = object -> false;
+
   /** Takes how an object is read; empty is one that is not wanted, or not any more. */
   public KnownObjects(Function<JsonObject, Optional<T>> reader) {
     this(new TreeMap<>(), (object, before) -> reader.apply(object));
@@ -29,6 +32,11 @@ public class KnownObjects<T> {
       Map<String, T> known, BiFunction<JsonObject, Optional<T>, Optional<T>> reader) {
     this.known = known;
     this.reader = reader;
+  }
+
+  /** Leaves such objects out of later lists, without reading them. */
+  public void skip(Predicate<JsonObject> unwanted) {
+    skipped = unwanted;
   }
 
   public List<T> all() {
@@ -52,7 +60,15 @@ public class KnownObjects<T> {
   /** Reads all objects anew, and returns the list's version. After a failure, the old ones stay. */
   String renew(KubeApi api, String path) {
     Map<String, T> fresh = new LinkedHashMap<>();
-    String version = Pages.each(api, path, object -> put(fresh, object));
+    String version =
+        Pages.each(
+            api,
+            path,
+            object -> {
+              if (!skipped.test(object)) {
+                put(fresh, object);
+              }
+            });
     known.clear();
     known.putAll(fresh);
     return version;

@@ -23,7 +23,7 @@ public final class Pages {
   }
 
   /** Hands each of them over; gives the version of the whole list. */
-  static String each(KubeApi api, String path, Consumer<JsonObject> taker, String... query) {
+  public static String each(KubeApi api, String path, Consumer<JsonObject> taker, String... query) {
     JsonObject page;
     List<String> asked = new ArrayList<>(List.of(query));
     asked.addAll(List.of("limit", PAGE, "continue", ""));

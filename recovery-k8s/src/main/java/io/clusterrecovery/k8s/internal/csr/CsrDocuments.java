@@ -45,6 +45,17 @@ final class CsrDocuments {
         document);
   }
 
+  /**
+   * {@return whether a kubelet has given this request up so long ago that it is no rival of a
+   * current one} Each waiting kubelet leaves 96 of them a day, with names from {@code generateName:
+   * csr-} (client-go, util/certificate/csr).
+   */
+  static boolean isAbandoned(JsonObject document, Instant now) {
+    return JsonDocument.name(document).startsWith("csr-")
+        && JsonDocument.objects(document, "status", "conditions").isEmpty()
+        && JsonDocument.created(document).plus(RivalRule.GIVEN_UP.multipliedBy(2)).isBefore(now);
+  }
+
   static Content content(JsonObject document, Predicate<String> verify) {
     return Pkcs10Reader.read(decoded(JsonDocument.text(document, "spec", "request")), verify);
   }

@@ -122,7 +122,7 @@ public final class CsrExecution {
       denials.none();
     } catch (ApiFailure e) {
       patience = TROUBLED;
-      return troubled(e);
+      return troubled(e, calls, denials);
     }
     idle.wake(kind, progress);
     if (!progress.stream().allMatch(settled)) {
@@ -135,7 +135,7 @@ public final class CsrExecution {
   }
 
   /** An API server that goes away or starts is waited for; one that refuses for good is not. */
-  private <T> Poll<T> troubled(ApiFailure e) {
+  static <T> Poll<T> troubled(ApiFailure e, ApiCalls calls, Denials denials) {
     if (!e.denied() && !e.passing() && !e.changedMeanwhile()) {
       throw calls.translated(e);
     }
@@ -146,14 +146,7 @@ public final class CsrExecution {
     Judgement seen =
         run.await(Wait.named("a last look at the certificate requests", LAST_LOOK), this::readAll);
     requireAllIssued(seen.nodes(nodes).stream().filter(NodeProgress::incomplete).toList());
-    IssuedCertificates.wrong(seen.requests())
-        .ifPresent(
-            found -> {
-              String next =
-                  "Find out which component signs certificates in this cluster before you"
-                      + " continue.";
-              throw run.failure(Code.VERIFICATION_FAILED, found, next, null);
-            });
+    IssuedCertificates.requireRight(seen.requests(), run);
     nodes.forEach(node -> run.once(ISSUED + node, () -> "yes"));
     return new CsrReport(
         judge.settings().names(), story.with(seen.requests()), judge.settings().forced());
@@ -163,7 +156,7 @@ public final class CsrExecution {
     try {
       return Poll.done(judge.judge(observer.readAll()));
     } catch (ApiFailure e) {
-      return troubled(e);
+      return troubled(e, calls, denials);
     }
   }
 

@@ -31,8 +31,7 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
             observation.kubelets());
     List<JudgedCsr> alone =
         observation.requests().stream().map(r -> byItself(r, evidence)).toList();
-    RivalRule rivals =
-        new RivalRule(settings.rivalWait(), settings.named(), settings.newestAllowed());
+    RivalRule rivals = settings.rivalRule();
     List<JudgedCsr> judged =
         alone.stream().map(j -> j.and(rivals.verdict(j, alone, observation))).toList();
     return new Judgement(
@@ -53,15 +52,21 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
             kubelet,
             judged);
     ServingSigns signs = ServingSigns.of(node, settings, progress.withoutOutdated(), observation);
-    // The age of an old Node says nothing about the kubelet that has taken it over.
     ServingNeed need =
-        !signs.requested()
-                && joined
-                    .filter(living -> living.settled() && !living.created().isBefore(createdAfter))
-                    .isPresent()
+        !signs.requested() && joined.filter(living -> isSettled(node, living, judged)).isPresent()
             ? ServingNeed.SETTLED
             : ServingNeed.of(signs);
     return progress.with(need);
+  }
+
+  /** The age of an old Node says nothing about a kubelet that has just taken it over. */
+  private boolean isSettled(String node, LivingNode living, List<JudgedCsr> judged) {
+    if (!living.created().isBefore(createdAfter)) {
+      return living.settled();
+    }
+    return living.settled()
+        && !settings.servingWanted()
+        && takenOverAt(node, living, judged).allMatch(living::hasSettledSince);
   }
 
   /** Then the living Node is not the whole story: its host may have been installed again. */
@@ -99,6 +104,9 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
         .filter(
             living ->
                 living.is(expected, createdAfter)
+                    || (!settings.lost().contains(node)
+                        && living.readySince().isPresent()
+                        && living.reportsFrom(expected, createdAfter))
                     || takenOverAt(node, living, judged)
                         .anyMatch(at -> living.reportsFrom(expected, at)))
         .findFirst();

@@ -12,6 +12,7 @@ import io.clusterrecovery.k8s.internal.api.ServerTime;
 import io.clusterrecovery.k8s.internal.nodes.KubeletSetting;
 import io.clusterrecovery.k8s.internal.nodes.KubeletSettings;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,6 +88,37 @@ public final class CsrObserver implements AutoCloseable {
     return observation(known.all().stream().filter(r -> nodes.contains(r.node())).toList(), true);
   }
 
+  /** {@return every request and the hosts, read anew, without Nodes and Machines} */
+  CsrObservation readRequests() {
+    feed.list();
+    hosts.forget();
+    return withoutObjects(false);
+  }
+
+  /** {@return the same, as soon as any request has changed} */
+  CsrObservation lookAtRequests(Duration patience) {
+    feed.next(patience);
+    return withoutObjects(true);
+  }
+
+  private CsrObservation withoutObjects(boolean silentToo) {
+    List<CertificateRequest> requests = known.all();
+    Map<String, Duration> ages = ages(requests);
+    return new CsrObservation(
+        requests,
+        Map.of(),
+        hosts.looks(requests, serverTime(), silentToo),
+        Optional.empty(),
+        ages,
+        List.of());
+  }
+
+  /** Leaves the {@linkplain CsrDocuments#isAbandoned abandoned} requests out from now on. */
+  void skipAbandoned() {
+    Instant now = serverTime().now(clock);
+    known.skip(document -> CsrDocuments.isAbandoned(document, now));
+  }
+
   /** {@return that request as it is now, if it is still there} */
   Optional<CertificateRequest> find(String name) {
     Optional<Reply> reply = api.find(csrs.path(name));
@@ -112,11 +144,7 @@ public final class CsrObserver implements AutoCloseable {
   }
 
   private CsrObservation observation(List<CertificateRequest> requests, boolean silentToo) {
-    Map<String, Duration> seenFor =
-        requests.stream()
-            .filter(r -> nodes.contains(r.node()))
-            .collect(Collectors.toMap(CertificateRequest::uid, this::age, (a, b) -> a));
-    firstSeen.keySet().retainAll(seenFor.keySet());
+    Map<String, Duration> seenFor = ages(requests);
     return new CsrObservation(
         requests,
         objects(),
@@ -135,6 +163,15 @@ public final class CsrObserver implements AutoCloseable {
         .takeWhile(node -> served.size() < 2)
         .forEach(served::add);
     return List.copyOf(served);
+  }
+
+  private Map<String, Duration> ages(List<CertificateRequest> requests) {
+    Map<String, Duration> seenFor =
+        requests.stream()
+            .filter(r -> nodes.contains(r.node()))
+            .collect(Collectors.toMap(CertificateRequest::uid, this::age, (a, b) -> a));
+    firstSeen.keySet().retainAll(seenFor.keySet());
+    return seenFor;
   }
 
   private Duration age(CertificateRequest request) {

@@ -38,13 +38,7 @@ public final class CsrPlanner {
       List<String> denied,
       boolean mayRequest) {
     CsrSettings settings = judge.settings();
-    Plan.Builder plan = Plan.of(OPERATION, address);
-    if (!denied.isEmpty()) {
-      String found = "This client is not allowed to: " + String.join(", ", denied) + ".";
-      plan.refuse(
-          Code.API_ACCESS_DENIED, found, "Give the client these permissions, then try again.");
-    }
-    settings.forced().forEach(plan::forced);
+    Plan.Builder plan = begin(address, settings, denied);
     for (NodeProgress node : seen.nodes()) {
       if (todo.contains(node.node())) {
         decide(plan, node, settings.hosts().containsKey(node.node()), mayRequest);
@@ -63,6 +57,18 @@ public final class CsrPlanner {
               + " requests are for nodes that are not expected: they will not be approved");
     }
     return plan.build();
+  }
+
+  /** {@return a plan with the missing permissions and the overridden checks} */
+  static Plan.Builder begin(String address, CsrSettings settings, List<String> denied) {
+    Plan.Builder plan = Plan.of(OPERATION, address);
+    if (!denied.isEmpty()) {
+      String found = "This client is not allowed to: " + String.join(", ", denied) + ".";
+      plan.refuse(
+          Code.API_ACCESS_DENIED, found, "Give the client these permissions, then try again.");
+    }
+    settings.forced().forEach(plan::forced);
+    return plan;
   }
 
   /** {@return the change that an approval is} */
@@ -100,6 +106,14 @@ public final class CsrPlanner {
       plan.refuse(Code.CSR_AMBIGUOUS, ambiguity(List.of(node)), AMBIGUITY_NEXT);
     }
     held(node).forEach(plan::refuse);
+    if (!client) {
+      node.whyClientHeld()
+          .forEach(
+              why ->
+                  plan.warn(
+                      "A client request of %s will stay pending, and the node has no other: %s."
+                          .formatted(node.node(), why)));
+    }
   }
 
   /** {@return why the serving request that the node waits for will never be approved} */
@@ -151,7 +165,7 @@ public final class CsrPlanner {
     return settings.nodes().containsKey(judged.request().node());
   }
 
-  private static void note(Plan.Builder plan, JudgedCsr judged) {
+  static void note(Plan.Builder plan, JudgedCsr judged) {
     CertificateRequest r = judged.request();
     plan.note(
         "%s (%s of %s): %s"

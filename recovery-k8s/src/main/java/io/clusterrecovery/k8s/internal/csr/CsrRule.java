@@ -10,6 +10,8 @@ import java.util.function.BiFunction;
  */
 record CsrRule(String name, BiFunction<CertificateRequest, Evidence, Finding> judge) {
 
+  static final CsrRule OLD_HOST_LOST = new CsrRule("old-host-lost", OriginRules::oldHostLost);
+
   /** Every rule that looks at one request by itself, in the order that reports have them. */
   static final List<CsrRule> ALL =
       List.of(
@@ -17,7 +19,7 @@ record CsrRule(String name, BiFunction<CertificateRequest, Evidence, Finding> ju
           new CsrRule("undecided", OriginRules::undecided),
           new CsrRule("created-after", OriginRules::createdAfter),
           new CsrRule("expected-node", OriginRules::expectedNode),
-          new CsrRule("old-host-lost", OriginRules::oldHostLost),
+          OLD_HOST_LOST,
           new CsrRule("living-kubelet", KubeletRule::living),
           new CsrRule("requester", OriginRules::requester),
           new CsrRule("groups", OriginRules::groups),

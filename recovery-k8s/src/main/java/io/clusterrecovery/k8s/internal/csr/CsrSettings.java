@@ -56,6 +56,15 @@ public record CsrSettings(
     return Collections.min(List.of(servingLimit.dividedBy(2), Duration.ofMinutes(1)));
   }
 
+  /** {@return how long a readmitted node may take to report, and then to become Ready} */
+  Duration returnPatience() {
+    return servingLimit.dividedBy(2);
+  }
+
+  RivalRule rivalRule() {
+    return new RivalRule(rivalWait, named, newestAllowed);
+  }
+
   /** {@return each forcing that the caller wrote} */
   List<String> forced() {
     List<String> forced = new ArrayList<>();

@@ -50,11 +50,16 @@ public record ExpectedNode(String name, Set<String> dnsNames, Set<InetAddress> a
     return addresses.contains(address);
   }
 
-  private static String dnsName(String text) {
+  /** {@return whether a text is an IP address or a DNS name} The API accepts any text in a Node. */
+  static boolean isAddress(String text) {
     String name = DnsName.normalized(text);
-    boolean valid = DNS.matcher(name).matches() && !DIGITS_AND_DOTS.matcher(name).matches();
-    require(valid, text, "is neither an IP address nor a DNS name");
-    return name;
+    return IpAddresses.parse(text).isPresent()
+        || (DNS.matcher(name).matches() && !DIGITS_AND_DOTS.matcher(name).matches());
+  }
+
+  private static String dnsName(String text) {
+    require(isAddress(text), text, "is neither an IP address nor a DNS name");
+    return DnsName.normalized(text);
   }
 
   private static void require(boolean holds, String value, String problem) {

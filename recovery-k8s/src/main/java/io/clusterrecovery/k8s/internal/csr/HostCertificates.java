@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * First client certificates of kubelets whose hosts were given.
+ * Client certificates of kubelets whose hosts were given.
  *
  * <p>A kubelet keeps the key of its first request in memory, so nobody can tell its request from
  * that of somebody who was quicker. A key that is made on the host proves whose request it is: that
@@ -71,27 +71,31 @@ final class HostCertificates {
    * @throws ApiFailure if the API does not take the request; the next look tries again
    */
   void request(List<NodeProgress> nodes) {
-    for (NodeProgress node : nodes) {
-      RemoteHost host = hosts.get(node.node());
-      if (host != null && node.lacksKey() && !asked.contains(node.node())) {
-        run.change(change(node.node()), () -> request(node.node(), host));
-        asked.add(node.node());
-      }
+    nodes.stream()
+        .filter(NodeProgress::lacksKey)
+        .map(NodeProgress::node)
+        .forEach(this::requestOnce);
+  }
+
+  /** Does the same for one node. */
+  void requestOnce(String node) {
+    RemoteHost host = hosts.get(node);
+    if (host != null && !asked.contains(node)) {
+      run.change(change(node), () -> request(node, host));
+      asked.add(node);
     }
   }
 
   /** Brings the certificates that were issued to their hosts. */
   void install(List<NodeProgress> nodes) {
-    for (NodeProgress node : nodes) {
-      RemoteHost host = hosts.get(node.node());
-      if (host != null && !failedJustNow(node.node())) {
-        node.toInstall()
-            .ifPresent(
-                request ->
-                    run.change(
-                        IdleKubelets.change(node.node()),
-                        () -> install(node.node(), host, request.certificate())));
-      }
+    nodes.forEach(node -> node.toInstall().ifPresent(request -> deliver(node.node(), request)));
+  }
+
+  /** Does the same for one node. */
+  void deliver(String node, CertificateRequest issued) {
+    RemoteHost host = hosts.get(node);
+    if (host != null && !failedJustNow(node)) {
+      run.change(IdleKubelets.change(node), () -> install(node, host, issued.certificate()));
     }
   }
 

@@ -1,6 +1,8 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.k8s.CsrState;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +14,18 @@ import java.util.Optional;
 /** Compares what was issued with what was asked for. */
 final class IssuedCertificates {
   private IssuedCertificates() {}
+
+  /** Fails if the certificate for a good request is not the one that was asked for. */
+  static void requireRight(List<JudgedCsr> requests, RunContext run) {
+    Optional<String> found = wrong(requests);
+    if (found.isPresent()) {
+      throw run.failure(
+          Code.VERIFICATION_FAILED,
+          found.get(),
+          "Find out which component signs certificates in this cluster before you continue.",
+          null);
+    }
+  }
 
   /** {@return what is wrong with a certificate that was issued for a good request, if any is} */
   static Optional<String> wrong(List<JudgedCsr> requests) {

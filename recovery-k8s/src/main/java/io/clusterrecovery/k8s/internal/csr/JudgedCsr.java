@@ -65,7 +65,7 @@ public record JudgedCsr(CertificateRequest request, List<RuleVerdict> verdicts) 
         && Stream.of("requester", "groups", "living-kubelet").noneMatch(this::breaks);
   }
 
-  private boolean breaks(String rule) {
+  boolean breaks(String rule) {
     return of(Result.BROKEN).stream().anyMatch(verdict -> verdict.rule().equals(rule));
   }
 

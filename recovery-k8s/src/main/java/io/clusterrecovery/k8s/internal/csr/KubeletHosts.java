@@ -1,9 +1,12 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import static java.util.Objects.requireNonNull;
+
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
@@ -11,9 +14,11 @@ import io.clusterrecovery.k8s.internal.api.ServerTime;
 import io.clusterrecovery.k8s.internal.csr.KubeletLook.Unknown;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,6 +33,8 @@ public final class KubeletHosts {
 
   /** A host that does not answer must not hold up the others: it gets a fifth of the time. */
   private static final int PAUSE_PER_LOOK = 4;
+
+  private static final int AT_ONCE = 16;
 
   private static final Unknown NOT_YET = new Unknown("the host was not asked yet");
 
@@ -59,21 +66,36 @@ public final class KubeletHosts {
    */
   Map<String, KubeletLook> looks(
       Collection<CertificateRequest> requests, ServerTime time, boolean silent) {
-    for (Map.Entry<String, RemoteHost> host : hosts.entrySet()) {
-      String node = host.getKey();
-      Set<CertificateRequest> own =
-          requests.stream().filter(r -> r.node().equals(node)).collect(Collectors.toSet());
+    Map<String, List<CertificateRequest>> byNode =
+        requests.stream().collect(Collectors.groupingBy(CertificateRequest::node));
+    List<String> due = new ArrayList<>();
+    for (String node : hosts.keySet()) {
+      List<CertificateRequest> own = byNode.getOrDefault(node, List.of());
       if (own.isEmpty() ? silent && isDue(node) : needsLook(node, own)) {
-        Duration start = clock.elapsed();
         known.put(node, uids(own));
-        looks.put(node, look(host.getValue(), time));
-        Duration end = clock.elapsed();
-        lookedAt.put(node, end);
-        Duration pause = end.minus(start).multipliedBy(PAUSE_PER_LOOK);
-        leftAloneUntil.put(node, end.plus(pause.compareTo(SOON) > 0 ? pause : SOON));
+        due.add(node);
       }
     }
+    for (int first = 0; first < due.size(); first += AT_ONCE) {
+      lookAt(due.subList(first, Math.min(first + AT_ONCE, due.size())), time);
+    }
     return Map.copyOf(looks);
+  }
+
+  private void lookAt(List<String> nodes, ServerTime time) {
+    record Answer(String node, KubeletLook look, Duration end) {}
+    Duration start = clock.elapsed();
+    for (Answer answer :
+        Concurrently.map(
+            nodes,
+            node ->
+                new Answer(node, look(requireNonNull(hosts.get(node)), time), clock.elapsed()))) {
+      looks.put(answer.node(), answer.look());
+      lookedAt.put(answer.node(), answer.end());
+      Duration pause = answer.end().minus(start).multipliedBy(PAUSE_PER_LOOK);
+      leftAloneUntil.put(
+          answer.node(), answer.end().plus(pause.compareTo(SOON) > 0 ? pause : SOON));
+    }
   }
 
   private boolean isDue(String node) {
@@ -81,7 +103,7 @@ public final class KubeletHosts {
     return until == null || clock.elapsed().compareTo(until) > 0;
   }
 
-  private boolean needsLook(String node, Set<CertificateRequest> requests) {
+  private boolean needsLook(String node, List<CertificateRequest> requests) {
     Duration last = lookedAt.get(node);
     if (last == null || !known.getOrDefault(node, Set.of()).containsAll(uids(requests))) {
       return true;
@@ -92,7 +114,7 @@ public final class KubeletHosts {
     return open && clock.elapsed().minus(last).compareTo(FRESH) > 0;
   }
 
-  private static Set<String> uids(Set<CertificateRequest> requests) {
+  private static Set<String> uids(List<CertificateRequest> requests) {
     Set<String> uids = new HashSet<>();
     requests.forEach(r -> uids.add(r.uid()));
     return uids;

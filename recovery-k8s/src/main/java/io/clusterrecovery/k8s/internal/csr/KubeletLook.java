@@ -25,12 +25,14 @@ sealed interface KubeletLook {
    * @param keys the digests of the public keys to the private ones on its disk, by file name
    * @param asksForServing whether it asks for its serving certificate, if that can be seen
    * @param lacksCertificate whether it can be given its first client certificate
+   * @param expired whether its client certificate has expired, and can be replaced
    */
   record Running(
       Instant started,
       Map<String, String> keys,
       Optional<Boolean> asksForServing,
-      boolean lacksCertificate)
+      boolean lacksCertificate,
+      boolean expired)
       implements KubeletLook {
     private static final String FOR_ITS_REQUEST = "kubelet-client.key.tmp";
     private static final String MADE_FOR_IT = "kubelet-client-recovery.key";

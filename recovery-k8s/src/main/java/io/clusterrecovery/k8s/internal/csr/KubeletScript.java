@@ -64,7 +64,12 @@ final class KubeletScript {
               ? "no kubelet is running on its host"
               : "several kubelets are running on its host");
     }
-    return new Running(before.minus(ages.get(0)), keys, serving, lacksCertificate);
+    return new Running(
+        before.minus(ages.get(0)),
+        keys,
+        serving,
+        lacksCertificate,
+        out.lines().anyMatch("expired certificate"::equals));
   }
 
   private static Duration age(String[] words) {

@@ -30,7 +30,7 @@ record LivingNode(
     List<String> addresses,
     boolean settled) {
   /** A kubelet renews its lease every 10 s. */
-  private static final Duration SILENCE = Duration.ofMinutes(1);
+  static final Duration SILENCE = Duration.ofMinutes(1);
 
   /** A kubelet asks within seconds after it has registered. */
   private static final Duration SETTLING = Duration.ofMinutes(2);
@@ -77,5 +77,13 @@ record LivingNode(
         && addresses.stream()
             .flatMap(address -> IpAddresses.parse(address).stream())
             .anyMatch(expected::hasAddress);
+  }
+
+  /**
+   * {@return whether a kubelet that started at that time has asked for a serving certificate, if it
+   * ever does}
+   */
+  boolean hasSettledSince(Instant start) {
+    return start.plus(SETTLING).isBefore(reported);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How far one expected node has come.
@@ -132,6 +133,30 @@ record NodeProgress(
     return requests.stream()
         .filter(
             j -> !(j.isOwnServing() && j.decision() instanceof CsrDecision.Hold && isOutdated(j)))
+        .toList();
+  }
+
+  /**
+   * {@return the broken rules of its pending client requests, if none can pass} Requests of an
+   * earlier time or kubelet are left out: another one will follow.
+   */
+  List<String> whyClientHeld() {
+    if (of(CsrKind.CLIENT).stream().anyMatch(JudgedCsr::countsAsAsked)) {
+      return List.of();
+    }
+    return of(CsrKind.CLIENT).stream()
+        .filter(
+            j ->
+                j.request().state() == CsrState.PENDING
+                    && !j.breaks("created-after")
+                    && !j.breaks("living-kubelet"))
+        .flatMap(
+            j ->
+                j.decision() instanceof CsrDecision.Hold hold
+                    ? hold.why().stream()
+                    : Stream.empty())
+        .distinct()
+        .sorted()
         .toList();
   }
 

@@ -110,7 +110,7 @@ record RivalRule(Duration patience, Set<String> named, boolean newestAllowed) {
         .toList();
   }
 
-  private static boolean givenUp(CertificateRequest older, Instant now) {
+  static boolean givenUp(CertificateRequest older, Instant now) {
     return older.state() == CsrState.PENDING
         && !older.name().startsWith(NAMED_AFTER_KEY)
         && !older.created().plus(GIVEN_UP).isAfter(now);

@@ -49,6 +49,16 @@
  *   <li>{@link Approval} marks an approval as this run's.
  *   <li>{@link IssuedCertificates} compares what was issued with what was asked for.
  *   <li>{@link CsrHistory} tells each change once.
+ *   <li>{@link Readmission} begins the work for existing Nodes.
+ *   <li>{@link ExistingNodes} reads them, and watches their leases.
+ *   <li>{@link ExistingNode} is one of them.
+ *   <li>{@link ReadmissionJudge} judges their requests.
+ *   <li>{@link ReadmissionRules} want a stale lease, and a key that the host confirms.
+ *   <li>{@link ReturningNode} tells how far such a node has come.
+ *   <li>{@link ReadmissionPlanner} lists the nodes in the plan.
+ *   <li>{@link ReadmissionRun} approves until they are Ready.
+ *   <li>{@link KubeletPorts} finds out on which Nodes a kubelet runs.
+ *   <li>{@link WaitingRequests} tells others which requests kubelets wait for.
  *   <li>{@link AskingNodes} tells others which nodes have asked.
  * </ol>
  */

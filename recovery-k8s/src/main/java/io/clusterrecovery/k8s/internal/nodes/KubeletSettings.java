@@ -13,8 +13,6 @@ import java.util.Optional;
 
 /** Asks kubelets for their configuration, through the API server. */
 public record KubeletSettings(KubeApi api) {
-  private static final String LEASES =
-      "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
 
   /** A restored snapshot remembers leases of dead kubelets; living ones renew every 10 seconds. */
   private static final Duration ALIVE = Duration.ofMinutes(1);
@@ -41,7 +39,7 @@ public record KubeletSettings(KubeApi api) {
   }
 
   private List<String> alive(Instant now) {
-    Reply leases = api.get(LEASES, "limit", "500");
+    Reply leases = api.get(LeaderLock.NODE_LEASES, "limit", "500");
     return JsonDocument.objects(leases.body(), "items").stream()
         .filter(lease -> renewed(lease).isAfter(now.minus(ALIVE)))
         .sorted(Comparator.comparing(KubeletSettings::renewed).reversed())

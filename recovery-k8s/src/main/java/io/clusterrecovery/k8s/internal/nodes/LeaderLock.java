@@ -20,6 +20,7 @@ public record LeaderLock(String holder, Optional<Instant> renewed) {
   public static final String ANNOTATION = "control-plane.alpha.kubernetes.io/leader";
 
   private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/";
+  public static final String NODE_LEASES = LEASES + "kube-node-lease/leases";
 
   /** {@return the lease of that name, if there is one} */
   public static Optional<LeaderLock> lease(KubeApi api, String namespace, String name) {

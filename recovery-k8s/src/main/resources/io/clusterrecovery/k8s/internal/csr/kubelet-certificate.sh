@@ -7,7 +7,7 @@ current=kubelet-client-current.pem
 public() { openssl pkey -in "$1" -pubout; }
 
 cd "/proc/$main/root$(pki "$main")" && [ -s "$key" ] || exit
-if [ ! -e "$current" ]; then
+if [ ! -e "$current" ] || expired "$current"; then
   umask 077
   pair=kubelet-client-$(date +%Y-%m-%d-%H-%M-%S).pem
   cat - "$key" >"$pair.new" || exit

@@ -1,6 +1,15 @@
 # Makes a key for the client certificate of the kubelet, and prints the request for the node $1. The
 # key does not leave this host.
-lacks_certificate "$main" || exit 0
+if has_expired_certificate "$main"; then
+  # After weeks, another node may have this address.
+  if ! openssl x509 -in "/proc/$main/root$current" -noout -subject -nameopt RFC2253 |
+    sed 's/^subject= *//' | tr , '\n' | grep -qxF "CN=system:node:$1"; then
+    echo "the expired certificate on this host belongs to another node" >&2
+    exit 1
+  fi
+else
+  lacks_certificate "$main" || exit 0
+fi
 folder=/proc/$main/root$(pki "$main")
 mkdir -p "$folder" && cd "$folder" || exit
 umask 077

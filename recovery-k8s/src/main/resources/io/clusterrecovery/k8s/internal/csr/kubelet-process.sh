@@ -25,11 +25,19 @@ esac
 # The folder with the certificates of that kubelet, as the kubelet sees it.
 pki() { pki=$(flag "$1" cert-dir); echo "${pki:-/var/lib/kubelet/pki}"; }
 
-# Whether that kubelet has no client certificate, and will take the one that is put into that folder.
-# The kubelet itself says so in its kubeconfig before it asks for one (LoadClientConfig in
+# Whether that kubelet will take the client certificate that is put into that folder. The kubelet
+# itself says so in its kubeconfig before it asks for one (LoadClientConfig in
 # pkg/kubelet/certificate/bootstrap).
-lacks_certificate() {
+takes_certificate() {
   current=$(pki "$1")/kubelet-client-current.pem
-  [ "$1" = "$main" ] && [ ! -e "/proc/$1/root$current" ] &&
+  [ "$1" = "$main" ] &&
     grep -qF "$current" "/proc/$1/root$(flag "$1" kubeconfig)" 2>/dev/null </dev/null
 }
+
+# A file that openssl cannot read has not expired.
+expired() {
+  openssl x509 -in "$1" -noout 2>/dev/null && ! openssl x509 -in "$1" -noout -checkend 0 >/dev/null
+}
+
+lacks_certificate() { takes_certificate "$1" && [ ! -e "/proc/$1/root$current" ]; }
+has_expired_certificate() { takes_certificate "$1" && expired "/proc/$1/root$current"; }

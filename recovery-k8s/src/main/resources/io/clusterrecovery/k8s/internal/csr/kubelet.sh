@@ -1,6 +1,6 @@
 # Looks at the kubelet of this host: "kubelet START TICKS UPTIME", "serving true" if it asks for its
-# serving certificate, "no certificate" if it can be given its first client certificate, and
-# "key FILE DIGEST" for each key on its disk.
+# serving certificate, "no certificate" if it can be given its first client certificate,
+# "expired certificate" if it can be given another one, and "key FILE DIGEST" for each key on its disk.
 
 tick=$(getconf CLK_TCK 2>/dev/null || echo 100)
 
@@ -25,6 +25,7 @@ for pid in $found; do
       s/^--rotate-server-certificates=/serving /p'
 
   ! lacks_certificate "$pid" || echo "no certificate"
+  ! has_expired_certificate "$pid" || echo "expired certificate"
   cd "$root$(pki "$pid")" 2>/dev/null || continue
   for key in kubelet-client-current.pem kubelet-server-current.pem kubelet-client.key.tmp \
     kubelet-client-recovery.key; do

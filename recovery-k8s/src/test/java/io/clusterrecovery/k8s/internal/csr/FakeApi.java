@@ -10,6 +10,7 @@ import io.clusterrecovery.Clock;
 import io.clusterrecovery.k8s.LocalServer;
 import io.clusterrecovery.k8s.internal.api.CsrApi;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
+import io.clusterrecovery.k8s.internal.nodes.LeaderLock;
 import io.kubernetes.client.openapi.ApiClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -150,6 +151,10 @@ public final class FakeApi implements AutoCloseable {
       found(exchange, requests.get(path.substring(csrs.path().length() + 1)));
     } else if (path.equals(NODES)) {
       send(exchange, 200, list(children(NODES + "/")));
+    } else if (path.equals(LeaderLock.NODE_LEASES)
+        && !children(path + "/").isEmpty()
+        && !objects.containsKey(path)) {
+      send(exchange, 200, list(children(path + "/")));
     } else if (unreachable.containsKey(path)) {
       send(exchange, 503, status(requireNonNull(unreachable.get(path))));
     } else {

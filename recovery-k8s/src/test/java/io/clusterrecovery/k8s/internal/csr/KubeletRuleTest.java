@@ -63,12 +63,13 @@ class KubeletRuleTest {
             POSTED.minusSeconds(1),
             Map.of("kubelet-client.key.tmp", "another"),
             Optional.empty(),
+            false,
             false);
     assertThat(result(serving, Map.of(NODE, kubelet))).isEqualTo(Result.HOLDS);
   }
 
   private static Result with(Instant started, Map<String, String> keys) {
-    return result(CLIENT, Map.of(NODE, new Running(started, keys, Optional.empty(), false)));
+    return result(CLIENT, Map.of(NODE, new Running(started, keys, Optional.empty(), false, false)));
   }
 
   private static Result result(CertificateRequest request, Map<String, KubeletLook> kubelets) {

@@ -57,7 +57,8 @@ class KubeletScriptIT {
     Files.writeString(proc.resolve("10/root/k.yaml"), config);
     assertThat(look())
         .isEqualTo(
-            new Running(NOW.minusMillis(100_500), Map.of(), Optional.ofNullable(serving), false));
+            new Running(
+                NOW.minusMillis(100_500), Map.of(), Optional.ofNullable(serving), false, false));
   }
 
   @Test
@@ -67,7 +68,8 @@ class KubeletScriptIT {
     assertThat(look()).isEqualTo(new Unknown("several kubelets are running on its host"));
     unit(10);
     assertThat(look())
-        .isEqualTo(new Running(NOW.minusMillis(100_500), Map.of(), Optional.of(true), false));
+        .isEqualTo(
+            new Running(NOW.minusMillis(100_500), Map.of(), Optional.of(true), false, false));
   }
 
   @Test
@@ -119,6 +121,38 @@ class KubeletScriptIT {
     assertThat(lacksCertificate()).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "master-3, -1, true, true",
+    "master-33, -1, true, false",
+    "master-3, 1, false, false"
+  })
+  void script_existingCertificate_isReplacedOnlyIfItIsTheNodesAndHasExpired(
+      String node, int days, boolean expired, boolean replaced) throws Exception {
+    kubeletWithoutCertificate();
+    run(
+        """
+    set -e; mkdir /proc/10/root/pki; cd /proc/10/root/pki
+    openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out key
+    openssl req -new -key key -subj /O=system:nodes/CN=system:node:%s | openssl x509 -req -signkey key -days %s -out crt
+    cat crt key > kubelet-client-current.pem
+    """
+            .formatted(node, days),
+        "");
+    assertThat(((Running) look()).expired()).isEqualTo(expired);
+    assertThat(lacksCertificate()).isFalse();
+
+    shell(KubeletScript.MAKE_KEY, "").waitFor();
+
+    assertThat(Files.exists(proc.resolve("10/root/pki/kubelet-client-recovery.key")))
+        .isEqualTo(replaced);
+    if (replaced) {
+      CertificateRequest request = requested();
+      run(KubeletScript.TAKE_CERTIFICATE, certificate(request));
+      assertThat(((Running) look()).uses(request.keyDigest())).isTrue();
+    }
+  }
+
   /** As the kubelet leaves it before it asks for its first certificate. */
   private void kubeletWithoutCertificate() throws IOException {
     process(10, "/usr/bin/kubelet --kubeconfig=/kubelet.conf --cert-dir /pki");
@@ -154,6 +188,7 @@ class KubeletScriptIT {
                 NOW.minusMillis(100_500),
                 Map.of("kubelet-client-current.pem", DIGEST),
                 Optional.empty(),
+                false,
                 false));
   }
 

@@ -1,0 +1,96 @@
+package io.clusterrecovery.k8s.internal.csr;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.k8s.CsrKind;
+import io.clusterrecovery.k8s.CsrState;
+import io.clusterrecovery.k8s.internal.csr.ReturningNode.Stage;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Plans a readmission: a pure function of the judged nodes. Kubelets ask anew every 15 minutes, so
+ * the facts name no request.
+ */
+final class ReadmissionPlanner {
+  private ReadmissionPlanner() {}
+
+  /**
+   * Adds the nodes to the plan.
+   *
+   * @param mayRequest whether the client may create certificate requests
+   */
+  static void plan(
+      Plan.Builder plan, CsrSettings settings, List<ReturningNode> nodes, boolean mayRequest) {
+    Set<String> missing = new LinkedHashSet<>(settings.names());
+    nodes.forEach(node -> missing.remove(node.name()));
+    if (!missing.isEmpty()) {
+      plan.refuse(
+          Code.CSR_HELD,
+          "The cluster has no Node %s.".formatted(String.join(", ", missing)),
+          "Correct the name. Only an existing Node can be readmitted; a new one needs expectNode(…).");
+    }
+    if (!settings.hosts().isEmpty() && !mayRequest) {
+      plan.refuse(
+          Code.API_ACCESS_DENIED,
+          "This client is not allowed to create certificate requests, which keys on hosts need.",
+          "Give the client this permission, or readmit the nodes without their hosts.");
+    }
+    warn(
+        plan,
+        nodes,
+        node -> node.rules().planned().isSilent() && node.rules().kubelet().isEmpty(),
+        "No host confirms the keys of %s. A client request passes if it has no rival, so these kubelets must run and reach the API.");
+    warn(
+        plan,
+        nodes,
+        node -> node.rules().planned().lease() == ExistingNode.Lease.MISSING,
+        "The requests of %s will stay pending: the Node has no lease.");
+    warn(
+        plan,
+        nodes,
+        node -> node.stage() == Stage.AMBIGUOUS,
+        "The client requests of %s will stay pending: they have different keys.");
+    warn(
+        plan,
+        nodes,
+        node -> node.stage() == Stage.SERVING_HELD,
+        "The serving request of %s will stay pending: it breaks a rule.");
+    nodes.forEach(node -> add(plan, node));
+  }
+
+  /** {@return whether the plan has changes for a node} */
+  static boolean changes(ReturningNode node) {
+    return node.rules().planned().isSilent() || (node.reports() && node.asksForServing());
+  }
+
+  private static void add(Plan.Builder plan, ReturningNode node) {
+    ExistingNode planned = node.rules().planned();
+    plan.fact(
+        node.name(),
+        "%s; addresses: %s"
+            .formatted(
+                planned.reports() ? "reports" : "silent", String.join(", ", planned.addresses())));
+    if (planned.isSilent()) {
+      node.rules().kubelet().ifPresent(any -> plan.change(HostCertificates.change(node.name())));
+      plan.change(CsrPlanner.change(node.name(), CsrKind.CLIENT));
+      node.rules().kubelet().ifPresent(any -> plan.change(IdleKubelets.change(node.name())));
+    }
+    if (changes(node)) {
+      plan.change(CsrPlanner.change(node.name(), CsrKind.SERVING));
+    }
+    node.requests().stream()
+        .filter(j -> j.request().state() == CsrState.PENDING && !j.allHold())
+        .forEach(j -> CsrPlanner.note(plan, j));
+  }
+
+  private static void warn(
+      Plan.Builder plan, List<ReturningNode> nodes, Predicate<ReturningNode> which, String text) {
+    List<String> names = nodes.stream().filter(which).map(ReturningNode::name).toList();
+    if (!names.isEmpty()) {
+      plan.warn(text.formatted(String.join(", ", names)));
+    }
+  }
+}
