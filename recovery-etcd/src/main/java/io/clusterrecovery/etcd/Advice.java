@@ -45,7 +45,7 @@ public record Advice(
     SWITCH_ON,
     /** Stop the members of another cluster, and move their data aside. */
     DISCARD,
-    /** Renew certificates. */
+    /** Renew certificates; without hosts, those of all nodes. */
     RENEW,
     /** Let hosts join. */
     ADD,

@@ -11,8 +11,9 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     customSynopsis = "recover renew HOST|SITE.yaml [MASTER,...] [OPTIONS]",
     description = {
-      "Renew kubeadm's certificates that have expired or end within 30 days.",
-      "Needs no API, and keeps the old files. Shows the plan and asks."
+      "Renew expired certificates. Shows the plan and asks.",
+      "kubeadm: also those that end within 30 days. Needs no API; keeps the old files.",
+      "OpenShift 4.12 and later: readmits masters and workers after a long shutdown."
     })
 final class RenewCommand extends RemedyCommand {
   @Parameters(
@@ -21,7 +22,7 @@ final class RenewCommand extends RemedyCommand {
       split = RemedyArguments.COMMA,
       splitSynopsisLabel = ",",
       paramLabel = "MASTER",
-      description = "Only these masters.")
+      description = "Only these masters; on OpenShift, any nodes.")
   List<String> names = List.of();
 
   @Override

@@ -145,7 +145,9 @@ record AdviceRemedies(
       case RENEW ->
           recover(
               "renew",
-              advice.hosts().size() == cluster.hosts().size() ? List.of() : List.of(hosts),
+              hosts.isEmpty() || advice.hosts().size() == cluster.hosts().size()
+                  ? List.of()
+                  : List.of(hosts),
               List.of());
       case ADD ->
           recover("add", same.isEmpty() ? List.of() : List.of(String.join(",", same)), options);

@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
@@ -15,13 +16,17 @@ import java.util.function.Function;
  * It removes their members, and gives that time. Later steps are planned only then, so this step
  * refuses for them.
  *
+ * @param fresh the new hosts that the caller has made
  * @param later gives those steps, by the time of the failure
+ * @param warning gives the steps whose warnings and refusals this plan shows as warnings
  * @param tasks what people must do afterwards
  */
 record ChangeStart(
     FailedMembers removal,
     FailureTime time,
+    List<Master> fresh,
     Function<Instant, List<RecoveryStep<?>>> later,
+    Function<Instant, List<RecoveryStep<?>>> warning,
     List<String> tasks)
     implements RecoveryStep<Instant> {
   private static final String FAILED_AT = "failedAt";
@@ -34,12 +39,19 @@ record ChangeStart(
   @Override
   public Prepared<Instant> prepare(RunContext run) {
     Optional<Instant> earlier = run.remembered(FAILED_AT).map(Instant::parse);
-    Instant at = earlier.orElseGet(() -> time.find(run.clock().now()));
     Prepared<List<Membership>> members = removal.prepare(run);
+    // While a failed master has a member, a living Node of its name is its own.
+    List<Master> joined = members.plan().satisfied() ? fresh : List.of();
+    Instant at = earlier.orElseGet(() -> time.findBefore(joined, run.clock().now()));
     Plan.Builder plan =
         Plan.of(members.plan().operation(), members.plan().target()).addAll(members.plan());
     if (earlier.isEmpty()) {
       later.apply(at).forEach(step -> run.plan(step).refusals().forEach(plan::refuse));
+      for (RecoveryStep<?> step : warning.apply(at)) {
+        Plan ahead = run.plan(step);
+        ahead.warnings().forEach(plan::warn);
+        ahead.refusals().forEach(refusal -> plan.warn(refusal.found()));
+      }
     }
     time.failed()
         .forEach(

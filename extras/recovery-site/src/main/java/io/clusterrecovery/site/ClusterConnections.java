@@ -216,22 +216,34 @@ final class ClusterConnections implements AutoCloseable {
   ApiClient kubernetes(Master master) {
     SiteSection settings = site.top().section("kubernetes");
     RemoteHost host = host(master);
-    KubeAccess kubeconfig =
-        settings
-            .path("kubeconfig")
-            .map(KubeAccess::kubeconfig)
-            .orElseGet(
-                () ->
-                    KubeAccess.onHost(
-                        credentials(master),
-                        settings
-                            .optional("kubeconfigOnMaster")
-                            .orElseGet(site.platform()::kubeconfig)));
+    KubeAccess kubeconfig = login(master).access();
     ApiClient client =
         settings.optional("context").map(kubeconfig::context).orElse(kubeconfig).client();
     closing.add(
         ApiTunnel.open(host, client, master.address(), settings.port("port", API_PORT))::close);
     return client;
+  }
+
+  /**
+   * {@return the login to a master's API server: the one that the site names, or the platform's}
+   */
+  ApiLogin login(Master master) {
+    SiteSection settings = site.top().section("kubernetes");
+    return settings
+        .path("kubeconfig")
+        .map(KubeAccess::kubeconfig)
+        .or(
+            () ->
+                settings
+                    .optional("kubeconfigOnMaster")
+                    .map(path -> KubeAccess.onHost(credentials(master), path)))
+        .map(ApiLogin::new)
+        .orElseGet(
+            () ->
+                site.platform() instanceof OperatedPlatform operated
+                    ? operated.chooseLogin(credentials(master))
+                    : new ApiLogin(
+                        KubeAccess.onHost(credentials(master), site.platform().kubeconfig())));
   }
 
   /**

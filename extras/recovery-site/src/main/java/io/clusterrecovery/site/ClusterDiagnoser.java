@@ -96,7 +96,8 @@ public final class ClusterDiagnoser {
       OtherNodes others = kubernetes.findOtherNodes().orElse(OtherNodes.NONE);
       links.addAll(others.links());
       notes.addAll(others.notes());
-      found = others.addTo(found);
+      Optional<WaitingNodes> waiting = kubernetes.findWaitingNodes(notes::add);
+      found = others.addTo(waiting.isPresent() ? waiting.get().addTo(found) : found);
     }
     Optional<BackupFinder.Found> backup = newest.await(notes);
     if (backup.isPresent() && found.situation() == Situation.HEALTHY) {

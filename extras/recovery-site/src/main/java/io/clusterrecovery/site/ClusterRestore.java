@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.internal.shared.SetOnce;
@@ -155,9 +156,16 @@ public final class ClusterRestore {
     RecoverySite site = site();
     return new Remedy(
         "recover " + site.survivor().name(),
-        site::runbook,
+        name -> runbook(site, name),
         site.host(site.survivor()),
         Optional.of(site::restorer));
+  }
+
+  private Runbook.Builder runbook(RecoverySite site, String name) {
+    ApiLogin login = cluster.connections().login(site.survivor());
+    return login.warning().isEmpty()
+        ? site.runbook(name)
+        : site.recovery().check(login.check()).build().runbook(name);
   }
 
   RecoverySite site() {

@@ -2,7 +2,9 @@ package io.clusterrecovery.site;
 
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.NodeRemover;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
@@ -10,6 +12,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The time that divides the objects of failed masters from those of their successors. A new host
@@ -43,6 +46,21 @@ record FailureTime(ApiClient client, List<String> failed, boolean hostsExist) {
         .map(report -> report.plusSeconds(1))
         .map(after -> after.isBefore(latest) ? after : latest)
         .orElse(hostsExist ? now.minus(REQUEST_AGE) : latest);
+  }
+
+  /**
+   * {@return the same, but before the Node of each successor that is Ready under a failed master's
+   * name}
+   */
+  Instant findBefore(List<Master> successors, Instant now) {
+    Stream<Instant> joined =
+        successors.stream()
+            .filter(
+                master ->
+                    failed.contains(master.name()) && ControlPlane.hasReadyMaster(client, master))
+            .flatMap(master -> ControlPlane.findRegistration(client, master.name()).stream())
+            .map(created -> created.minus(GRACE));
+    return Stream.concat(Stream.of(find(now)), joined).min(Comparator.naturalOrder()).orElseThrow();
   }
 
   private Optional<Instant> lastReport(String node) {

@@ -9,11 +9,14 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.k8s.ApiHealth;
 import io.clusterrecovery.k8s.ApiProofs;
+import io.clusterrecovery.k8s.NodeSurvey;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Asks the masters' API servers for one diagnosis. Thread-safe. */
@@ -123,6 +126,26 @@ final class KubernetesLook {
                 return OtherNodes.unknown(first.getKey(), e);
               }
             });
+  }
+
+  /**
+   * {@return the nodes that {@code recover renew} would bring back; empty if the platform has no
+   * such remedy, or nobody tells}
+   */
+  Optional<WaitingNodes> findWaitingNodes(Consumer<String> notes) {
+    if (ready.isEmpty() || !(cluster.platform() instanceof OperatedPlatform)) {
+      return Optional.empty();
+    }
+    Master master = cluster.host(Collections.min(ready.keySet())).master();
+    try {
+      cluster.connections().login(master).warning().ifPresent(notes);
+      NodeSurvey survey =
+          NodeSurvey.take(cluster.connections().kubernetes(master), cluster.connect(master.name()));
+      return Optional.of(new WaitingNodes(master.name(), survey.waiting()));
+    } catch (RecoveryException e) {
+      notes.accept("The SDK cannot tell whether kubelets wait for certificates. " + e.found());
+      return Optional.empty();
+    }
   }
 
   private String kubeconfig() {

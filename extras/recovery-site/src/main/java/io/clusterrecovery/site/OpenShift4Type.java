@@ -9,10 +9,12 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.OpenShift4;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.internal.client.ClientCertificate;
 import io.clusterrecovery.k8s.OvnAction;
 import io.kubernetes.client.openapi.ApiClient;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import okhttp3.Request;
 
 /** Masters of OpenShift 4.12 and later. */
 final class OpenShift4Type implements PlatformType, OperatedPlatform {
@@ -121,6 +124,11 @@ final class OpenShift4Type implements PlatformType, OperatedPlatform {
   }
 
   @Override
+  public ApiLogin chooseLogin(RemoteHost master) {
+    return new RecoveryKubeconfig(master, kubeconfig(), RESOURCES).chooseLogin(Instant.now());
+  }
+
+  @Override
   public Function<String, Runbook.Builder> change(ClusterDescription cluster, Request request) {
     ClusterHost working = request.staying().get(0);
     EtcdCluster etcd = cluster.etcd(working.name());
@@ -149,7 +157,8 @@ final class OpenShift4Type implements PlatformType, OperatedPlatform {
             request.fresh(),
             request.byMachines(),
             cluster.connections().limits());
-    return name -> change.runbook(name, request.histories());
+    return name ->
+        change.runbook(name, request.histories(), cluster.connections().login(working.master()));
   }
 
   @Override

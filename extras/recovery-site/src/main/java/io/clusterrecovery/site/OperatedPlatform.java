@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.HistoryCheck;
 import java.util.List;
@@ -31,4 +32,7 @@ interface OperatedPlatform {
 
   /** {@return what makes the runbook of that change, from its name} */
   Function<String, Runbook.Builder> change(ClusterDescription cluster, Request request);
+
+  /** {@return the login to a master's API server, if the site names no kubeconfig} */
+  ApiLogin chooseLogin(RemoteHost master);
 }

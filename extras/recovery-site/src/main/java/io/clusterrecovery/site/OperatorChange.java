@@ -8,7 +8,6 @@ import io.clusterrecovery.StepRef;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.k8s.ControlPlane;
-import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.EtcdSecrets;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Instant;
@@ -68,14 +67,22 @@ record OperatorChange(
   }
 
   /** {@return the runbook whose first step finds out when the masters failed} */
-  Runbook.Builder runbook(String name, HistoryCheck histories) {
+  Runbook.Builder runbook(String name, HistoryCheck histories, ApiLogin login) {
     Runbook.Builder book = Runbook.named(name);
     FailureTime time = new FailureTime(client, names(failed), !fresh.isEmpty());
     StepRef<Instant> start =
         book.step(
             failed.isEmpty() ? "check the cluster" : REMOVE,
             new ChangeStart(
-                new FailedMembers(etcd, failed), time, at -> laterSteps(at, histories), tasks()));
+                new FailedMembers(etcd, failed),
+                time,
+                fresh,
+                at -> laterSteps(at, histories),
+                at ->
+                    fresh.isEmpty()
+                        ? List.of(login.check())
+                        : List.of(login.check(), approver(fresh, at)),
+                tasks()));
     addRest(
         book,
         new Steps() {
@@ -127,7 +134,7 @@ record OperatorChange(
       return;
     }
     if (!fresh.isEmpty()) {
-      steps.add(APPROVE, at -> new MachineAddresses<>(client, fresh, whole -> approver(whole, at)));
+      steps.add(APPROVE, at -> approver(fresh, at));
       steps.add(AWAIT, at -> nodes(fresh, at));
       book.describe(APPROVE, "approve the requests of %s, and no others".formatted(joined(fresh)))
           .describe(AWAIT, "wait until %s is Ready".formatted(joined(fresh)));
@@ -180,14 +187,8 @@ record OperatorChange(
         .replaced(at, made -> approver(made, at));
   }
 
-  private CsrApprover approver(List<Master> masters, Instant at) {
-    CsrApprover.Builder approver =
-        limits
-            .set(WaitLimit.CERTIFICATES, CsrApprover.on(client), CsrApprover.Builder::clientLimit)
-            .createdAfter(at);
-    masters.forEach(
-        m -> approver.expectNode(m.name(), m.address(), m.addresses().toArray(String[]::new)));
-    return approver.build();
+  private SuccessorApproval approver(List<Master> masters, Instant at) {
+    return new SuccessorApproval(new Approvers(client, limits), masters, names(failed), at);
   }
 
   private ControlPlane nodes(List<Master> masters, Instant at) {

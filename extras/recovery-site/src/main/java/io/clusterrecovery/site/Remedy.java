@@ -3,6 +3,8 @@ package io.clusterrecovery.site;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
@@ -10,8 +12,10 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.KubeadmCertificates;
 import io.clusterrecovery.etcd.QuorumRestorer;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.ForwardingStep;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,16 +48,29 @@ public final class Remedy {
 
   /**
    * {@return the renewal of certificates, as {@link KubeadmCertificates} does it, on one host after
-   * the other}
+   * the other} On OpenShift 4.12 and later, it readmits the nodes whose kubelets' certificates have
+   * expired.
    *
-   * @param names the hosts; without any, all hosts
-   * @throws RefusedException if kubeadm has not made the cluster
+   * @param names the hosts, or on OpenShift any Nodes; without any, all of them
+   * @throws RefusedException on other platforms, and on OpenShift if no API server is ready
    */
   public static Remedy renewing(ClusterDescription cluster, String... names) {
+    if (cluster.platform() instanceof OperatedPlatform) {
+      KubeletRenewal renewal = KubeletRenewal.connect(cluster, List.of(names));
+      return new Remedy(
+          "renew certificates",
+          name -> {
+            Runbook.Builder book = Runbook.named(name);
+            book.step(renewal.operation(), renewal);
+            return book;
+          },
+          cluster.connect(renewal.through().name()),
+          Optional.empty());
+    }
     if (!cluster.platform().hasKubeadmCertificates()) {
       throw refused(
           Code.PLATFORM_UNSUPPORTED,
-          "The SDK renews only certificates that kubeadm has made.",
+          "The SDK renews only certificates that kubeadm has made, and those of the kubelets of OpenShift 4.12 and later.",
           "Renew them in the way that they were made, and restart the programs that use them.");
     }
     List<ClusterHost> hosts =
@@ -61,16 +78,17 @@ public final class Remedy {
             ? cluster.hosts()
             : Stream.of(names).distinct().map(cluster::host).toList();
     Map<String, RecoveryStep<Boolean>> steps = new LinkedHashMap<>();
+    List<KubeadmCertificates> renewals = new ArrayList<>();
     for (ClusterHost each : hosts) {
       RemoteHost host = cluster.connect(each.name());
       KubeadmCertificates renewal =
           each.runs(ClusterHost.Role.ETCD)
               ? KubeadmCertificates.on(host, cluster.etcd(each.name()))
               : KubeadmCertificates.on(host);
-      steps.put(
-          "renew certificates: " + each.name(),
-          steps.isEmpty() ? afterHistoryCheck(renewal, cluster, hosts) : renewal);
+      renewals.add(renewal);
+      steps.put("renew certificates: " + each.name(), renewal);
     }
+    steps.put("renew certificates: " + hosts.get(0).name(), firstStep(renewals, cluster, hosts));
     return new Remedy(
         "renew certificates",
         name -> {
@@ -82,15 +100,29 @@ public final class Remedy {
         Optional.empty());
   }
 
-  /** The first step of a renewal compares the data of all members that will restart. */
-  private static RecoveryStep<Boolean> afterHistoryCheck(
-      RecoveryStep<Boolean> renewal, ClusterDescription cluster, List<ClusterHost> restarted) {
+  /**
+   * The first step of a renewal compares the data of all members that will restart, and warns for
+   * all of them.
+   */
+  private static RecoveryStep<Boolean> firstStep(
+      List<KubeadmCertificates> renewals, ClusterDescription cluster, List<ClusterHost> restarted) {
+    KubeadmCertificates renewal = renewals.get(0);
     List<String> members = restarted.stream().map(ClusterHost::member).toList();
     return new ForwardingStep<>(
         renewal,
         run -> {
           ClusterOperations.of(cluster).historyCheck().build().checkRestartOf(members);
-          return renewal.prepare(run);
+          Prepared<Boolean> own = renewal.prepare(run);
+          Plan.Builder plan =
+              Plan.of(own.plan().operation(), own.plan().target()).addAll(own.plan());
+          Concurrently.map(
+                  renewals,
+                  each -> each.findQuorumRisk().filter(risk -> !each.plan().changes().isEmpty()))
+              .stream()
+              .flatMap(Optional::stream)
+              .distinct()
+              .forEach(plan::warn);
+          return new Prepared<>(plan.build(), own.act());
         });
   }
 

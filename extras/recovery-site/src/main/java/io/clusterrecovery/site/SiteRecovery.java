@@ -26,7 +26,6 @@ import io.clusterrecovery.k8s.ClusterCleaner;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.EndpointCheck;
-import io.clusterrecovery.k8s.Machines;
 import io.clusterrecovery.k8s.ReleaseCheck;
 import java.time.Instant;
 import java.util.List;
@@ -378,28 +377,14 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   CsrApprover.Builder approverBuilder(List<Master> masters) {
-    CsrApprover.Builder approver =
-        settings
-            .limits()
-            .set(
-                WaitLimit.CERTIFICATES,
-                CsrApprover.on(settings.kubernetes()),
-                CsrApprover.Builder::clientLimit)
-            .lost(lostNames().toArray(String[]::new));
-    settings.requester().ifPresent(approver::requester);
     boolean keysOnHosts = settings.keysOnHosts() || settings.platform().keysOnHosts();
-    for (Master master : masters) {
-      if (keysOnHosts) {
-        approver.expectNode(master.name(), master.addresses(), site.host(master));
-      } else {
-        approver.expectNode(
-            master.name(),
-            master.address(),
-            Machines.withAddresses(settings.kubernetes(), master)
-                .addresses()
-                .toArray(String[]::new));
-      }
-    }
+    CsrApprover.Builder approver =
+        new Approvers(settings.kubernetes(), settings.limits())
+            .admitting(
+                masters,
+                lostNames(),
+                master -> keysOnHosts ? Optional.of(site.host(master)) : Optional.empty());
+    settings.requester().ifPresent(approver::requester);
     return approver;
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
@@ -45,6 +46,34 @@ class FailureTimeTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "True, 192.0.2.1, 06:59:20",
+    "Unknown, 192.0.2.1, 09:59:20",
+    "True, 192.0.2.2, 09:59:20"
+  })
+  void findBefore_readySuccessorWithTheSameName_isBeforeItsNode(
+      String ready, String address, String failed) throws IOException {
+    HttpServer api = serving(200, "{\"spec\": {\"renewTime\": \"2026-05-01T09:59:55.000000Z\"}}");
+    serve(
+        api,
+        "/api/v1/nodes/dead",
+        200,
+        """
+    {"metadata": {"creationTimestamp": "2026-05-01T07:00:00Z", "labels": {"node-role.kubernetes.io/master": ""}},
+     "status": {"addresses": [{"type": "InternalIP", "address": "192.0.2.1"}], "conditions": [{"type": "Ready", "status": "%s"}]}}
+    """
+            .formatted(ready));
+    try {
+      assertThat(
+              new FailureTime(client(api), List.of("dead"), true)
+                  .findBefore(List.of(new Master("dead", address)), NOW))
+          .isEqualTo("2026-05-01T" + failed + "Z");
+    } finally {
+      api.stop(0);
+    }
+  }
+
   @Test
   void find_apiFails_isRefused() throws IOException {
     HttpServer api = serving(503, "{}");
@@ -76,16 +105,21 @@ class FailureTimeTest {
   private static HttpServer serving(int status, String lease) throws IOException {
     HttpServer api =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    serve(
+        api, "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/dead", status, lease);
+    api.start();
+    return api;
+  }
+
+  private static void serve(HttpServer api, String path, int status, String body) {
     api.createContext(
-        "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/dead",
+        path,
         exchange -> {
           exchange.getResponseHeaders().add("Content-Type", "application/json");
           exchange.sendResponseHeaders(status, 0);
-          exchange.getResponseBody().write(lease.getBytes(UTF_8));
+          exchange.getResponseBody().write(body.getBytes(UTF_8));
           exchange.close();
         });
-    api.start();
-    return api;
   }
 
   private static ApiClient client(HttpServer api) {

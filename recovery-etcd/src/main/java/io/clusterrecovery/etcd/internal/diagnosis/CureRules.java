@@ -191,6 +191,13 @@ record CureRules(ClusterLook seen, Roster roster) {
               hosts,
               Need.NOTHING));
     }
+    if (first == Kind.CERTIFICATE_EXPIRED
+        && seen.operator()
+            .filter(operator -> same.stream().allMatch(operator::needsApi))
+            .isPresent()) {
+      // Without hosts, the renewal includes the workers.
+      return List.of(Advices.of(Action.RENEW, same.get(0).cure(), List.of(), Need.NOTHING));
+    }
     if (first == Kind.STARTING) {
       return List.of(Advices.of(Action.WAIT, same.get(0).cure(), hosts, Need.NOTHING));
     }

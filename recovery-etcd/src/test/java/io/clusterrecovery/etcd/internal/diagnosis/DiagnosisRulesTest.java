@@ -109,7 +109,7 @@ class DiagnosisRulesTest {
     4.21 | serves  serves  silent   | SWITCH_ON c, REPLACE c
     4.21 | serves  serves  unlisted | WAIT c, ADD c
     4.21 | serves  serves  left     | REPLACE c
-    4.21 | serves  serves  kubelet  | CURE c
+    4.21 | serves  serves  kubelet  | 'RENEW '
     4.21 | kubelet silent  silent   | SWITCH_ON b c, RESTORE_OWN_DATA a
     4.21 | damaged stopped damaged  | RESTORE_OWN_DATA b
     4.16 | damaged stopped damaged  | RESTORE_SNAPSHOT b

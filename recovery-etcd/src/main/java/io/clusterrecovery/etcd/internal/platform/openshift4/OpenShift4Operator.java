@@ -9,7 +9,7 @@ import java.util.Optional;
 public record OpenShift4Operator() implements EtcdOperator {
   /** The cure for an expired certificate of a kubelet, which needs the API. */
   public static final String KUBELET_CURE =
-      "Approve the kubelet's certificate requests, as 'Recovering from expired control plane certificates' in OpenShift's documentation says.";
+      "Readmit the nodes whose certificates have expired. This needs a ready API server, checks each request, and loses nothing.";
 
   @Override
   public Optional<String> whyNotOwnData(ServiceState state, boolean answers) {

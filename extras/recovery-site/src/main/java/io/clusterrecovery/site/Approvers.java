@@ -1,0 +1,54 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.k8s.CsrApprover;
+import io.clusterrecovery.k8s.Machines;
+import io.kubernetes.client.openapi.ApiClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Builds the approver of certificate requests for each remedy. */
+record Approvers(ApiClient client, WaitLimits limits) {
+
+  /**
+   * {@return a builder for new masters} Without a host, a master gets the further addresses of its
+   * Machine, which this reads: the caller seldom knows the second address of a dual-stack host.
+   *
+   * @param lost the names whose old Nodes and Machines may still exist
+   * @param hosts gives the host of a master whose key is to be made there
+   */
+  CsrApprover.Builder admitting(
+      List<Master> masters, List<String> lost, Function<Master, Optional<RemoteHost>> hosts) {
+    CsrApprover.Builder approver = builder().lost(lost.toArray(String[]::new));
+    for (Master master : masters) {
+      hosts
+          .apply(master)
+          .ifPresentOrElse(
+              host -> approver.expectNode(master.name(), master.addresses(), host),
+              () ->
+                  approver.expectNode(
+                      master.name(),
+                      master.address(),
+                      Machines.withAddresses(client, master).addresses().toArray(String[]::new)));
+    }
+    return approver;
+  }
+
+  /** {@return the approver for existing Nodes, each with its host if the SDK can log in there} */
+  CsrApprover readmitting(Map<String, Optional<RemoteHost>> nodes) {
+    CsrApprover.Builder approver = builder();
+    nodes.forEach(
+        (name, host) ->
+            host.ifPresentOrElse(
+                own -> approver.readmitNode(name, own), () -> approver.readmitNode(name)));
+    return approver.build();
+  }
+
+  private CsrApprover.Builder builder() {
+    return limits.set(
+        WaitLimit.CERTIFICATES, CsrApprover.on(client), CsrApprover.Builder::clientLimit);
+  }
+}

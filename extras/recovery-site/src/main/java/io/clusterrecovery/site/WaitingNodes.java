@@ -1,0 +1,66 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The verdict on the nodes of OpenShift whose kubelets wait for an approval: a pure function.
+ *
+ * @param asked the host whose API server has listed them
+ */
+record WaitingNodes(String asked, List<String> names) {
+  private static final int NAMED = 5;
+
+  /** These can follow from silent nodes, or can wait. */
+  private static final Set<Cause.Kind> LESSER =
+      EnumSet.of(
+          Cause.Kind.BROKEN_LINK,
+          Cause.Kind.STARTING,
+          Cause.Kind.BLOCKING_WEBHOOK,
+          Cause.Kind.SLOW_DISK,
+          Cause.Kind.UNSTABLE_LEADER);
+
+  /**
+   * {@return the diagnosis with this cause, and with the renewal before the advice for any lesser
+   * cause}
+   */
+  EtcdDiagnosis addTo(EtcdDiagnosis found) {
+    if (names.isEmpty()) {
+      return found;
+    }
+    String cure = "Readmit the nodes that wait. This checks each request, and loses nothing.";
+    String evidence =
+        "Kubelets wait for the approval of their certificates: %s%s."
+            .formatted(
+                String.join(", ", names.subList(0, Math.min(NAMED, names.size()))),
+                names.size() > NAMED ? " and %s more".formatted(names.size() - NAMED) : "");
+    List<Advice> advice = new ArrayList<>(found.advice());
+    if (found.causes().stream().map(Cause::kind).allMatch(LESSER::contains)) {
+      advice.add(
+          0,
+          new Advice(
+              Advice.Action.RENEW,
+              cure,
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of(),
+              Advice.Need.NOTHING));
+    }
+    Cause cause = new Cause(Cause.Kind.CERTIFICATE_EXPIRED, asked, evidence, cure, List.of());
+    return new EtcdDiagnosis(
+        found.situation(),
+        found.summary(),
+        found.members(),
+        Stream.concat(found.causes().stream(), Stream.of(cause)).toList(),
+        advice,
+        found.snapshot());
+  }
+}
