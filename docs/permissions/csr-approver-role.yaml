@@ -33,7 +33,7 @@ rules:
 # Only for readmitNode and NodeSurvey; the leases are those in kube-node-lease.
 - apiGroups: [""]
   resources: [nodes]
-  verbs: [list]
+  verbs: [list, watch]
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [list]

@@ -22,6 +22,7 @@ import io.clusterrecovery.k8s.internal.csr.CsrJudge;
 import io.clusterrecovery.k8s.internal.csr.CsrObserver;
 import io.clusterrecovery.k8s.internal.csr.CsrPlanner;
 import io.clusterrecovery.k8s.internal.csr.CsrSettings;
+import io.clusterrecovery.k8s.internal.csr.ExistingNodes;
 import io.clusterrecovery.k8s.internal.csr.ExpectedNode;
 import io.clusterrecovery.k8s.internal.csr.ExpectedNodes;
 import io.clusterrecovery.k8s.internal.csr.Judgement;
@@ -144,7 +145,8 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
     boolean mayRequest =
         !settings.hosts().isEmpty() && calls.read("ask for permissions", permissions::mayRequest);
     if (readmitting) {
-      return new Readmission(api, csrs, observer, judge).prepare(run, denied, mayRequest);
+      return new Readmission(api, csrs, observer, new ExistingNodes(api, run.clock(), feeds), judge)
+          .prepare(run, denied, mayRequest);
     }
     Judgement seen = calls.read("list certificate requests", () -> judge.judge(observer.readAll()));
     List<String> todo =

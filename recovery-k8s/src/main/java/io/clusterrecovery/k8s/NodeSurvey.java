@@ -8,6 +8,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.api.WatchedObjects;
 import io.clusterrecovery.k8s.internal.csr.ExistingNode;
 import io.clusterrecovery.k8s.internal.csr.ExistingNodes;
 import io.clusterrecovery.k8s.internal.csr.KubeletPorts;
@@ -46,9 +47,8 @@ public final class NodeSurvey {
   public static NodeSurvey take(ApiClient client, RemoteHost master) {
     KubeApi api = KubeApi.of(requireNonNull(client, "client"));
     requireNonNull(master, "master");
-    try {
-      List<ExistingNode> nodes =
-          List.copyOf(new ExistingNodes(api, Clock.system()).readAll().values());
+    try (ExistingNodes existing = new ExistingNodes(api, Clock.system(), WatchedObjects::new)) {
+      List<ExistingNode> nodes = List.copyOf(existing.readAll().values());
       List<String> silent =
           nodes.stream().filter(ExistingNode::isSilent).map(NodeSurvey::address).toList();
       return new NodeSurvey(

@@ -3,7 +3,9 @@ package io.clusterrecovery.k8s.internal.csr;
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
+import io.clusterrecovery.k8s.internal.api.KnownObjects;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.api.ObjectFeed;
 import io.clusterrecovery.k8s.internal.api.Pages;
 import io.clusterrecovery.k8s.internal.api.ServerTime;
 import io.clusterrecovery.k8s.internal.csr.ExistingNode.Lease;
@@ -12,21 +14,25 @@ import io.clusterrecovery.k8s.internal.nodes.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Reads all Nodes and their leases, and remembers when it saw each lease change. A lease has the
  * time of its host, so an old time alone does not prove that the kubelet is silent.
  */
-public final class ExistingNodes {
+public final class ExistingNodes implements AutoCloseable {
   /** A kubelet renews its lease every 10 s. */
   private static final Duration UNCHANGED = Duration.ofSeconds(25);
 
   private static final Duration LEAST_PAUSE = Duration.ofMillis(200);
 
-  /** The lists of a large cluster get a fifth of the time. */
+  /**
+   * Leases are listed, because a watch that lags would make them look stale. That gets a fifth of
+   * the time.
+   */
   private static final int PAUSE_PER_READ = 4;
 
   /**
@@ -37,37 +43,46 @@ public final class ExistingNodes {
    */
   private record Renewal(Instant time, Duration since, boolean changed) {}
 
+  /** The part of a Node that is kept. */
+  private record Status(NodeState state, List<String> addresses, boolean cordoned) {}
+
   private final KubeApi api;
   private final Clock clock;
+  private final KnownObjects<Status> known = new KnownObjects<>(node -> Optional.of(read(node)));
+  private final ObjectFeed feed;
   private Map<String, Renewal> renewals = Map.of();
-  private Map<String, ExistingNode> nodes = Map.of();
+  private ServerTime leasesRead = new ServerTime(Instant.EPOCH, Duration.ZERO);
   private Duration due = Duration.ZERO;
 
-  public ExistingNodes(KubeApi api, Clock clock) {
+  public ExistingNodes(KubeApi api, Clock clock, ObjectFeed.Source feeds) {
     this.api = api;
     this.clock = clock;
+    this.feed = feeds.open(api, clock, "/api/v1/nodes", known);
   }
 
   /** {@return the Nodes by name, read anew} */
   public Map<String, ExistingNode> readAll() {
-    Duration start = clock.elapsed();
-    Instant now = ServerTime.ask(api, clock).seen();
+    feed.list();
     readLeases();
-    Map<String, ExistingNode> found = new TreeMap<>();
-    Pages.each(
-        api, "/api/v1/nodes", node -> found.put(JsonDocument.name(node), read(node, now, start)));
-    nodes = found;
-    Duration end = clock.elapsed();
-    due = end.plus(LEAST_PAUSE).plus(end.minus(start).multipliedBy(PAUSE_PER_READ));
-    return found;
+    return withLeases();
   }
 
-  /** {@return the same, unless they were read a moment ago} */
+  /** {@return the same, by the changes since the last look} */
   Map<String, ExistingNode> look() {
-    return clock.elapsed().compareTo(due) < 0 ? nodes : readAll();
+    feed.next(Duration.ZERO);
+    if (clock.elapsed().compareTo(due) >= 0) {
+      readLeases();
+    }
+    return withLeases();
+  }
+
+  @Override
+  public void close() {
+    feed.close();
   }
 
   private void readLeases() {
+    ServerTime start = ServerTime.ask(api, clock);
     Map<String, Renewal> found = new HashMap<>();
     for (JsonObject lease : Pages.all(api, LeaderLock.NODE_LEASES)) {
       String name = JsonDocument.name(lease);
@@ -82,20 +97,35 @@ public final class ExistingNodes {
           .ifPresent(renewal -> found.put(name, renewal));
     }
     renewals = found;
+    leasesRead = start;
+    Duration end = clock.elapsed();
+    due = end.plus(LEAST_PAUSE).plus(end.minus(start.at()).multipliedBy(PAUSE_PER_READ));
   }
 
-  private ExistingNode read(JsonObject node, Instant now, Duration elapsed) {
-    NodeState state = NodeState.of(node);
-    Optional<Renewal> renewal = Optional.ofNullable(renewals.get(state.name()));
-    return new ExistingNode(
-        state,
+  private static Status read(JsonObject node) {
+    return new Status(
+        NodeState.of(node),
         JsonDocument.objects(node, "status", "addresses").stream()
             .map(address -> JsonDocument.text(address, "address"))
             .distinct()
             .toList(),
-        JsonDocument.text(node, "spec", "unschedulable").equals("true"),
-        renewal.map(Renewal::time),
-        renewal.map(last -> judge(last, state, now, elapsed)).orElse(Lease.MISSING));
+        JsonDocument.text(node, "spec", "unschedulable").equals("true"));
+  }
+
+  private Map<String, ExistingNode> withLeases() {
+    Map<String, ExistingNode> nodes = new LinkedHashMap<>();
+    for (Status node : known.all()) {
+      Optional<Renewal> renewal = Optional.ofNullable(renewals.get(node.state().name()));
+      Lease lease =
+          renewal
+              .map(last -> judge(last, node.state(), leasesRead.seen(), leasesRead.at()))
+              .orElse(Lease.MISSING);
+      nodes.put(
+          node.state().name(),
+          new ExistingNode(
+              node.state(), node.addresses(), node.cordoned(), renewal.map(Renewal::time), lease));
+    }
+    return nodes;
   }
 
   /**

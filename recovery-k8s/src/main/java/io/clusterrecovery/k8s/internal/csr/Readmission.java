@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  *
  * @param terms gives the settings, the requester and the earliest time
  */
-public record Readmission(KubeApi api, CsrApi csrs, CsrObserver observer, CsrJudge terms) {
+public record Readmission(
+    KubeApi api, CsrApi csrs, CsrObserver observer, ExistingNodes nodes, CsrJudge terms) {
 
   /**
    * Reads Nodes and requests, and plans.
@@ -29,7 +30,7 @@ public record Readmission(KubeApi api, CsrApi csrs, CsrObserver observer, CsrJud
    */
   public Prepared<CsrReport> prepare(RunContext run, List<String> denied, boolean mayRequest) {
     ApiCalls calls = new ApiCalls(api, run);
-    ExistingNodes nodes = new ExistingNodes(api, run.clock());
+
     Map<String, ExistingNode> all = calls.read("list nodes and leases", nodes::readAll);
     List<ExistingNode> listed =
         terms.settings().names().stream()
@@ -50,6 +51,6 @@ public record Readmission(KubeApi api, CsrApi csrs, CsrObserver observer, CsrJud
             .collect(Collectors.toSet());
     return new Prepared<>(
         plan.build(),
-        acting -> new ReadmissionRun(this, nodes, judge, changed, acting.at("kubelets")).readmit());
+        acting -> new ReadmissionRun(this, judge, changed, acting.at("kubelets")).readmit());
   }
 }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.k8s.RuleVerdict;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,10 +10,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Judges the requests of Nodes that are readmitted: a pure function of one look, in time that grows
- * linearly with the number of nodes.
+ * Judges the requests of Nodes that are readmitted. The result depends only on the look that it is
+ * given. Used by one thread.
  */
 final class ReadmissionJudge {
+  /** The verdicts of the usual rules, and all that can change them during a run. */
+  private record Verdicts(
+      CertificateRequest request, Optional<KubeletLook> kubelet, List<RuleVerdict> usual) {}
+
+  /**
+   * By the requests' uids. More nodes need more looks, so judging all in each would take quadratic
+   * time.
+   */
+  private final Map<String, Verdicts> earlier = new HashMap<>();
+
   private final CsrJudge terms;
   private final List<ExistingNode> planned;
   private final Map<String, ExpectedNode> expected;
@@ -33,6 +44,7 @@ final class ReadmissionJudge {
   /** {@return each listed node with its requests} */
   List<ReturningNode> judge(CsrObservation seen, Map<String, ExistingNode> nodes) {
     Evidence evidence = evidence(seen);
+    earlier.keySet().retainAll(seen.seenFor().keySet());
     Map<String, List<CertificateRequest>> requests =
         seen.requests().stream().collect(Collectors.groupingBy(CertificateRequest::node));
     return planned.stream()
@@ -60,7 +72,9 @@ final class ReadmissionJudge {
                 request ->
                     new JudgedCsr(
                         request,
-                        Stream.concat(usual(request, evidence), rules.verdicts(request).stream())
+                        Stream.concat(
+                                recall(request, rules.kubelet(), evidence).stream(),
+                                rules.verdicts(request).stream())
                             .toList()))
             .toList();
     RivalRule rivals = terms.settings().rivalRule();
@@ -72,6 +86,16 @@ final class ReadmissionJudge {
                     one.and(rivals.verdict(one, alone, seen))
                         .and(rules.stillAwaited(one.request(), seen.seenFor(one.request()))))
             .toList());
+  }
+
+  private List<RuleVerdict> recall(
+      CertificateRequest request, Optional<KubeletLook> kubelet, Evidence evidence) {
+    Verdicts known = earlier.get(request.uid());
+    if (known == null || !known.request().equals(request) || !known.kubelet().equals(kubelet)) {
+      known = new Verdicts(request, kubelet, usual(request, evidence).toList());
+      earlier.put(request.uid(), known);
+    }
+    return known.usual();
   }
 
   /** {@return the requests that name no listed node} */

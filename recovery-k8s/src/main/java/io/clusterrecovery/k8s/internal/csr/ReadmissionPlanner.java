@@ -30,7 +30,7 @@ final class ReadmissionPlanner {
       plan.refuse(
           Code.CSR_HELD,
           "The cluster has no Node %s.".formatted(String.join(", ", missing)),
-          "Correct the name. Only an existing Node can be readmitted; a new one needs expectNode(…).");
+          "Correct the name. Only an existing Node can be readmitted.");
     }
     if (!settings.hosts().isEmpty() && !mayRequest) {
       plan.refuse(

@@ -62,15 +62,10 @@ final class ReadmissionRun {
    *
    * @param changed the nodes for which the plan has changes
    */
-  ReadmissionRun(
-      Readmission of,
-      ExistingNodes nodes,
-      ReadmissionJudge judge,
-      Set<String> changed,
-      RunContext run) {
+  ReadmissionRun(Readmission of, ReadmissionJudge judge, Set<String> changed, RunContext run) {
     this.settings = of.terms().settings();
     this.observer = of.observer();
-    this.nodes = nodes;
+    this.nodes = of.nodes();
     this.judge = judge;
     this.changed = changed;
     this.run = run;
@@ -82,7 +77,8 @@ final class ReadmissionRun {
   }
 
   CsrReport readmit() {
-    try (observer) {
+    try (observer;
+        nodes) {
       await("certificates of the masters issued", ReturningNode::isMaster, this::awaitsCertificate);
       await("certificates of the workers issued", node -> true, this::awaitsCertificate);
       await(
