@@ -162,10 +162,13 @@ public final class ClusterRestore {
   }
 
   private Runbook.Builder runbook(RecoverySite site, String name) {
-    ApiLogin login = cluster.connections().login(site.survivor());
-    return login.warning().isEmpty()
-        ? site.runbook(name)
-        : site.recovery().check(login.check()).build().runbook(name);
+    if (cluster.platform() instanceof OperatedPlatform) {
+      ApiLogin login = cluster.connections().login(site.survivor());
+      if (login.warning().isPresent()) {
+        return site.recovery().check(login.check()).build().runbook(name);
+      }
+    }
+    return site.runbook(name);
   }
 
   RecoverySite site() {

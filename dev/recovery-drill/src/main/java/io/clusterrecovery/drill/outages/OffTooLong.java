@@ -62,6 +62,12 @@ final class OffTooLong {
         throw new IllegalStateException("the forged request for " + node + " is not pending");
       }
     }
+    String restore =
+        "recover plan master-0 --own-data --survivor master-0 --ssh-config "
+            + lab.lab().sshConfig();
+    if (!lab.type(restore).screen().contains("localhost-recovery-client-token")) {
+      throw new IllegalStateException("the plan of a restore does not name the expired kubeconfig");
+    }
   }
 
   private static void addWorkers(OutageLab lab) {
