@@ -142,6 +142,8 @@ public final class OutageDrill {
         throw new IllegalStateException("the advice does not lead to a healthy cluster");
       }
       commands.forEach(command -> OutageLab.require(lab.type(command)));
+      // A command has its own limit, and can wait minutes for an operator.
+      end = commands.isEmpty() ? end : Instant.now().plus(LIMIT);
     }
   }
 
