@@ -55,18 +55,6 @@ public final class KubeletRequests {
     return Impersonation.of(administrator, BOOTSTRAP_USER, BOOTSTRAP_GROUPS);
   }
 
-  /** The same on OpenShift, where all nodes have the token of one service account. */
-  public static ApiClient nodeBootstrapper(ApiClient administrator) {
-    String namespace = "openshift-machine-config-operator";
-    List<String> groups =
-        List.of(
-            "system:serviceaccounts",
-            "system:serviceaccounts:" + namespace,
-            "system:authenticated");
-    return Impersonation.of(
-        administrator, "system:serviceaccount:" + namespace + ":node-bootstrapper", groups);
-  }
-
   /** A client as the kubelet of that node has it once its client certificate is issued. */
   public static ApiClient running(ApiClient administrator, String node) {
     List<String> groups = List.of("system:nodes", "system:authenticated");

@@ -66,7 +66,7 @@ class OpenShift4Drill implements DrillPlatform {
   /** The service account whose token new machines are made with. */
   @Override
   public ApiClient bootstrapping(ApiClient administrator) {
-    return KubeletRequests.nodeBootstrapper(administrator);
+    return OpenShiftBootstrapper.impersonate(administrator);
   }
 
   @Override

@@ -73,8 +73,8 @@ public final class OpenShift4Outages {
                 "static_kuberesources",
                 lab -> crash(lab, BAD_DATABASE, lab.memberNumbers()))
             .losingChanges(),
-        Outage.of(platform + "-off-too-long", kind, "recover renew", OffTooLong::strike)
-            .verifiedBy(OffTooLong::verify));
+        Outage.of(platform + "-off-too-long", kind, "recover renew", OpenShift4OffTooLong::strike)
+            .verifiedBy(OpenShift4OffTooLong::verify));
   }
 
   /** Runs the release's own script, which saves two files. */

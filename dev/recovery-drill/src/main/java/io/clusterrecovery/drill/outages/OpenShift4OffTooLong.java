@@ -2,6 +2,7 @@ package io.clusterrecovery.drill.outages;
 
 import io.clusterrecovery.drill.KubeletRequests;
 import io.clusterrecovery.drill.LabApi;
+import io.clusterrecovery.drill.OpenShiftBootstrapper;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.LocalDate;
@@ -14,8 +15,9 @@ import java.util.stream.Stream;
  * github.com/openshift/openshift-docs says, and starts after its certificates have expired. The SDK
  * can log in to worker-1, and not to worker-2. worker-0 is dead.
  */
-final class OffTooLong {
-  private static final String EXPIRE = HostScripts.load(OffTooLong.class, "expire-openshift.sh");
+final class OpenShift4OffTooLong {
+  private static final String EXPIRE =
+      HostScripts.load(OpenShift4OffTooLong.class, "expire-openshift.sh");
   private static final String FIRST = "master-0";
   private static final String DEAD = "worker-0";
   private static final List<String> WORKERS = List.of("worker-1", "worker-2");
@@ -31,7 +33,7 @@ final class OffTooLong {
      "spec": {"renewTime": "%sT00:00:00.000000Z"}}
     """;
 
-  private OffTooLong() {}
+  private OpenShift4OffTooLong() {}
 
   static void strike(OutageLab lab) {
     addWorkers(lab);
@@ -41,7 +43,7 @@ final class OffTooLong {
       lab.await("the API server of " + master, () -> lab.kubectl(master, "get", "--raw=/readyz"));
     }
     ApiClient stranger =
-        KubeletRequests.nodeBootstrapper(
+        OpenShiftBootstrapper.impersonate(
             LabApi.client(lab.lab().kubeconfig(lab.lab().host(FIRST))));
     FORGED.forEach(
         node -> KubeletRequests.post("forged-" + node, KubeletRequests.client(node), stranger));
