@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Backs generated layouts up and installs them again, with the real scripts in a temporary folder.
  * Only systemd's answer is imitated.
  */
+// Takes about 52 s: each layout runs the real scripts.
 @Tag("rounds")
 class LayoutsTest {
   private static final ClusterHost MASTER =
