@@ -4,6 +4,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.internal.shared.Causes;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.Status;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -115,9 +116,13 @@ final class EtcdAnswers {
         : EtcdCallException.Kind.NO_ANSWER;
   }
 
-  /** An etcd that dies in the middle of a handshake has not refused anybody. */
+  /**
+   * An etcd that dies in the middle of a handshake has not refused anybody. Neither has a silent
+   * host behind a tunnel, whose handshake Netty's {@code SslHandler} ends after 10 s.
+   */
   private static boolean isCutOff(Throwable cause) {
-    return Causes.chain(cause)
+    return Causes.include(cause, SslHandshakeTimeoutException.class)
+        || Causes.chain(cause)
             .anyMatch(t -> t instanceof IOException && !(t instanceof SSLException))
         || FailureText.of(cause)
             .contains("Connection closed while SSL/TLS handshake was in progress");

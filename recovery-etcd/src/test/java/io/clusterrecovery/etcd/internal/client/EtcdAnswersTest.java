@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException.Kind;
 import io.etcd.jetcd.common.exception.EtcdExceptionFactory;
 import io.grpc.Status;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.ClosedChannelException;
@@ -66,7 +67,10 @@ class EtcdAnswersTest {
         new SSLHandshakeException("Connection closed while SSL/TLS handshake was in progress");
     SSLException reset = new SSLException("handshake", new IOException("Connection reset by peer"));
 
-    for (SSLException cause : new SSLException[] {writing, closed, reset}) {
+    for (SSLException cause :
+        new SSLException[] {
+          writing, closed, reset, new SslHandshakeTimeoutException("timed out")
+        }) {
       Exception cut = Status.UNAVAILABLE.withCause(cause).asRuntimeException();
       assertThat(EtcdAnswers.failure(ENDPOINT, "status", new ExecutionException(cut)).kind())
           .as(cause.toString())
