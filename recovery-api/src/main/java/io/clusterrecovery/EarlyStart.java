@@ -1,6 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.Refusals;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +88,12 @@ record EarlyStart(
                     .formatted(RecoveryException.listed(rest.plan().changes())),
                 "Find out who else writes these records, and stop that. Then resume the run.");
           }
-          return rest;
+          // The first half has warned. Now, a replaced address would be reported as not found.
+          List<Fact> facts =
+              rest.plan().facts().stream()
+                  .filter(fact -> !fact.name().equals(Plan.WARNING))
+                  .toList();
+          return new Prepared<>(Plans.with(rest.plan(), facts, rest.plan().notes()), rest.act());
         });
   }
 

@@ -110,6 +110,12 @@ class EarlyStartTest {
     book.run(book.plan()).orThrow();
 
     assertThat(Duration.between(begin(DNS), begin(DNS_WAIT))).isLessThan(TTL);
+    assertThat(events)
+        .noneMatch(
+            event ->
+                event instanceof Event.Planned planned
+                    && planned.step().equals(DNS_WAIT)
+                    && !planned.plan().warnings().isEmpty());
     assertRecovered();
   }
 

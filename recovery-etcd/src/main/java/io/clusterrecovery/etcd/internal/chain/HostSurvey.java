@@ -94,7 +94,9 @@ public final class HostSurvey {
     Optional<String> named = etcdUnit.filter(any -> component == Component.ETCD);
     List<String> names = named.map(List::of).orElseGet(component::names);
     boolean asPod =
-        component == Component.ETCD ? named.isEmpty() : component.canBePod() && hasKubernetesPods();
+        component == Component.ETCD
+            ? named.isEmpty()
+            : component.canBePod() && (hasKubernetesPods() || pod(Component.ETCD).isPresent());
     return pod(component)
         .filter(any -> named.isEmpty())
         .or(
@@ -106,16 +108,18 @@ public final class HostSurvey {
             () ->
                 new Definition.Absent(
                     asPod
-                        ? "%s/%s".formatted(inventory.manifestFolder(), manifestName(component))
+                        ? expectedManifest(component)
                         : "the unit %s.service".formatted(names.get(0))));
   }
 
-  /** OpenShift calls its manifests NAME-pod.yaml. */
-  private String manifestName(Component component) {
-    return component.program()
-        + (pods.stream().anyMatch(pod -> pod.place().endsWith("-pod.yaml"))
-            ? "-pod.yaml"
-            : ".yaml");
+  /** OpenShift calls its manifests NAME-pod.yaml. An empty folder does not show the platform. */
+  private String expectedManifest(Component component) {
+    if (pods.isEmpty()) {
+      return "its manifest in " + inventory.manifestFolder();
+    }
+    boolean openShift = pods.stream().anyMatch(pod -> pod.place().endsWith("-pod.yaml"));
+    return "%s/%s%s.yaml"
+        .formatted(inventory.manifestFolder(), component.program(), openShift ? "-pod" : "");
   }
 
   private Optional<Definition> pod(Component component) {

@@ -106,7 +106,8 @@ public final class CsrPlanner {
       plan.refuse(Code.CSR_AMBIGUOUS, ambiguity(List.of(node)), AMBIGUITY_NEXT);
     }
     held(node).forEach(plan::refuse);
-    if (!client) {
+    // With a key on the host, the node gets a request that passes.
+    if (!client && !(hasHost && mayRequest)) {
       node.whyClientHeld()
           .forEach(
               why ->
