@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public final class ExtractedObjects {
 
-  private static final int SHOWN_PROBLEMS = 20;
+  private static final int MOST_SHOWN = 20;
 
   private final Optional<Path> file;
   private final Findings findings;
@@ -56,8 +56,8 @@ public final class ExtractedObjects {
   }
 
   /**
-   * {@return each object that is missing or incomplete, and each part of the selection that has
-   * matched nothing}
+   * {@return each object that is missing, incomplete or in an unserved version, each part of the
+   * selection that has matched nothing, and snapshots that do not fit each other}
    */
   public List<String> problems() {
     return List.copyOf(findings.problems());
@@ -77,11 +77,14 @@ public final class ExtractedObjects {
     if (!removedFields().isEmpty()) {
       lines.add(Wrapped.of("Left out: ", "the fields " + String.join(", ", removedFields())));
     }
-    notes().forEach(note -> lines.add(Wrapped.of("Note:     ", note)));
+    notes().stream().limit(MOST_SHOWN).forEach(note -> lines.add(Wrapped.of("Note:     ", note)));
+    if (notes().size() > MOST_SHOWN) {
+      lines.add("There are %s notes; notes() lists all.".formatted(notes().size()));
+    }
     problems().stream()
-        .limit(SHOWN_PROBLEMS)
+        .limit(MOST_SHOWN)
         .forEach(problem -> lines.add(Wrapped.of("PROBLEM:  ", problem)));
-    if (problems().size() > SHOWN_PROBLEMS) {
+    if (problems().size() > MOST_SHOWN) {
       lines.add("There are %s problems; problems() lists all.".formatted(problems().size()));
     }
     file.ifPresent(

@@ -12,6 +12,7 @@ import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Places;
 import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.collect.Gaps;
+import io.clusterrecovery.backup.internal.extract.Definitions;
 import io.clusterrecovery.backup.internal.extract.EncryptionKeys;
 import io.clusterrecovery.backup.internal.extract.Extraction;
 import io.clusterrecovery.backup.internal.extract.Findings;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>An object must match one of the namespaces, one of the kinds and one of the names, as far as
- * these are given. Not thread-safe.
+ * these are given. An empty list of them is an {@link IllegalArgumentException}. Not thread-safe.
  */
 public final class ObjectExtractor {
 
@@ -91,8 +92,9 @@ public final class ObjectExtractor {
   }
 
   private ObjectExtractor select(List<String> into, String... values) {
-    if (Stream.of(values).anyMatch(String::isBlank)) {
-      throw new IllegalArgumentException("a namespace, kind or name must not be empty");
+    if (values.length == 0 || Stream.of(values).anyMatch(String::isBlank)) {
+      throw new IllegalArgumentException(
+          "give at least one namespace, kind or name, and no empty one");
     }
     Stream.of(values).map(String::strip).forEach(into::add);
     return this;
@@ -156,8 +158,10 @@ public final class ObjectExtractor {
           Optional.ofNullable(older)
               .map(path -> open(path, folder.file("older.db"), keys, findings));
       compared.ifPresent(opened::add);
+      Definitions definitions = Definitions.read(opened.get(0), keys);
       new Extraction(
-              new Selection(namespaces, kinds, names),
+              new Selection(namespaces, kinds, names, definitions),
+              definitions,
               keys,
               secrets,
               everything,

@@ -42,6 +42,7 @@ class ObjectExtractorTest {
   void writeTo_allObjects_ordersThemAndCountsTheRest() throws IOException {
     put("example.com/widgets/a/w", "", "");
     put("resourcequotas/a/quota", "", "");
+    put("limitranges/a/limits", "", "");
     put("apiextensions.k8s.io/customresourcedefinitions/definition", "", "");
     put("namespaces/a", ",'uid':'u'", ",'status':{'phase':'Active'}");
     put("pods/a/p", OWNED, "");
@@ -51,7 +52,7 @@ class ObjectExtractorTest {
 
     ExtractedObjects result = write(extractor());
 
-    assertThat(names(result)).containsExactly("a", "definition", "claim", "w", "quota");
+    assertThat(names(result)).containsExactly("a", "definition", "claim", "w", "limits", "quota");
     assertThat(result.leftOut())
         .containsExactly(
             "1 pods (a controller makes them again)",
@@ -73,6 +74,9 @@ class ObjectExtractorTest {
     "NetworkPolicy, networkpolicies, true",
     "ingress, ingress, true",
     "svc, services/specs, true",
+    "Mouse, ex.io/mice, true",
+    "ms.ex.io, ex.io/mice, true",
+    "ms, other.io/mice, false",
     "Gateway, example.com/gateways, true",
     "widgets.example.com, example.com/widgets, true",
     "widgets.example.org, example.com/widgets, false",
@@ -81,6 +85,7 @@ class ObjectExtractorTest {
   void kinds_asKubectlSpellsThem_select(String typed, String stored, boolean selected)
       throws IOException {
     put(stored + "/a/x", "", "");
+    defineMice("None", "");
 
     assertThat(write(extractor().kinds(typed)).file().isPresent()).isEqualTo(selected);
   }
@@ -121,6 +126,100 @@ class ObjectExtractorTest {
     ExtractedObjects none = write(extractor().since(older).names("same"));
     assertThat(none.file()).isEmpty();
     assertThat(none.isComplete()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "20, 10, u, ''",
+    "20, 1000000020, u, ''",
+    "10, 20, u, is the newer one",
+    "1000000020, 20, u, before a restore",
+    "20, 10, other, different clusters"
+  })
+  void since_swappedOrForeignSnapshot_isAProblem(
+      long revision, long sinceRevision, String sinceUid, String problem) throws IOException {
+    ExtractedObjects result =
+        write(ObjectExtractor.from(cluster("u", revision)).since(cluster(sinceUid, sinceRevision)));
+
+    assertThat(result.isComplete()).isEqualTo(problem.isEmpty());
+    assertThat(result.problems().toString()).contains(problem);
+  }
+
+  @Test
+  void since_deletionAndReturnToDefault_areChangesOfTheUser() throws IOException {
+    String byServer = ",'managedFields':[{'manager':'kube-apiserver'}]";
+    put("namespaces/gone", "", "");
+    put("clusterrolebindings/reset", "", ",'subjects':[1,2]");
+    put("clusterrolebindings/upgraded", byServer, "");
+    Path older = snapshot();
+    put("namespaces/gone", ",'deletionTimestamp':'t'", "");
+    put("clusterrolebindings/reset", byServer, ",'subjects':[1]");
+    put("clusterrolebindings/upgraded", byServer, ",'subjects':[1]");
+
+    ExtractedObjects result = write(extractor().since(older));
+
+    assertThat(names(result)).containsExactly("reset");
+    assertThat(result.toString())
+        .contains("1 namespaces (being deleted)", "Deletions are not repeated");
+    assertThat(write(extractor()).toString()).contains("namespaces gone was being deleted");
+  }
+
+  @Test
+  void writeTo_customResource_followsItsDefinition() throws IOException {
+    put("ex.io/mice/a/m", "", ",'status':'old'");
+    Path older = snapshot();
+    put("ex.io/mice/a/m", "", ",'status':'mine'");
+
+    defineMice("None", "");
+    assertThat(text(write(extractor().kinds("mice").since(older))))
+        .contains("apiVersion: ex.io/v3", "status: mine");
+    defineMice("None", "'status':{}");
+    assertThat(text(write(extractor().kinds("mice")))).doesNotContain("status");
+    defineMice("Webhook", "");
+    assertThat(write(extractor()).problems().toString())
+        .contains("a/m is written as v1, which its definition does not serve");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "resource.k8s.io/v1, beta2, ResourceClaim",
+    "networking.k8s.io/v1, beta1, ServiceCIDR",
+    "storage.k8s.io/v1, beta1, VolumeAttributesClass"
+  })
+  void writeTo_storedAsBeta_writesV1(String stable, String beta, String kind) throws IOException {
+    put(
+        "things/x",
+        protobuf(
+            stable + beta,
+            kind,
+            new ProtobufBytes().message(1, new ProtobufBytes().text(1, "x")).done()));
+
+    assertThat(text(write(extractor()))).contains("apiVersion: " + stable + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"matchLabelKeys, In", "mismatchLabelKeys, NotIn"})
+  void writeTo_podWithLabelKeys_removesOnlyTheMergedExpression(String field, String operator)
+      throws IOException {
+    put(
+        "pods/a/p",
+        ",'labels':{'k':'v'}",
+        """
+    ,'spec':{'terms':[{'%1$s':['k','absent'],'labelSelector':{'matchExpressions':[
+      {'key':'absent','operator':'%2$s','values':['first']},
+      {'key':'k','operator':'%2$s','values':['second']},
+      {'key':'k','operator':'%2$s','values':['merged']}]}}]}
+    """
+            .formatted(field, operator));
+
+    assertThat(text(write(extractor())))
+        .contains(field, "first", "second")
+        .doesNotContain("merged");
+  }
+
+  @Test
+  void namespaces_emptyList_isRejected() {
+    assertThatThrownBy(() -> extractor().namespaces()).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
@@ -182,13 +281,13 @@ class ObjectExtractorTest {
         Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(key, 0, 16));
     put(
         "secrets/a/s",
-        ("k8s:enc:aescbc:v1:one:"
+        ("k8s:enc:aescbc:v1:T10:00:"
                 + "k".repeat(16)
                 + new String(cipher.doFinal(json("s", "", "")), ISO_8859_1))
             .getBytes(ISO_8859_1));
     ObjectExtractor extractor = extractor().includeSecrets();
 
-    assertThat(write(extractor).problems().toString()).contains("needs the aescbc key 'one'");
+    assertThat(write(extractor).problems().toString()).contains("needs the aescbc key 'T10:00'");
     assertThat(
             write(extractor.encryptionConfiguration(configuration(new byte[32])))
                 .problems()
@@ -251,9 +350,34 @@ class ObjectExtractorTest {
   private Path configuration(byte[] key) throws IOException {
     return Files.writeString(
         newFile(),
-        "resources:\r\n- providers: [{aescbc: {keys: [{name: one, secret: %s}]}}]\r\n"
+        "resources:\r\n- providers: [{aescbc: {keys: [{name: 'T10:00', secret: %s}]}}]\r\n"
             .formatted(Base64.getEncoder().encodeToString(key)),
         UTF_16);
+  }
+
+  private Path cluster(String uid, long revision) throws IOException {
+    byte[] namespace =
+        protobuf(
+            "v1",
+            "Namespace",
+            new ProtobufBytes()
+                .message(1, new ProtobufBytes().text(1, "kube-system").text(5, uid))
+                .done());
+    return Files.write(
+        newFile(),
+        new EtcdBytes().put(revision, "/registry/namespaces/kube-system", namespace).done());
+  }
+
+  private void defineMice(String strategy, String subresources) {
+    put(
+        "apiextensions.k8s.io/customresourcedefinitions/mice.ex.io",
+        "",
+        """
+    ,'spec':{'group':'ex.io','names':{'kind':'Mouse','shortNames':['ms']},
+      'conversion':{'strategy':'%s'},'versions':[{'name':'v1'},{'name':'v2','served':true},
+      {'name':'v3','served':true,'storage':true,'subresources':{%s}}]}
+    """
+            .formatted(strategy, subresources));
   }
 
   private void put(String key, String metadata, String fields) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "recover extract SNAPSHOT|BACKUP -o FILE [OPTIONS]",
     description = {
       "Write objects of a snapshot or backup as YAML for kubectl.",
-      "Needs no cluster. The status is 1 if an object is missing or incomplete."
+      "Needs no cluster. The status is 1 if it lists a problem, such as a missing object."
     })
 final class ExtractCommand implements Callable<Integer> {
 
@@ -38,21 +38,21 @@ final class ExtractCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "NAME",
       description = "Only these namespaces, with the volumes of their claims.")
-  String[] namespaces = {};
+  String @Nullable [] namespaces;
 
   @Option(
       names = "--kind",
       split = ",",
       paramLabel = "KIND",
       description = "Only these kinds, such as Deployment or configmaps.")
-  String[] kinds = {};
+  String @Nullable [] kinds;
 
   @Option(
       names = "--name",
       split = ",",
       paramLabel = "NAME",
       description = "Only objects with these names.")
-  String[] names = {};
+  String @Nullable [] names;
 
   @Option(
       names = "--since",
@@ -89,8 +89,10 @@ final class ExtractCommand implements Callable<Integer> {
     if (List.of("-", "yaml", "json").contains(String.valueOf(file.getFileName()))) {
       throw new IllegalArgumentException("-o takes the name of a new file, such as objects.yaml");
     }
-    ObjectExtractor extractor =
-        ObjectExtractor.from(source).namespaces(namespaces).kinds(kinds).names(names);
+    ObjectExtractor extractor = ObjectExtractor.from(source);
+    Optional.ofNullable(namespaces).ifPresent(extractor::namespaces);
+    Optional.ofNullable(kinds).ifPresent(extractor::kinds);
+    Optional.ofNullable(names).ifPresent(extractor::names);
     Optional.ofNullable(older).ifPresent(extractor::since);
     Optional.ofNullable(key).map(AgeKey::read).ifPresent(extractor::ageKey);
     configurations.forEach(extractor::encryptionConfiguration);

@@ -42,8 +42,11 @@ import org.yaml.snakeyaml.reader.UnicodeReader;
 public final class EncryptionKeys {
 
   private static final String ENCRYPTED = "k8s:enc:";
+
+  /** A key's name can have colons, as in a time. Ciphertext rarely looks like a further part. */
   private static final Pattern HEADER =
-      Pattern.compile(ENCRYPTED + "(\\w{1,20}):v\\d:([^:]{1,253}):");
+      Pattern.compile(ENCRYPTED + "(\\w{1,20}):v\\d:([^:]{1,253}(?::[\\w.+-]{2,63}){0,9}):");
+
   private static final int CBC_IV = 16;
   private static final int GCM_NONCE = 12;
   private static final int BOX_NONCE = 24;

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Extraction(
     Selection selection,
+    Definitions definitions,
     EncryptionKeys keys,
     boolean secrets,
     boolean everything,
@@ -64,7 +65,10 @@ public record Extraction(
               "The snapshot has several clusters, and the file mixes their objects: %s."
                   .formatted(String.join(", ", clusters)));
     }
-    if (older.isEmpty() && findings.written().isEmpty() && findings.problems().isEmpty()) {
+    if (older.isPresent()) {
+      findings.notes().add("Deletions are not repeated. 'recover diff' lists them.");
+      SinceCheck.warn(snapshot.contents(), older.get().contents(), findings);
+    } else if (findings.written().isEmpty() && findings.problems().isEmpty()) {
       findings.problems().add("No object is left to write.");
     }
   }
@@ -88,12 +92,14 @@ public record Extraction(
     // Below an unknown prefix, the key does not show the kind.
     if (!secrets && object.tree().path("kind").asText().equals("Secret")) {
       findings.leaveOut(id, NOT_ASKED);
-    } else if (omitsObjects() && OmissionRules.isMadeAgain(id, object.tree())) {
+    } else if (oldDigest == null && isMadeAgain(id, object)) {
       findings.leaveOut(id, "a controller makes them again");
     } else if (oldDigest != null
         && lostFields(object).isEmpty()
         && oldDigest.equals(digest(id, object))) {
-      findings.leaveOut(id, "changed only by the server");
+      findings.leaveOut(
+          id,
+          object.isBeingDeleted() ? "being deleted" : "equal, apart from fields that are left out");
     } else {
       write(id, object);
     }
@@ -111,20 +117,27 @@ public record Extraction(
         : Optional.empty();
   }
 
+  private boolean isMadeAgain(ObjectId id, StoredObject object) {
+    return omitsObjects() && OmissionRules.isMadeAgain(id, object.tree());
+  }
+
   private boolean omitsObjects() {
     return !everything && !selection.isExact();
   }
 
   private void write(ObjectId id, StoredObject object) {
-    if (object.tree().path("metadata").hasNonNull("deletionTimestamp")) {
+    if (object.isBeingDeleted()) {
+      findings.notes().add("%s was being deleted when the snapshot was taken.".formatted(id));
+    }
+    if (definitions.isUnserved(id, object.tree())) {
       findings
-          .notes()
+          .problems()
           .add(
-              "The file has %s that were being deleted when the snapshot was taken."
-                  .formatted(id.kind()));
+              "%s is written as %.100s, which its definition does not serve. Convert it by hand, or serve that version again."
+                  .formatted(id, object.tree().path("apiVersion").asText()));
     }
     if (!everything) {
-      findings.removedFields().addAll(ServerFields.strip(id, object.tree()));
+      findings.removedFields().addAll(ServerFields.strip(id, object.tree(), definitions));
     }
     String lost = String.join(", ", lostFields(object));
     if (!lost.isEmpty()) {
@@ -146,7 +159,8 @@ public record Extraction(
 
   /**
    * {@return the digests of the old objects whose bytes have changed, by key} A new status or a new
-   * encryption key changes the bytes too.
+   * encryption key changes the bytes too. An object that the cluster has made has no digest, so a
+   * digest also shows that no controller would repeat the change.
    */
   private Map<String, String> digestChanged(Snapshot older, Snapshot newer) {
     Map<String, String> digests = new HashMap<>();
@@ -156,9 +170,12 @@ public record Extraction(
           ObjectId id = ObjectId.of(entry);
           if (!entry.isUnchanged() && reasonToSkip(id).isEmpty()) {
             try {
-              digests.put(entry.key(), digest(id, decode(entry)));
+              StoredObject old = decode(entry);
+              if (!isMadeAgain(id, old)) {
+                digests.put(entry.key(), digest(id, old));
+              }
             } catch (UnreadableValueException e) {
-              // Without a digest, the newer object counts as changed, and is written.
+              // Without a digest, the newer object counts as new.
             }
           }
         });
@@ -168,12 +185,14 @@ public record Extraction(
   private String digest(ObjectId id, StoredObject object) {
     ObjectNode tree = object.tree().deepCopy();
     if (!everything) {
-      ServerFields.strip(id, tree);
+      ServerFields.strip(id, tree, definitions);
     }
     return Sha256.hex((tree.toString() + lostFields(object)).getBytes(UTF_8));
   }
 
   private StoredObject decode(SnapshotEntry entry) throws UnreadableValueException {
-    return StoredObject.decode(keys.decrypt(entry.key(), entry.value()));
+    StoredObject object = StoredObject.decode(entry, keys);
+    definitions.convertToServed(ObjectId.of(entry), object.tree());
+    return object;
   }
 }

@@ -26,7 +26,7 @@ public final class ManifestFile implements AutoCloseable {
 
   /**
    * Quotas and webhooks come last, because they can refuse other objects until their controllers
-   * run.
+   * run. A LimitRange would add its defaults to Pods that are older than it.
    */
   private static final List<String> ORDER =
       List.of(
@@ -42,12 +42,12 @@ public final class ManifestFile implements AutoCloseable {
           "rolebindings",
           "secrets",
           "configmaps",
-          "limitranges",
           "networkpolicies",
           ObjectId.VOLUMES,
           ObjectId.CLAIMS,
           "services",
           OTHERS,
+          "limitranges",
           "resourcequotas",
           "apiservices.apiregistration.k8s.io",
           "mutatingwebhookconfigurations",

@@ -46,9 +46,11 @@ public final class Selection {
   private final Filter names;
 
   /** An empty list selects all. */
-  public Selection(List<String> namespaces, List<String> kinds, List<String> names) {
+  public Selection(
+      List<String> namespaces, List<String> kinds, List<String> names, Definitions definitions) {
     this.namespaces = new Filter("namespace", namespaces, String::equals);
-    this.kinds = new Filter("kind", kinds, Selection::meansKind);
+    this.kinds =
+        new Filter("kind", kinds, (typed, stored) -> meansKind(typed, stored, definitions));
     this.names = new Filter("name", names, String::equals);
   }
 
@@ -88,14 +90,17 @@ public final class Selection {
     return misses;
   }
 
-  /** Takes singular and plural in any case. The key of a built-in kind lacks the group. */
-  private static boolean meansKind(String typed, String stored) {
+  /**
+   * Takes singular, plural and short names in any case. The key of a built-in kind lacks the group.
+   */
+  private static boolean meansKind(String typed, String stored, Definitions definitions) {
     String lower = typed.toLowerCase(Locale.ROOT);
     String[] wanted = SHORT_NAMES.getOrDefault(lower, lower).split("\\.", 2);
     String[] found = stored.split("\\.", 2);
     String word = wanted[0];
     String plural = word.endsWith("y") ? word.substring(0, word.length() - 1) + "ies" : word + "es";
-    if (!List.of(word, word + "s", plural).contains(found[0])) {
+    if (!List.of(word, word + "s", plural).contains(found[0])
+        && !definitions.hasName(stored, word)) {
       return false;
     }
     return wanted.length == 1

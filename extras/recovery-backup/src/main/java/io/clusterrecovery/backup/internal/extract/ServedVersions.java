@@ -3,27 +3,45 @@ package io.clusterrecovery.backup.internal.extract;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Converts the two kinds that an API server can store as v1beta1, although it serves only v1. The
- * rules are those of apiextensions-apiserver's {@code pkg/apis/apiextensions/v1/conversion.go}.
+ * Converts the kinds that an API server can store in a beta version, although it serves only v1.
+ * The rules for definitions are those of apiextensions-apiserver's {@code
+ * pkg/apis/apiextensions/v1/conversion.go}.
  */
 final class ServedVersions {
 
+  /**
+   * These kinds have the same fields and field numbers in v1: see their {@code generated.proto}.
+   */
+  private static final Map<String, List<String>> SAME_AS_V1 =
+      Map.of(
+          "apiregistration.k8s.io/v1beta1", List.of("APIService"),
+          "networking.k8s.io/v1beta1", List.of("IPAddress", "ServiceCIDR"),
+          "resource.k8s.io/v1beta2",
+              List.of("DeviceClass", "ResourceClaim", "ResourceClaimTemplate", "ResourceSlice"),
+          "storage.k8s.io/v1beta1", List.of("VolumeAttributesClass"));
+
   private ServedVersions() {}
 
+  /** {@return the group's v1 if the kind is the same there, and otherwise the given version} */
+  static String stableVersion(String apiVersion, String kind) {
+    return SAME_AS_V1.getOrDefault(apiVersion, List.of()).contains(kind)
+        ? apiVersion.replaceFirst("beta\\d$", "")
+        : apiVersion;
+  }
+
   static void convert(ObjectNode object) {
-    switch (object.path("apiVersion").asText()) {
-      case "apiregistration.k8s.io/v1beta1" ->
-          object.put("apiVersion", "apiregistration.k8s.io/v1");
-      case "apiextensions.k8s.io/v1beta1" -> {
-        object.put("apiVersion", "apiextensions.k8s.io/v1");
-        if (object.path("spec") instanceof ObjectNode spec) {
-          convertDefinition(spec);
-        }
+    String stored = object.path("apiVersion").asText();
+    if (stored.equals("apiextensions.k8s.io/v1beta1")) {
+      object.put("apiVersion", "apiextensions.k8s.io/v1");
+      if (object.path("spec") instanceof ObjectNode spec) {
+        convertDefinition(spec);
       }
-      default -> {}
+    } else {
+      object.put("apiVersion", stableVersion(stored, object.path("kind").asText()));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.clusterrecovery.backup.internal.extract;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
@@ -19,10 +20,12 @@ final class ServerFields {
   }
 
   /** Changes the object, and returns the names of the removed fields that had a value. */
-  static Set<String> strip(ObjectId id, ObjectNode object) {
+  static Set<String> strip(ObjectId id, ObjectNode object, Definitions definitions) {
     ServerFields fields = new ServerFields(object);
     fields.stripOfKind(id.kind());
-    fields.remove("", "status");
+    if (!definitions.isStatusData(id, object)) {
+      fields.remove("", "status");
+    }
     // The garbage collector deletes an object whose owner has come back with another UID.
     fields.remove("/metadata", "ownerReferences");
     fields.remove(
@@ -56,6 +59,8 @@ final class ServerFields {
       }
       case "pods" -> {
         remove("/spec", "ephemeralContainers", "priority");
+        stripMergedKeys("matchLabelKeys", "In");
+        stripMergedKeys("mismatchLabelKeys", "NotIn");
         if (!isSetByClient("nodeName")) {
           remove("/spec", "nodeName");
         }
@@ -91,6 +96,33 @@ final class ServerFields {
         remove(labels, "controller-uid", "batch.kubernetes.io/controller-uid");
       }
       remove("/spec/template/metadata/labels", "job-name", "batch.kubernetes.io/job-name");
+    }
+  }
+
+  /**
+   * The server appends an expression for each of these keys that a new Pod has as a label, and can
+   * refuse a second one ({@code pkg/registry/core/pod/strategy.go}).
+   */
+  private void stripMergedKeys(String field, String operator) {
+    for (JsonNode term : object.path("spec").findParents(field)) {
+      for (JsonNode key : term.path(field)) {
+        if (object.at("/metadata/labels").has(key.asText())
+            && term.at("/labelSelector/matchExpressions") instanceof ArrayNode expressions) {
+          removeLast(expressions, key, operator);
+        }
+      }
+    }
+  }
+
+  private void removeLast(ArrayNode expressions, JsonNode key, String operator) {
+    for (int i = expressions.size() - 1; i >= 0; i--) {
+      JsonNode expression = expressions.get(i);
+      if (expression.path("key").equals(key)
+          && expression.path("operator").asText().equals(operator)) {
+        expressions.remove(i);
+        removed.add("generated matchExpressions");
+        return;
+      }
     }
   }
 

@@ -13,6 +13,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
+import io.clusterrecovery.etcd.SnapshotEntry;
 import io.kubernetes.client.proto.Runtime.Unknown;
 import java.io.IOException;
 import java.time.DateTimeException;
@@ -48,6 +49,11 @@ public record StoredObject(ObjectNode tree, List<String> unknownFields) {
   private static final Pattern BUILT_IN =
       Pattern.compile(
           "(?:([a-z]{1,30})(?:(?:\\.[a-z]+)?\\.k8s\\.io)?/)?v(\\d(?:(?:alpha|beta)\\d)?)");
+
+  static StoredObject decode(SnapshotEntry entry, EncryptionKeys keys)
+      throws UnreadableValueException {
+    return decode(keys.decrypt(entry.key(), entry.value()));
+  }
 
   /** Decodes a value that is not encrypted. */
   public static StoredObject decode(byte[] value) throws UnreadableValueException {
@@ -93,7 +99,7 @@ public record StoredObject(ObjectNode tree, List<String> unknownFields) {
     String apiVersion = (String) ProtobufJson.field(typeMeta, "apiVersion");
     String kind = (String) ProtobufJson.field(typeMeta, "kind");
     Descriptor type =
-        typesOf(apiVersion)
+        typesOf(ServedVersions.stableVersion(apiVersion, kind))
             .map(types -> types.findMessageTypeByName(kind))
             .orElseThrow(
                 () ->
@@ -135,6 +141,10 @@ public record StoredObject(ObjectNode tree, List<String> unknownFields) {
     } catch (ReflectiveOperationException unknown) {
       return Optional.empty();
     }
+  }
+
+  boolean isBeingDeleted() {
+    return tree.path("metadata").hasNonNull("deletionTimestamp");
   }
 
   /** {@return the object as a YAML document} */

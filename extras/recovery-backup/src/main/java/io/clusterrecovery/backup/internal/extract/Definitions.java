@@ -1,0 +1,101 @@
+package io.clusterrecovery.backup.internal.extract;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterrecovery.etcd.Snapshot;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The names and versions of custom resources, from a snapshot's CustomResourceDefinitions. */
+public final class Definitions {
+
+  private final Map<String, Definition> byKind = new HashMap<>();
+
+  private record Definition(List<String> names, List<Version> served, boolean needsWebhook) {
+    Optional<Version> versionOf(JsonNode object) {
+      return served.stream()
+          .filter(version -> version.apiVersion().equals(object.path("apiVersion").asText()))
+          .findFirst();
+    }
+  }
+
+  private record Version(String apiVersion, boolean storage, boolean statusSubresource) {}
+
+  private Definitions() {}
+
+  /** Reads all definitions, but keeps none of their schemas. */
+  public static Definitions read(Snapshot snapshot, EncryptionKeys keys) {
+    Definitions definitions = new Definitions();
+    snapshot.forEachEntry(
+        entry -> {
+          if (entry.kind().equals(ObjectId.DEFINITIONS)) {
+            try {
+              definitions.byKind.put(
+                  entry.name(), parse(StoredObject.decode(entry, keys).tree().path("spec")));
+            } catch (UnreadableValueException e) {
+              // The extraction lists the definition as a problem if it is selected.
+            }
+          }
+        });
+    return definitions;
+  }
+
+  private static Definition parse(JsonNode spec) {
+    Stream<JsonNode> names =
+        Stream.concat(
+            Stream.of(spec.at("/names/kind"), spec.at("/names/singular")),
+            spec.at("/names/shortNames").valueStream());
+    List<Version> served =
+        spec.path("versions")
+            .valueStream()
+            .filter(version -> version.path("served").asBoolean())
+            .map(
+                version ->
+                    new Version(
+                        spec.path("group").asText() + "/" + version.path("name").asText(),
+                        version.path("storage").asBoolean(),
+                        version.at("/subresources/status").isObject()))
+            .toList();
+    return new Definition(
+        names.map(JsonNode::asText).toList(),
+        served,
+        spec.at("/conversion/strategy").asText().equals("Webhook"));
+  }
+
+  boolean hasName(String kind, String name) {
+    return find(kind)
+        .filter(found -> found.names().stream().anyMatch(name::equalsIgnoreCase))
+        .isPresent();
+  }
+
+  /**
+   * Without a webhook, a conversion changes only {@code apiVersion} (apiextensions-apiserver,
+   * {@code nop_converter.go}).
+   */
+  void convertToServed(ObjectId id, ObjectNode object) {
+    find(id.kind())
+        .filter(found -> !found.needsWebhook() && found.versionOf(object).isEmpty())
+        .flatMap(found -> found.served().stream().max(Comparator.comparing(Version::storage)))
+        .ifPresent(version -> object.put("apiVersion", version.apiVersion()));
+  }
+
+  boolean isUnserved(ObjectId id, JsonNode object) {
+    return find(id.kind()).filter(found -> found.versionOf(object).isEmpty()).isPresent();
+  }
+
+  /** Without the subresource, a client writes {@code status} like any other field. */
+  boolean isStatusData(ObjectId id, JsonNode object) {
+    return find(id.kind())
+        .flatMap(found -> found.versionOf(object))
+        .filter(version -> !version.statusSubresource())
+        .isPresent();
+  }
+
+  private Optional<Definition> find(String kind) {
+    return Optional.ofNullable(byKind.get(kind));
+  }
+}
