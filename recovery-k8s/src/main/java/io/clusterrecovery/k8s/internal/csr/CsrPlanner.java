@@ -107,7 +107,7 @@ public final class CsrPlanner {
     }
     held(node).forEach(plan::refuse);
     // With a key on the host, the node gets a request that passes.
-    if (!client && !(hasHost && mayRequest)) {
+    if (!client && !(hasHost && mayRequest && (node.lacksKey() || node.booting()))) {
       node.whyClientHeld()
           .forEach(
               why ->
