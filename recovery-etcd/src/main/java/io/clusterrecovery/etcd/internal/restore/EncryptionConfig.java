@@ -40,11 +40,15 @@ public record EncryptionConfig(Set<String> keys, Map<String, String> plugins) {
     }
   }
 
-  /** Whether what is encrypted like that can be read with it, as far as names tell. */
+  /**
+   * Whether what is encrypted like that can be read with it, as far as names tell. A snapshot shows
+   * a key's name only up to its first colon.
+   */
   public boolean names(EncryptedBy used) {
     return used.provider().equals(KMS)
         ? plugins.containsKey(used.key())
-        : keys.contains(used.provider() + ":" + used.key());
+        : keys.stream()
+            .anyMatch(key -> (key + ":").startsWith(used.provider() + ":" + used.key() + ":"));
   }
 
   /** {@return the names of all keys and plugins, for people} */

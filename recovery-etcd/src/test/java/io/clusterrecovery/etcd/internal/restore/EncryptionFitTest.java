@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -138,5 +139,13 @@ class EncryptionFitTest {
   private static Snapshot holding(EncryptedBy... used) {
     return SnapshotFixture.holding(
         new KubernetesContents(Optional.empty(), Optional.empty(), List.of(used)));
+  }
+
+  @Test
+  void names_keyNameWithAColon_matchesItsFirstPart() {
+    EncryptionConfig config = new EncryptionConfig(Set.of("aescbc:2026-01-01T10:00"), Map.of());
+
+    assertThat(config.names(new EncryptedBy("aescbc", "v1", "2026-01-01T10", 1))).isTrue();
+    assertThat(config.names(new EncryptedBy("aescbc", "v1", "2026", 1))).isFalse();
   }
 }
