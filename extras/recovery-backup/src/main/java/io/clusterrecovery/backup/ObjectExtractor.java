@@ -158,7 +158,7 @@ public final class ObjectExtractor {
           Optional.ofNullable(older)
               .map(path -> open(path, folder.file("older.db"), keys, findings));
       compared.ifPresent(opened::add);
-      Definitions definitions = Definitions.read(opened.get(0), keys);
+      Definitions definitions = new Definitions(opened.get(0), keys);
       new Extraction(
               new Selection(namespaces, kinds, names, definitions),
               definitions,

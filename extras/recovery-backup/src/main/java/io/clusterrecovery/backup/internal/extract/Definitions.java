@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The names and versions of custom resources, from a snapshot's CustomResourceDefinitions. */
 public final class Definitions {
 
-  private final Map<String, Definition> byKind = new HashMap<>();
+  private final Snapshot snapshot;
+  private final EncryptionKeys keys;
+  private @Nullable Map<String, Definition> byKind;
 
   private record Definition(List<String> names, List<Version> served, boolean needsWebhook) {
     Optional<Version> versionOf(JsonNode object) {
@@ -25,16 +28,22 @@ public final class Definitions {
 
   private record Version(String apiVersion, boolean storage, boolean statusSubresource) {}
 
-  private Definitions() {}
+  /**
+   * Reads nothing until a kind with a group comes up, because that takes a pass over the snapshot.
+   */
+  public Definitions(Snapshot snapshot, EncryptionKeys keys) {
+    this.snapshot = snapshot;
+    this.keys = keys;
+  }
 
   /** Reads all definitions, but keeps none of their schemas. */
-  public static Definitions read(Snapshot snapshot, EncryptionKeys keys) {
-    Definitions definitions = new Definitions();
+  private Map<String, Definition> read() {
+    Map<String, Definition> definitions = new HashMap<>();
     snapshot.forEachEntry(
         entry -> {
           if (entry.kind().equals(ObjectId.DEFINITIONS)) {
             try {
-              definitions.byKind.put(
+              definitions.put(
                   entry.name(), parse(StoredObject.decode(entry, keys).tree().path("spec")));
             } catch (UnreadableValueException e) {
               // The extraction lists the definition as a problem if it is selected.
@@ -96,6 +105,12 @@ public final class Definitions {
   }
 
   private Optional<Definition> find(String kind) {
+    if (!kind.contains(".")) {
+      return Optional.empty();
+    }
+    if (byKind == null) {
+      byKind = read();
+    }
     return Optional.ofNullable(byKind.get(kind));
   }
 }
