@@ -32,7 +32,7 @@ class PhaseTableTest {
 
     assertThat(Phase.ofReport(report, 100))
         .containsExactly(
-            new Phase("start Java, make clients", 0, 2),
+            new Phase("start Java, plan, check the plan for drift", 0, 2),
             new Phase("restore quorum", 2, 9.5),
             new Phase("grow etcd", 11.5, 4));
   }

@@ -37,8 +37,8 @@ class DrillRecoveryTest {
       delimiter = '|',
       value = {
         "systemd | restore quorum, release the controllers, free locks of dead leaders, wait for the API, get new masters,"
-            + " approve certificate requests, wait for the nodes, correct DNS,"
-            + " correct the load balancer, grow etcd, clean the cluster, take a fresh backup",
+            + " correct DNS, approve certificate requests, wait for the nodes, wait for DNS,"
+            + " register the new targets, grow etcd, correct the load balancer, clean the cluster, take a fresh backup",
         "kubeadm | restore quorum, release the controllers, free locks of dead leaders, wait for the API,"
             + " forget lost masters, get new masters,"
             + " grow etcd: master-3, approve certificate requests: master-3,"
@@ -47,11 +47,11 @@ class DrillRecoveryTest {
             + " wait for kubeadm join: master-4, wait for the nodes, correct the load balancer,"
             + " clean the cluster, take a fresh backup",
         "openshift41 | restore quorum, release the controllers, free locks of dead leaders, wait for the API, get new masters,"
-            + " approve certificate requests, wait for the nodes, correct DNS,"
-            + " correct the load balancer, grow etcd with a signer, clean the cluster,"
+            + " correct DNS, approve certificate requests, wait for the nodes, wait for DNS,"
+            + " register the new targets, grow etcd with a signer, correct the load balancer, clean the cluster,"
             + " take a fresh backup"
       })
-  void book_eachPlatform_hasTheStepsOfEarlierReleases(String platform, String steps)
+  void book_eachPlatform_keepsTheStepNamesOfEarlierReleases(String platform, String steps)
       throws IOException {
     DrillPlatform parts = DrillPlatforms.named(platform).parts();
     try (DrillRecovery recovery = new DrillRecovery(new Site(folder), parts, Source.SNAPSHOT)) {

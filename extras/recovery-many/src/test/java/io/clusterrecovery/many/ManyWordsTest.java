@@ -24,6 +24,7 @@ class ManyWordsTest {
           "--encryption-config",
           "--json",
           "--secrets",
+          "--since",
           "--etcd",
           "--etcdutl",
           "--hash-large-databases",

@@ -2,10 +2,9 @@ package io.clusterrecovery.testkit.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
-import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.spy;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -61,7 +60,7 @@ class ReplanningTest {
     RunbookPlan plan = planWhileSilent();
 
     CountDownLatch changing = new CountDownLatch(1);
-    RemoteHost slow = mock(RemoteHost.class, delegatesTo(cluster.host("m1")));
+    RemoteHost slow = spy(cluster.host("m1"));
     // A full look would outlast this delay, and refuse the plan.
     doAnswer(
             call -> {
