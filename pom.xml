@@ -26,12 +26,12 @@
 
     <postgresql.version>42.7.15</postgresql.version>
     <picocli.version>4.7.7</picocli.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <junit.version>6.1.3</junit.version>
-    <mockito.version>5.24.0</mockito.version>
+    <mockito.version>5.25.0</mockito.version>
     <assertj.version>3.27.7</assertj.version>
-    <jimfs.version>1.3.1</jimfs.version>
-    <archunit.version>1.5.0</archunit.version>
+    <jimfs.version>1.3.2</jimfs.version>
+    <archunit.version>1.5.1</archunit.version>
     <!-- A build that only runs the product leaves this out: see bin/build. -->
     <analysis>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:JavaDurationGetSecondsToToSeconds:OFF -Xep:StringConcatToTextBlock:OFF</analysis>
     <errorprone.version>2.42.0</errorprone.version>

@@ -9,21 +9,21 @@
   <description>The versions of all modules, and of the libraries that they were tested with.</description>
 
   <properties>
-    <netty.version>4.2.15.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <kubernetes-client.version>27.0.0</kubernetes-client.version>
+    <kubernetes-client.version>27.0.1</kubernetes-client.version>
     <jsch.version>2.28.8</jsch.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <zstd.version>1.6.0-2</zstd.version>
     <aws.version>2.59.7</aws.version>
     <resilience4j.version>2.4.0</resilience4j.version>
-    <jackson.version>2.22.1</jackson.version>
-    <snakeyaml.version>2.6</snakeyaml.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <jackson.version>2.23.1</jackson.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <jspecify.version>1.0.1</jspecify.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <xz.version>1.12</xz.version>
+    <xz.version>1.13</xz.version>
     <jagged.version>1.0.0</jagged.version>
   </properties>
 
