@@ -19,7 +19,7 @@ final class UploadSides {
   private static final Path OPTIONS =
       Path.of(
           System.getProperty("bench.root", "."),
-          "extras/recovery-cli/target/cluster-recovery/lib/prompt.options");
+          "extras/recovery-cli/target/cluster-recovery/lib/compiler.options");
 
   private final UploadStage stage;
   private final UploadWay way;
