@@ -8,15 +8,22 @@ import java.util.Map;
 
 /** Says what works after a run. Each step has read its goal back, so its success is the proof. */
 final class Achievements {
+  /** An addition begins with this step too, and removes no member. */
+  private static final String REMOVAL = "remove members";
+
   /** The goals, by a pattern for the names of their steps. Journals keep those names stable. */
   private static final List<Map.Entry<String, String>> GOALS =
       List.of(
           entry(RecoveryPart.RESTORE.title(), "etcd has quorum."),
+          entry(REMOVAL, "The old members have left etcd."),
           entry("let masters join again", "The masters that joined again are voters."),
           entry(RecoveryPart.GROWTH.title() + ".*", "The new members are voters."),
           entry(RecoveryPart.API.title(), "The API works."),
           entry(RecoveryPart.NODES.title() + ".*", "The masters' nodes are Ready."),
-          entry("renew certificates: .+", "Certificates that were due are renewed."));
+          entry("renew certificates: .+", "Certificates that were due are renewed."),
+          entry(
+              "roll back",
+              "etcd's data is as before the restore. Diagnose again to see whether it has quorum."));
 
   private Achievements() {}
 
@@ -34,6 +41,9 @@ final class Achievements {
   }
 
   private static boolean isProof(Report.Step step) {
+    if (step.name().equals(REMOVAL) && step.changes().isEmpty()) {
+      return false;
+    }
     Plan plan = step.plan();
     return step.outcome().exitStatus() == 0 && (plan == null || !Plans.isSkipped(plan));
   }

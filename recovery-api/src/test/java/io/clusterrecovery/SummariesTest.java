@@ -7,6 +7,8 @@ import io.clusterrecovery.internal.shared.Plans;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The short forms of a plan and of a report. */
 class SummariesTest {
@@ -69,6 +71,22 @@ class SummariesTest {
             "What remains to do:",
             "  - Wipe m1.");
     assertThat(log.toString(UTF_8)).contains("the API: OK", "the nodes: SKIPPED");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"remove members, have left etcd", "roll back, as before the restore"})
+  void reportSummary_removalOrRollback_saysWhatHolds(String step, String said) {
+    book.step(step, RESTORE);
+
+    assertThat(book.build().run().summary()).contains(said);
+  }
+
+  @Test
+  void reportSummary_removalWithoutChanges_claimsNone() {
+    book.step("remove members", new Step(plan()));
+    book.step("grow etcd", RESTORE);
+
+    assertThat(book.build().run().summary()).contains("are voters").doesNotContain("have left");
   }
 
   @Test
