@@ -20,6 +20,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KubeAccessTest {
   private static final String TWO =
@@ -190,5 +192,68 @@ class KubeAccessTest {
     Files.writeString(usual, "users:\n- name: a\n\tuser: {token: very-secret}\n");
 
     assertThat(refused(standard("")).found()).endsWith("line 3 has a tab in place of blanks.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "`# nothing` | it is empty",
+        "very-secret | line 1 has no key such as 'clusters:'",
+        "kind: Config~users:~  name: very-secret | line 3 must begin the list 'users' with '- '",
+        "users:~- very-secret | line 2 needs the keys 'name' and 'user'",
+        "users:~-~ | line 2 needs the keys 'name' and 'user'",
+        "current-context: a~contexts:~- name: a~  context: very-secret | line 4 needs keys with values for 'context'",
+        "kind: Config~current-context: [very-secret] | line 2 needs one text for 'current-context'",
+        "a: b~token: 'very-secret~c: d | line 2 opens a quote",
+        "a: b~users: [very-secret~ | line 2 opens a bracket",
+        "token: abc~very-secret~c: d | line 2 lacks its ': '",
+        "a: b~  token: very-secret | line 2 is indented wrongly",
+        "a: \"C:\\Users\\very-secret\" | line 1 has a backslash",
+        "a: b~---~c: very-secret | line 2 begins a second document",
+        "a: b~token: *very-secret | line 2 is not valid YAML",
+        "a: b~token: very-secret\u001b[0m | line 2 has the control character U+001B"
+      })
+  void client_damagedFile_namesPlaceAndCauseWithoutQuoting(String text, String fault)
+      throws IOException {
+    Files.writeString(usual, text.replace('~', '\n'));
+
+    assertThat(refused(standard("")).found())
+        .contains(usual.toString(), fault)
+        .doesNotContain("very-secret");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Server: s | token: t | the cluster of context a has no server",
+        "server: 'https://s', certificate-authority: no.crt | token: t | no.crt cannot be read",
+        "server: 'https://s', certificate-authority-data: DATA+OMITTED | token: t | certificate-authority-data has no whole CERTIFICATE",
+        "server: 'https://s' | client-certificate-data: <cert>, client-key-data: a2V5 | client-certificate-data is not base64"
+      })
+  void client_unusableField_namesIt(String cluster, String user, String fault) throws IOException {
+    Files.writeString(
+        usual,
+        """
+    current-context: a
+    contexts: [{name: a, context: {cluster: c, user: u}}]
+    clusters: [{name: c, cluster: {%s}}]
+    users: [{name: u, user: {%s}}]
+    """
+            .formatted(cluster, user));
+
+    assertThat(refused(standard("")).found()).contains(usual.toString(), fault);
+  }
+
+  @Test
+  void client_windowsEncodingBesideAnEmptyFile_isRead() throws IOException {
+    String server = standard("").client().getBasePath();
+    Files.writeString(usual, "# café\n" + TWO, Charset.forName("windows-1252"));
+
+    assertThat(
+            standard(Files.createFile(home.resolve("empty")) + ":" + usual).client().getBasePath())
+        .isEqualTo(server);
   }
 }

@@ -2,12 +2,16 @@ package io.clusterrecovery.site;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
+import io.clusterrecovery.internal.shared.EditedText;
 import io.clusterrecovery.internal.shared.SetOnce;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,7 +126,7 @@ public final class ClusterReader {
    */
   public ClusterDescription read(Path file) {
     return described(
-        SiteDocument.parse(TextFile.read(file), file, file, platforms(), Master::isIpAddress),
+        SiteDocument.parse(readText(file), file, file, platforms(), Master::isIpAddress),
         file.toString(),
         access(),
         Map.of());
@@ -137,7 +141,7 @@ public final class ClusterReader {
    */
   public ClusterDescription readCopy(Path copy, Path origin) {
     return described(
-        SiteDocument.parse(TextFile.read(copy), copy, origin, platforms(), address -> true),
+        SiteDocument.parse(readText(copy), copy, origin, platforms(), address -> true),
         origin.toString(),
         access(),
         Map.of());
@@ -234,5 +238,16 @@ public final class ClusterReader {
   @Override
   public String toString() {
     return "reader of a cluster's description";
+  }
+
+  private static String readText(Path file) {
+    try {
+      return EditedText.decodeYaml(InputLimit.SITE_FILE.read(file));
+    } catch (IOException e) {
+      throw new InvalidSiteException(
+          "%s cannot be read: %s.".formatted(file, FailureText.of(e, file)));
+    } catch (RefusedException e) {
+      throw new InvalidSiteException(e.found());
+    }
   }
 }

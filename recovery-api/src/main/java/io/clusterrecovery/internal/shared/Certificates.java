@@ -1,10 +1,16 @@
 package io.clusterrecovery.internal.shared;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 
 /** Parses X.509 certificates in PEM or DER. It does not verify them. */
 public final class Certificates {
@@ -26,6 +32,20 @@ public final class Certificates {
       throw new CertificateException("no certificate found");
     }
     return all.stream().map(X509Certificate.class::cast).toList();
+  }
+
+  /** {@return a manager that trusts only the authorities of a bundle in PEM} */
+  public static X509TrustManager trustManagerOf(String bundle)
+      throws GeneralSecurityException, IOException {
+    KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+    authorities.load(null, null);
+    for (X509Certificate authority : all(bundle.getBytes(StandardCharsets.UTF_8))) {
+      authorities.setCertificateEntry("authority-" + authorities.size(), authority);
+    }
+    TrustManagerFactory trust =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trust.init(authorities);
+    return (X509TrustManager) trust.getTrustManagers()[0];
   }
 
   private static CertificateFactory factory() throws CertificateException {

@@ -16,9 +16,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.KeyStoreException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +25,7 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionFactory;
@@ -137,18 +135,12 @@ public final class AwsConnections implements UrlConnectionFactory {
   /** As on the command line, the bundle takes the place of the usual authorities. */
   private static SSLSocketFactory trusting(Path bundle) {
     try {
-      KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-      authorities.load(null, null);
+
       // Drops byte order marks, and the zeros of UTF-16.
       String pem = Files.readString(bundle, ISO_8859_1).replaceAll("[\\x00\\x80-\\xff]", "");
-      for (X509Certificate authority : Certificates.all(pem.getBytes(ISO_8859_1))) {
-        authorities.setCertificateEntry("ca-" + authorities.size(), authority);
-      }
-      TrustManagerFactory trust =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(authorities);
+
       SSLContext tls = SSLContext.getInstance("TLS");
-      tls.init(null, trust.getTrustManagers(), null);
+      tls.init(null, new TrustManager[] {Certificates.trustManagerOf(pem)}, null);
       return tls.getSocketFactory();
     } catch (IOException | GeneralSecurityException e) {
       // With an IOException as its cause, the request would be repeated.

@@ -1,12 +1,10 @@
 package io.clusterrecovery.etcd.internal.client;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.EditedText;
 import io.clusterrecovery.internal.shared.Refusals;
 import java.io.IOException;
 import java.io.StringReader;
@@ -32,7 +30,8 @@ public record PemFile(String name, List<PemObject> blocks) {
   private static final String KEY = "PRIVATE KEY";
 
   public static PemFile of(String name, byte[] content) {
-    String lines = text(content).lines().map(String::strip).collect(Collectors.joining("\n"));
+    String lines =
+        EditedText.decode(content).lines().map(String::strip).collect(Collectors.joining("\n"));
     List<PemObject> blocks = new ArrayList<>();
     try (PemReader reader = new PemReader(new StringReader(lines))) {
       for (PemObject block = reader.readPemObject(); block != null; ) {
@@ -43,13 +42,6 @@ public record PemFile(String name, List<PemObject> blocks) {
       throw refused("The file " + name + " is damaged or incomplete.", "Copy the file again.", e);
     }
     return new PemFile(name, blocks);
-  }
-
-  /** PowerShell writes UTF-16, and some editors put a mark before UTF-8. */
-  private static String text(byte[] content) {
-    boolean wide = content.length > 1 && (content[0] & 0xff) + (content[1] & 0xff) == 0xff + 0xfe;
-    String text = new String(content, wide ? UTF_16 : UTF_8);
-    return text.startsWith("\ufeff") ? text.substring(1) : text;
   }
 
   /** {@return all certificates in the file, in their order; at least one} */

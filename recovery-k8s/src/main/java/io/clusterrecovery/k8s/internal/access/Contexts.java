@@ -7,9 +7,7 @@ import io.clusterrecovery.RefusedException;
 import io.kubernetes.client.util.KubeConfig;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Chooses a context of a kubeconfig. */
 final class Contexts {
@@ -45,14 +43,14 @@ final class Contexts {
 
   /** The library takes what is missing for an API at localhost, without credentials. */
   private static void requireComplete(KubeConfig config, String name, String where) {
-    @Nullable Map<?, ?> context = (Map<?, ?>) named(config.getContexts(), name).get("context");
+    KubeFields context = KubeFields.of(named(config.getContexts(), name).get("context"));
     requireNamed(context, "cluster", config.getClusters(), name, where);
     requireNamed(context, "user", config.getUsers(), name, where);
   }
 
   private static void requireNamed(
-      @Nullable Map<?, ?> context, String part, List<Object> there, String name, String where) {
-    String wanted = context == null ? "" : Objects.toString(context.get(part), "");
+      KubeFields context, String part, List<Object> there, String name, String where) {
+    String wanted = context.text(part);
     if (!names(there).contains(wanted)) {
       String problem =
           wanted.isEmpty()
@@ -66,7 +64,7 @@ final class Contexts {
   private static Map<?, ?> named(List<Object> entries, String name) {
     return entries.stream()
         .map(each -> (Map<?, ?>) each)
-        .filter(each -> name.equals(each.get("name")))
+        .filter(each -> name.equals(String.valueOf(each.get("name"))))
         .findFirst()
         .orElseThrow();
   }

@@ -3,6 +3,7 @@ package io.clusterrecovery.k8s.internal.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.util.ClientBuilder;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * for each call. Client certificates, passwords and login providers are left to the library.
  */
 final class KubeconfigClient {
+  private static final String AUTHORITY = "certificate-authority";
   private static final String CERTIFICATE = "client-certificate";
   private static final String KEY = "client-key";
 
@@ -45,13 +47,17 @@ final class KubeconfigClient {
    */
   ApiClient build(Map<String, String> environment) throws IOException {
     List<Interceptor> impersonation = Impersonation.of(user);
+    if (!cluster.has("server")) {
+      throw new IOException(
+          "the cluster of context %s has no server".formatted(config.getCurrentContext()));
+    }
     requireWholeLogin();
-    requireSmall(cluster, "certificate-authority");
+    requireSmall(cluster, AUTHORITY);
     requireSmall(user, CERTIFICATE);
     requireSmall(user, KEY);
     @Nullable TokenSource tokens = tokens();
     user.map().keySet().removeAll(List.of("token", "tokenFile", "exec"));
-    ApiClient client = ClientBuilder.kubeconfig(config).build();
+    ApiClient client = buildWithLibrary();
     OkHttpClient made = client.getHttpClient();
     OkHttpClient.Builder http = made.newBuilder();
     NamedTlsSockets sockets =
@@ -63,6 +69,52 @@ final class KubeconfigClient {
     impersonation.forEach(http::addInterceptor);
     ApiProxy.set(http, cluster.text("proxy-url"), URI.create(client.getBasePath()), environment);
     return client.setHttpClient(http.build());
+  }
+
+  /** The library's failures name no field. */
+  private ApiClient buildWithLibrary() throws IOException {
+    try {
+      return ClientBuilder.kubeconfig(config).build();
+    } catch (IOException | RuntimeException e) {
+      requirePem(cluster, AUTHORITY, "CERTIFICATE");
+      requirePem(user, CERTIFICATE, "CERTIFICATE");
+      requirePem(user, KEY, "PRIVATE KEY");
+      throw e;
+    }
+  }
+
+  private void requirePem(KubeFields fields, String field, String type) throws IOException {
+    boolean embedded = fields.has(field + "-data");
+    if (!embedded && !fields.has(field)) {
+      return;
+    }
+    String place =
+        "in context %s, %s"
+            .formatted(
+                config.getCurrentContext(),
+                embedded ? field + "-data" : field + " " + fields.text(field));
+    byte[] content;
+    try {
+      content =
+          embedded
+              ? Base64.getDecoder().decode(fields.text(field + "-data").replaceAll("\\s", ""))
+              : InputLimit.CREDENTIAL.read(Path.of(fields.text(field)));
+    } catch (IllegalArgumentException e) {
+      throw new IOException(place + " is not base64");
+    } catch (IOException e) {
+      throw new IOException(
+          place + " cannot be read: " + FailureText.of(e, Path.of(fields.text(field))));
+    }
+    if (new String(content, UTF_8)
+        .lines()
+        .noneMatch(line -> line.startsWith("-----END") && line.contains(type))) {
+      throw new IOException(
+          "%s has no whole %s in PEM format%s"
+              .formatted(
+                  place,
+                  type,
+                  embedded ? ". 'kubectl config view' writes it only with --raw" : ""));
+    }
   }
 
   private @Nullable TokenSource tokens() throws IOException {

@@ -5,18 +5,22 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.EditedText;
 import io.kubernetes.client.util.KubeConfig;
-import java.io.ByteArrayInputStream;
-import java.io.Reader;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.reader.UnicodeReader;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.representer.Representer;
 
 /** Parses one kubeconfig within limits of time and memory. */
@@ -35,37 +39,55 @@ final class KubeconfigYaml {
    * @param name how messages call it
    * @throws RefusedException if it is none, or is over a limit
    */
-  @SuppressWarnings("unchecked") // what the parser makes of YAML
   static KubeConfig parse(byte[] content, String name) {
     requireShortLines(content, name);
+    String text = EditedText.decodeYaml(content);
     try {
-      requireFewValues(content, name);
-      Map<String, Object> top = yaml().load(reader(content));
-      KubeConfig config =
-          new KubeConfig(
-              (ArrayList<Object>) top.get("contexts"),
-              (ArrayList<Object>) top.get("clusters"),
-              (ArrayList<Object>) top.get("users"));
-      config.setContext((String) top.get("current-context"));
-      return config;
+      requireFewValues(text, name);
+      return load(text, name);
     } catch (RefusedException e) {
       throw e;
     } catch (MarkedYAMLException e) {
-      int line = e.getProblemMark() == null ? 1 : e.getProblemMark().getLine() + 1;
-      boolean tab = String.valueOf(e.getProblem()).contains("(TAB)");
+      throw noKubeconfig(name, KubeconfigFaults.explain(e));
+    } catch (ReaderException e) {
+      throw noKubeconfig(name, KubeconfigFaults.explain(e, text));
+    } catch (YAMLException e) {
+      throw noKubeconfig(name, "it is nested too deeply, or has too many aliases");
+    } catch (RuntimeException e) {
       throw noKubeconfig(
           name,
-          ": line %s %s"
-              .formatted(line, tab ? "has a tab in place of blanks" : "is not valid YAML"));
-    } catch (RuntimeException e) {
-      throw noKubeconfig(name, "");
+          KubeconfigFaults.findWrongForm(yaml().compose(new StringReader(text)))
+              .orElse("a value does not fit its tag or alias"));
     }
+  }
+
+  /** A part in the wrong form fails here, in a cast of this class or of the library. */
+  private static KubeConfig load(String text, String name) {
+    Map<String, Object> top = yaml().load(text);
+    if (top == null) {
+      throw noKubeconfig(name, "it is empty");
+    }
+    KubeConfig config =
+        new KubeConfig(entries(top, "contexts"), entries(top, "clusters"), entries(top, "users"));
+    config.setContext((String) top.get("current-context"));
+    return config;
+  }
+
+  @SuppressWarnings("NonApiType") // the library takes this type
+  private static ArrayList<Object> entries(Map<String, Object> top, String key) {
+    ArrayList<Object> entries = new ArrayList<>();
+    for (Object entry : (List<?>) Objects.requireNonNullElse(top.get(key), List.of())) {
+      entries.add(new LinkedHashMap<>((Map<?, ?>) entry));
+    }
+    return entries;
   }
 
   /** The parser's own words quote the file, which holds secrets. */
   static RefusedException noKubeconfig(String name, String why) {
     return AccessSource.unreadable(
-        name + " is not a kubeconfig" + why + ".", "Use another file, or correct this file.", null);
+        "%s is not a kubeconfig: %s.".formatted(name, why),
+        "Use another file, or correct this file.",
+        null);
   }
 
   private static void requireShortLines(byte[] content, String name) {
@@ -78,8 +100,8 @@ final class KubeconfigYaml {
     }
   }
 
-  private static void requireFewValues(byte[] content, String name) {
-    Iterator<?> events = yaml().parse(reader(content)).iterator();
+  private static void requireFewValues(String text, String name) {
+    Iterator<?> events = yaml().parse(new StringReader(text)).iterator();
     for (int count = 0; events.hasNext(); count++) {
       events.next();
       if (count == MOST_VALUES) {
@@ -93,11 +115,6 @@ final class KubeconfigYaml {
         Code.FILE_TOO_LARGE,
         "The kubeconfig %s has %s, which is the limit.".formatted(name, what),
         "Use a copy with one context: kubectl config view --minify --flatten writes one.");
-  }
-
-  /** As kubectl does it, a mark at the beginning tells UTF-16, which PowerShell writes. */
-  private static Reader reader(byte[] content) {
-    return new UnicodeReader(new ByteArrayInputStream(content));
   }
 
   private static Yaml yaml() {

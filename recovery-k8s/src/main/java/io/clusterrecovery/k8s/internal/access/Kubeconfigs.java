@@ -2,10 +2,11 @@ package io.clusterrecovery.k8s.internal.access;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
-import io.clusterrecovery.RefusedException;
 import io.kubernetes.client.util.KubeConfig;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,7 +38,11 @@ final class Kubeconfigs {
    */
   static KubeConfig joined(List<Path> files) {
     Kubeconfigs all = new Kubeconfigs();
-    files.forEach(all::add);
+    // kubectl takes an empty file for an empty configuration (client-go, clientcmd.Load).
+    files.stream()
+        .filter(
+            file -> files.size() == 1 || !Files.isRegularFile(file) || file.toFile().length() > 0)
+        .forEach(all::add);
     KubeConfig config =
         new KubeConfig(
             new ArrayList<>(all.contexts.values()),
@@ -55,14 +60,8 @@ final class Kubeconfigs {
    */
   static KubeConfig embedded(byte[] content, String name) {
     KubeConfig config = KubeconfigYaml.parse(content, name);
-    List<Object> entries = new ArrayList<>();
-    try {
-
-      entries.addAll(config.getClusters());
-      entries.addAll(config.getUsers());
-    } catch (RuntimeException e) {
-      throw KubeconfigYaml.noKubeconfig(name, "");
-    }
+    List<Object> entries = new ArrayList<>(config.getClusters());
+    entries.addAll(config.getUsers());
     if (entries.stream().anyMatch(entry -> namesFile((Map<?, ?>) entry))) {
       throw AccessSource.unreadable(
           "The kubeconfig %s refers to other files on that host.".formatted(name),
@@ -94,17 +93,14 @@ final class Kubeconfigs {
       String found =
           "The kubeconfig %s cannot be read: %s.".formatted(file, FailureText.of(e, file));
       throw AccessSource.unreadable(found, "Correct the path or the permissions of the file.", e);
-    } catch (RefusedException e) {
-      throw e;
-    } catch (RuntimeException e) {
-      throw KubeconfigYaml.noKubeconfig(file.toString(), "");
+    } catch (InvalidPathException e) {
+      throw KubeconfigYaml.noKubeconfig(
+          file.toString(), "a path in it is invalid (%s)".formatted(e.getReason()));
     }
   }
 
   private static void add(Map<String, Object> known, List<Object> more, Path file) {
-    if (more == null) {
-      return;
-    }
+
     for (Object each : more) {
       Map<?, ?> entry = (Map<?, ?>) each;
       absolute(entry, file.toAbsolutePath());

@@ -1,7 +1,5 @@
 package io.clusterrecovery.k8s.internal.endpoint;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
@@ -14,15 +12,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.SocketFactory;
 import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.ConnectionPool;
 import okhttp3.Dns;
@@ -114,21 +110,12 @@ public record EndpointProbe(OkHttpClient own) {
 
   private static void trust(OkHttpClient.Builder http, Endpoint endpoint) {
     try {
-      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-
-      for (Certificate one : Certificates.all(endpoint.authorities().getBytes(UTF_8))) {
-        store.setCertificateEntry("authority-" + store.size(), one);
-      }
-      TrustManagerFactory trust =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(store);
+      X509TrustManager trust = Certificates.trustManagerOf(endpoint.authorities());
       SSLContext tls = SSLContext.getInstance("TLS");
-      tls.init(null, trust.getTrustManagers(), null);
+      tls.init(null, new TrustManager[] {trust}, null);
       HostnameVerifier names = new OkHttpClient().hostnameVerifier();
       http.sslSocketFactory(
-              new NamedTlsSockets(tls.getSocketFactory(), endpoint.serverName()),
-              (X509TrustManager) trust.getTrustManagers()[0])
+              new NamedTlsSockets(tls.getSocketFactory(), endpoint.serverName()), trust)
           .hostnameVerifier((host, session) -> names.verify(endpoint.serverName(), session));
     } catch (GeneralSecurityException | IOException e) {
       LoggerFactory.getLogger(EndpointProbe.class)

@@ -9,11 +9,9 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.collect.YamlText;
-import java.io.ByteArrayInputStream;
+import io.clusterrecovery.internal.shared.EditedText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.Reader;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -33,7 +31,6 @@ import org.bouncycastle.crypto.engines.XSalsa20Engine;
 import org.bouncycastle.crypto.macs.Poly1305;
 import org.bouncycastle.crypto.params.KeyParameter;
 import org.bouncycastle.crypto.params.ParametersWithIV;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * Decrypts values with the keys of an API server's {@code EncryptionConfiguration}. The formats are
@@ -77,11 +74,9 @@ public final class EncryptionKeys {
   public void read(Path file) {
     String next =
         "Give a copy of the file that the API server's --encryption-provider-config names.";
-    StringWriter text = new StringWriter();
-    try (InputStream in = Files.newInputStream(file);
-        Reader reader =
-            new UnicodeReader(new ByteArrayInputStream(in.readNBytes(MasterFile.LARGEST)))) {
-      reader.transferTo(text);
+    String text;
+    try (InputStream in = Files.newInputStream(file)) {
+      text = EditedText.decodeYaml(in.readNBytes(MasterFile.LARGEST));
     } catch (IOException e) {
       throw refused(
           Code.FILE_UNREADABLE,
@@ -91,7 +86,7 @@ public final class EncryptionKeys {
           e);
     }
     add(
-        YamlText.parse(text.toString())
+        YamlText.parse(text)
             .filter(tree -> tree.path("resources").isArray())
             .orElseThrow(
                 () ->

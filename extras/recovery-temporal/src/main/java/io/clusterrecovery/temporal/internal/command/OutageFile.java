@@ -1,6 +1,7 @@
 package io.clusterrecovery.temporal.internal.command;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.internal.shared.EditedText;
 import io.clusterrecovery.temporal.internal.SetRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ public final class OutageFile {
   public static SetRequest read(Path file, int atOnce, int failuresAllowed) {
     List<String> lines;
     try {
-      lines = Files.readString(file).replace("\ufeff", "").lines().toList();
+      lines = EditedText.decode(Files.readAllBytes(file)).lines().toList();
     } catch (IOException e) {
       throw new UsageException("%s cannot be read: %s".formatted(file, FailureText.of(e, file)));
     }
