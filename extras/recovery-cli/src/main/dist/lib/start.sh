@@ -12,6 +12,10 @@ if [ "${version:-17}" -lt 17 ]; then
   exit 3
 fi
 
+# zstd and Netty use native code and Unsafe, of which Java 24 and newer warn (JEP 472, JEP 498).
+native=
+[ "${version:-17}" -lt 24 ] || native="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
+
 # Without a locale, Java could not open files whose names are not ASCII.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
   '' | C | POSIX) export LC_ALL=C.UTF-8 ;;

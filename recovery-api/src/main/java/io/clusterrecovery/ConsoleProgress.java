@@ -130,11 +130,11 @@ public final class ConsoleProgress implements EventListener {
     }
   }
 
-  /** The changes are told when they are made. The run's report has the refusals too. */
+  /** The changes are told when they are made. A report or an exception has the refusals too. */
   private void planned(Event.Planned event) {
     skipped = Plans.isSkipped(event.plan());
     betweenChanges(event);
-    if (showsDetails()) {
+    if (detailed && !step.isEmpty()) {
       PlanSummary.refusals(List.of(event.plan())).forEach(this::print);
     }
     warnings.takeNew(event.plan()).forEach(this::print);

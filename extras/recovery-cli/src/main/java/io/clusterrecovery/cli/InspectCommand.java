@@ -59,7 +59,10 @@ final class InspectCommand implements Callable<Integer> {
             kubernetes
                 .newest()
                 .map(Object::toString)
-                .orElse("unknown: a restore needs --accept-snapshot-age"))
+                .orElse(
+                    kubernetes.encryption().isEmpty()
+                        ? "unknown"
+                        : "unknown: a restore needs --accept-snapshot-age"))
         .add(
             "cluster", "cluster", kubernetes.identity().map(id -> "kube-system has " + id.phrase()))
         .add("revision", "revision", contents.revision())

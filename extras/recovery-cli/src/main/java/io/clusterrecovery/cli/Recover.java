@@ -11,6 +11,7 @@ import io.clusterrecovery.cli.prompt.LibraryLogs;
 import io.clusterrecovery.cli.site.SiteFileException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.StandardOutput;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,7 +63,7 @@ import picocli.CommandLine.ScopeType;
     footer = {
       "  0 done, 1 the command has found a problem, 2 wrong usage or site file,",
       "  3 no suitable Java, 4 refused and nothing changed, 5 a step failed or timed",
-      "  out, 6 the controllers wait, 130 interrupted"
+      "  out, 6 the controllers wait, 7 the output was lost, 130 interrupted"
     })
 public final class Recover {
   private static final int WIDTH = 80;
@@ -79,10 +80,12 @@ public final class Recover {
     Snapshot.removeAbandonedCopies();
     CommandLine command = commandLine(Path.of(""));
     Interruption.install();
-    System.exit(
+    int status =
         Interruption.telling(
             () -> Output.printFailure(Failure.INTERRUPTED, wantsJson(List.of(arguments)), command),
-            () -> command.execute(arguments)));
+            () -> command.execute(arguments));
+    command.getOut().flush();
+    System.exit(StandardOutput.check("recover", status));
   }
 
   /**
@@ -115,6 +118,9 @@ public final class Recover {
     command.getErr().println(wrapped("recover: ", message));
     Output.printFailure(
         new Failure(Outcome.REFUSED, List.of(), message), wantsJson(arguments), command);
+    if (arguments.isEmpty()) {
+      command.getErr().println("In an outage, start with 'recover diagnose HOST'.");
+    }
     if (!CommandLine.UnmatchedArgumentException.printSuggestions(e, command.getErr())) {
       command.getErr().println("'%s --help' shows the options.".formatted(name));
     }

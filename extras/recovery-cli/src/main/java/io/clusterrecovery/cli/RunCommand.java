@@ -12,6 +12,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
     name = "run",
+    aliases = "restore",
     sortOptions = false,
     customSynopsis = {
       "recover run HOST|SITE.yaml",

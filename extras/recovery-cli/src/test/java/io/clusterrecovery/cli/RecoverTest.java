@@ -42,7 +42,8 @@ class RecoverTest {
     assertThat(out.toString())
         .startsWith("state            undamaged: its checksum matches")
         .contains("revision         4")
-        .contains("voter default");
+        .contains("voter default")
+        .doesNotContain("--accept-snapshot-age");
 
     assertThat(recover("inspect", "--json", "snapshot.db.gz")).isZero();
     JsonNode json = new ObjectMapper().readTree(out.toString());
@@ -127,6 +128,12 @@ class RecoverTest {
         .contains("no namespace 'shop'");
     assertThat(folder.resolve("shop.yaml")).doesNotExist();
     assertThat(recover("extract", "snapshot.db.gz", "-o", "yaml")).isEqualTo(2);
+  }
+
+  @Test
+  void firstGuesses_leadOn() {
+    assertUsage("recover diagnose HOST");
+    assertUsage("these masters are left: a, b, c", "restore", "site.yaml", "--snapshot=s");
   }
 
   @Test

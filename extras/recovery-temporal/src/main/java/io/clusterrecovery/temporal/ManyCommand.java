@@ -1,6 +1,7 @@
 package io.clusterrecovery.temporal;
 
 import io.clusterrecovery.internal.shared.Causes;
+import io.clusterrecovery.internal.shared.StandardOutput;
 import io.clusterrecovery.temporal.internal.SetRequest;
 import io.clusterrecovery.temporal.internal.command.Arguments;
 import io.clusterrecovery.temporal.internal.command.OutageFile;
@@ -106,7 +107,8 @@ public final class ManyCommand {
 
   /** Runs the command, and ends the process with its exit status. */
   public static void main(String[] arguments) {
-    System.exit(run(List.of(arguments), System.getenv(), ServerOptions::connect, System.out));
+    int status = run(List.of(arguments), System.getenv(), ServerOptions::connect, System.out);
+    System.exit(StandardOutput.check("many", status));
   }
 
   static int run(

@@ -1,7 +1,9 @@
 package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.RecoveryException;
 import java.lang.reflect.Method;
+import java.util.stream.Stream;
 import jdk.jshell.execution.DirectExecutionControl;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,21 @@ final class PromptExecution extends DirectExecutionControl {
     }
     System.out.println(text);
     return "(shown above)";
+  }
+
+  /** The SDK's message has cause and advice, which a stack trace would push off the screen. */
+  @Override
+  protected String throwConvertedInvocationException(Throwable failure)
+      throws RunException, InternalException {
+    if (!(failure instanceof RecoveryException)) {
+      return super.throwConvertedInvocationException(failure);
+    }
+    throw new UserException(
+        failure.getMessage(),
+        failure.getClass().getName(),
+        Stream.of(failure.getStackTrace())
+            .filter(frame -> frame.getClassName().startsWith("REPL."))
+            .toArray(StackTraceElement[]::new));
   }
 
   private synchronized void begin(@Nullable Thread thread) {

@@ -19,6 +19,7 @@ public final class PromptExecutionProvider implements ExecutionControlProvider {
   @SuppressWarnings("SystemOut") // a prompt is read where it is printed
   public ExecutionControl generate(ExecutionEnv environment, Map<String, String> parameters) {
     System.out.println("Control-plane recovery: help() lists what you can do here.");
+    ScriptFailures.watch(environment);
     return new PromptExecution();
   }
 }

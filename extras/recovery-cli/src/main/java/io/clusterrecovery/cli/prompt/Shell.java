@@ -2,9 +2,13 @@ package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.ConsoleProgress;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.StandardOutput;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import jdk.jshell.tool.JavaShellToolBuilder;
 
 /**
@@ -12,16 +16,43 @@ import jdk.jshell.tool.JavaShellToolBuilder;
  * there is no second JVM to start and none to fill.
  */
 public final class Shell {
+  private static final int FAILED = 1;
+
   private Shell() {}
 
-  /** Opens the prompt; the arguments are those of jshell. */
+  /** Opens the prompt; the arguments are {@code --fail-fast} and those of jshell. */
   public static void main(String[] arguments) throws Exception {
     LibraryLogs.onlyWarnings();
     Snapshot.removeAbandonedCopies();
-    ConsoleProgress.ofEveryRun(System.out, Boolean.getBoolean("recover.terminal"));
+    boolean terminal = Boolean.getBoolean("recover.terminal");
+    ConsoleProgress.ofEveryRun(System.out, terminal);
     PromptCompletion.comments(Path.of(System.getProperty("recovery.sources", "sources")));
     PromptCompletion.indexAfterFirstAnswer();
-    System.exit(run(JavaShellToolBuilder.builder(), List.of(arguments)));
+    List<String> options = new ArrayList<>(List.of(arguments));
+    AtomicBoolean failed = new AtomicBoolean();
+    if (options.remove("--fail-fast")) {
+      ScriptFailures.reportTo(Shell::stop);
+    } else if (!terminal || namesScript(options)) {
+      ScriptFailures.reportTo(failure -> failed.set(true));
+    }
+    int status = run(JavaShellToolBuilder.builder(), options);
+    System.exit(StandardOutput.check("shell", status == 0 && failed.get() ? FAILED : status));
+  }
+
+  /** A person's typing errors are no failure of the session. */
+  private static boolean namesScript(List<String> options) {
+    return IntStream.range(0, options.size())
+        .filter(i -> i == 0 || !options.get(i - 1).equals("--startup"))
+        .anyMatch(i -> new File(options.get(i)).exists());
+  }
+
+  @SuppressWarnings({
+    "SystemOut",
+    "SystemExitOutsideMain"
+  }) // JShell cannot be told to stop a script
+  private static void stop(String failure) {
+    System.err.println("shell: the script has stopped. " + failure);
+    System.exit(FAILED);
   }
 
   /** {@return the exit status of a prompt that reads and prints as the tool says} */

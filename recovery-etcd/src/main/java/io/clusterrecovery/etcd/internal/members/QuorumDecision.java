@@ -6,9 +6,13 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Whether quorum is proven lost: a pure function of what was seen of every member.
@@ -74,11 +78,10 @@ public final class QuorumDecision {
   }
 
   private List<Refusal> refusals() {
-    List<Refusal> refusals = new ArrayList<>();
-    quorumSeen().forEach(m -> refusals.add(quorumIsThere(m)));
-    if (!refusals.isEmpty()) {
-      return refusals;
+    if (!quorumSeen().isEmpty()) {
+      return List.of(quorumIsThere());
     }
+    List<Refusal> refusals = new ArrayList<>();
     if (others(m -> !votersKnown || (m.member().votes() && isUnsettled(m))).isEmpty()) {
       refusals.addAll(arithmetic());
     }
@@ -159,16 +162,26 @@ public final class QuorumDecision {
     return members.stream().filter(m -> m.member().votes() && m.isProvenDown()).count();
   }
 
-  private static Refusal quorumIsThere(MemberEvidence m) {
-    String sign =
-        switch (m.client()) {
-          case READ_SUCCEEDED -> "a linearizable read succeeded at ";
-          case COMMITS -> "entries are committed at ";
-          default -> "a leader is seen by ";
-        };
+  private static String signOfQuorum(MemberEvidence m) {
+    return switch (m.client()) {
+      case READ_SUCCEEDED -> "a linearizable read succeeded at ";
+      case COMMITS -> "entries are committed at ";
+      default -> "a leader is seen by ";
+    };
+  }
+
+  private Refusal quorumIsThere() {
+    Map<String, StringJoiner> signs = new LinkedHashMap<>();
+    for (MemberEvidence m : quorumSeen()) {
+      signs
+          .computeIfAbsent(signOfQuorum(m), sign -> new StringJoiner(", ", sign, ""))
+          .add(MemberName.label(m.member()));
+    }
     return new Refusal(
         Code.QUORUM_IS_THERE,
-        "etcd has quorum: " + sign + MemberName.label(m.member()) + ".",
+        "etcd has quorum: "
+            + signs.values().stream().map(String::valueOf).collect(Collectors.joining("; "))
+            + ".",
         "Do not restore, because a restore would lose data. Replace failed members with MemberExpander or 'recover replace'. "
             + REWIND);
   }

@@ -10,6 +10,7 @@ import io.clusterrecovery.internal.shared.Causes;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.TurnedAway;
 import java.io.EOFException;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,9 @@ final class ConnectFailure {
               + " key.",
           cause);
     }
+    if (cause != null && Causes.root(cause) instanceof UnknownHostException) {
+      return unknownName(failures, cause);
+    }
     if (cause instanceof JSchAlgoNegoFailException) {
       return failures.refused(
           Code.HOST_UNREACHABLE,
@@ -105,6 +109,14 @@ final class ConnectFailure {
             + " (PerSourcePenalties), or may have too many logins at a time (MaxStartups). If that"
             + " does not help, check the log of the SSH server.",
         said.isEmpty() ? cause : new TurnedAway(said, cause));
+  }
+
+  static RefusedException unknownName(Failures failures, Throwable cause) {
+    return failures.refused(
+        Code.HOST_UNREACHABLE,
+        "cannot be reached: this machine does not resolve that host name.",
+        "Check the spelling. Or give the host's address, or a Host of your SSH configuration.",
+        cause);
   }
 
   static RefusedException noAnswer(SshSettings settings, Failures failures, Throwable cause) {

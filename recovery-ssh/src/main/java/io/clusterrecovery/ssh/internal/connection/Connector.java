@@ -6,14 +6,17 @@ import com.jcraft.jsch.Session;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.ssh.internal.Blocking;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.login.LoginKeys;
 import io.clusterrecovery.ssh.internal.trust.HostTrust;
 import io.clusterrecovery.ssh.internal.trust.TrustedKeys;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Makes sessions, each within the limit; everything that goes wrong here is a refusal. */
@@ -28,8 +31,7 @@ final class Connector {
 
   Session connect() {
     ConnectionCredentials proof =
-        new ConnectionCredentials(
-            trustedKeys(), LoginKeys.load(settings.login(), failures), new LoginMessage());
+        new ConnectionCredentials(trustedKeys(), loadKeys(), new LoginMessage());
     HostKeyTypes types = new HostKeyTypes(proof.host().trust());
     while (true) {
       ServerOffer offer = new ServerOffer();
@@ -130,5 +132,25 @@ final class Connector {
           "Use files in OpenSSH's known_hosts format that this user may read.",
           e);
     }
+  }
+
+  /** A mistyped name misses its entry in the SSH configuration, and so its key. */
+  private LoginKeys loadKeys() {
+    try {
+      return LoginKeys.load(settings.login(), failures);
+    } catch (RefusedException e) {
+      boolean direct = settings.via() == null && settings.command().isEmpty();
+      if (direct && !settings.login().named() && isNameUnknown()) {
+        throw ConnectFailure.unknownName(failures, e);
+      }
+      throw e;
+    }
+  }
+
+  private boolean isNameUnknown() {
+    return Concurrently.join(
+        Concurrently.start(
+                () -> new InetSocketAddress(settings.host(), settings.port()).isUnresolved())
+            .completeOnTimeout(false, settings.connectLimit().toMillis(), TimeUnit.MILLISECONDS));
   }
 }

@@ -1,0 +1,69 @@
+package io.clusterrecovery.cli.prompt;
+
+import io.clusterrecovery.Printable;
+import java.lang.reflect.Field;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import jdk.jshell.EvalException;
+import jdk.jshell.JShell;
+import jdk.jshell.JShellException;
+import jdk.jshell.Snippet;
+import jdk.jshell.SnippetEvent;
+import jdk.jshell.VarSnippet;
+import jdk.jshell.spi.ExecutionEnv;
+import org.jspecify.annotations.Nullable;
+
+/** Notices the lines of a script that throw or do not compile. JShell itself only prints them. */
+final class ScriptFailures {
+  /** JShell makes its execution by name, so the listener cannot be an argument. */
+  private static volatile @Nullable Consumer<String> listener;
+
+  private ScriptFailures() {}
+
+  /** Gives each failure to the listener, before JShell prints it. */
+  static void reportTo(Consumer<String> wanted) {
+    listener = wanted;
+  }
+
+  /** Watches a JShell that is starting, also the one after a {@code /reset}. */
+  static void watch(ExecutionEnv environment) {
+    Consumer<String> report = listener;
+    if (report != null) {
+      JShell shell = owner(environment);
+      shell.onSnippetEvent(event -> failure(shell, event).map(Printable::lines).ifPresent(report));
+    }
+  }
+
+  /** The tool hides its JShell. The environment is its inner class {@code ExecutionEnvImpl}. */
+  private static JShell owner(ExecutionEnv environment) {
+    try {
+      Field outer = environment.getClass().getDeclaredField("this$0");
+      outer.setAccessible(true);
+      return (JShell) outer.get(environment);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("with this Java, the prompt cannot see the failures of a script", e);
+    }
+  }
+
+  private static Optional<String> failure(JShell shell, SnippetEvent event) {
+    JShellException thrown = event.exception();
+    if (thrown != null) {
+      String type = thrown instanceof EvalException own ? own.getExceptionClassName() + ": " : "";
+      return Optional.of(type + thrown.getMessage());
+    }
+    if (event.status() == Snippet.Status.REJECTED) {
+      return Optional.of(
+          shell
+              .diagnostics(event.snippet())
+              .map(found -> found.getMessage(Locale.ROOT))
+              .collect(Collectors.joining("\n")));
+    }
+    // A method may name a class that comes later. A variable's value would never be computed.
+    return event.status() == Snippet.Status.RECOVERABLE_NOT_DEFINED
+            && event.snippet() instanceof VarSnippet variable
+        ? Optional.of("the type %s is unknown".formatted(variable.typeName()))
+        : Optional.empty();
+  }
+}

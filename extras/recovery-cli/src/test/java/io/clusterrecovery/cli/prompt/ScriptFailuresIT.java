@@ -1,0 +1,82 @@
+package io.clusterrecovery.cli.prompt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The exit statuses that automation gets from the archive's two commands. */
+// Takes about 45 s: each case starts a JVM.
+class ScriptFailuresIT {
+  private static final String REFUSED = "inspect(\"missing.db\")";
+
+  @TempDir Path folder;
+  private String screen = "";
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "shell script.jsh | " + REFUSED + " | 1 | SNAPSHOT_UNREADABLE | true",
+        "shell - < script.jsh | inspekt() | 1 | cannot find symbol | true",
+        "shell --fail-fast script.jsh | " + REFUSED + " | 1 | SNAPSHOT_UNREADABLE | false",
+        "shell --fail-fast < script.jsh | inspekt() | 1 | cannot find symbol | false",
+        "shell --fail-fast script.jsh | Snapshott s = null | 1 | Snapshott is unknown | false",
+        "shell --fail-fast script.jsh | try { "
+            + REFUSED
+            + "; } catch (RefusedException e) {} | 0 | help() | true"
+      })
+  void shell_script_endsByItsUncaughtFailures(
+      String command, String line, int status, String said, boolean goesOn) throws Exception {
+    Files.writeString(
+        folder.resolve("script.jsh"), line + "\nSystem.out.println(\"went\" + \" on\")\n/exit\n");
+
+    assertThat(run(command)).as("%s", screen).isEqualTo(status);
+    assertThat(screen).containsOnlyOnce(said).doesNotContain(".java:");
+    assertThat(screen.contains("went on")).isEqualTo(goesOn);
+  }
+
+  @Test
+  void commands_outputIsFull_endWith7() throws Exception {
+    assertThat(run("recover --version > /dev/full")).isEqualTo(7);
+    assertThat(screen).contains("could not be written");
+    assertThat(run("shell - < /dev/null > /dev/full")).isEqualTo(7);
+  }
+
+  @Test
+  void recover_mistypedHostWithoutDefaultKeys_blamesTheName() throws Exception {
+    assertThat(
+            run(
+                "unset SSH_AUTH_SOCK; HOME=$PWD JDK_JAVA_OPTIONS=-Duser.home=$PWD recover init mistyped.invalid"))
+        .isEqualTo(4);
+    assertThat(screen).contains("HOST_UNREACHABLE", "does not resolve");
+  }
+
+  private int run(String command) throws Exception {
+    Path output = folder.resolve("output");
+    ProcessBuilder builder =
+        new ProcessBuilder("sh", "-c", command)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    builder
+        .environment()
+        .put(
+            "PATH",
+            Path.of("target/cluster-recovery/bin").toAbsolutePath() + ":" + System.getenv("PATH"));
+    Process process = builder.start();
+    try {
+      assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+      screen = Files.readString(output);
+      return process.exitValue();
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+    }
+  }
+}
