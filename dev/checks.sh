@@ -47,13 +47,36 @@ build_consumer() {
     java "@$project/module-path.txt" -p "$target/consumer-1.jar:$target/lib" -m consumer/example.EachClient
 }
 
+# A project with the dependencies of the manual's page, without the BOM, gets one version of Netty.
+resolve_without_bom() {
+  local project=target/without-bom
+  mkdir -p "$project"
+  cat > "$project/pom.xml" <<POM
+<project><modelVersion>4.0.0</modelVersion>
+  <groupId>example</groupId><artifactId>without-bom</artifactId><version>1</version>
+  <repositories><repository><id>recovery</id><url>$repository</url></repository></repositories>
+  <dependencies>$(sed -n '/^<dependency>/,/^<\/dependency>/p' docs/restore.md)</dependencies>
+</project>
+POM
+  mvn -B -q -U -f "$project" org.apache.maven.plugins:maven-dependency-plugin:3.9.0:list \
+    -DincludeGroupIds=io.netty -DoutputFile=netty.txt &&
+    [ "$(grep -o ':4\.[0-9.]*Final' "$project/netty.txt" | sort -u | wc -l)" = 1 ]
+}
+
 # The archive for other hosts, unpacked and used without a home, a locale or a place to write to.
 unpack_archive() {
   local folder=target/dist
   rm -rf "$folder" && bin/dist "$folder" && tar -xzf "$folder"/*.tar.gz -C "$folder" &&
     (cd "$folder"/*/ && sha256sum --check --quiet SHA256SUMS) &&
+    is_executable_in_zip "$folder"/*.zip /bin/recover &&
     env -i "PATH=$PATH" ${JAVA_HOME:+"JAVA_HOME=$JAVA_HOME"} TMPDIR=/nowhere \
       "$folder"/*/bin/recover inspect "$snapshot"
+}
+
+is_executable_in_zip() {
+  python3 -c 'import sys, zipfile
+entries = zipfile.ZipFile(sys.argv[1]).infolist()
+sys.exit(not any(e.filename.endswith(sys.argv[2]) and e.external_attr >> 16 & 0o100 for e in entries))' "$@"
 }
 
 # The archive's prompt answers with this Java: at its first start, and again with the class data
@@ -68,8 +91,8 @@ ask_prompt() {
 
 ask_once() {
   echo '"answer " + EtcdCluster.at(URI.create("http://127.0.0.1:1")).build()' |
-    env -i "PATH=$PATH" "JAVA_HOME=$1" "XDG_CACHE_HOME=$2" target/dist/*/bin/shell |
-    grep '"answer etcd at '
+    env -i "PATH=$PATH" "JAVA_HOME=$1" "XDG_CACHE_HOME=$2" target/dist/*/bin/shell > "$2.out" 2>&1 &&
+    grep '"answer etcd at ' "$2.out" && ! grep -E '^WARNING:.*(restricted|Unsafe)' "$2.out"
 }
 
 # A project outside of this build, with versions that Spring Boot chooses.

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.site.ClusterDiagnoser;
 import io.clusterrecovery.testkit.memory.InMemoryCluster;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,5 +47,19 @@ class RecoveryTest {
 
     assertEquals(Code.QUORUM_IS_THERE, refused.code());
     assertTrue(cluster.hasQuorum());
+  }
+
+  @Test
+  void lostQuorum_isDiagnosedAndRestored(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.write("/last");
+    cluster.lose("m1", "m2");
+
+    var found = ClusterDiagnoser.on(cluster.description()).lost("m1", "m2").build().diagnose();
+    assertEquals(Situation.QUORUM_LOST, found.situation());
+    cluster.run(found.remedy().orElseThrow()).orThrow();
+
+    assertEquals(List.of("m0"), cluster.voters());
+    assertTrue(cluster.keys().contains("/last"));
   }
 }

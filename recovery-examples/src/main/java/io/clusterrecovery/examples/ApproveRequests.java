@@ -1,5 +1,6 @@
 package io.clusterrecovery.examples;
 
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.k8s.CsrApprover;
 import java.io.IOException;
 import java.time.Instant;
@@ -17,13 +18,16 @@ public final class ApproveRequests {
   /** Takes the settings' file. */
   public static void main(String[] arguments) throws IOException {
     ExampleSettings settings = ExampleSettings.read(arguments);
-    CsrApprover.Builder approver =
+    CsrApprover.Builder nodes =
         CsrApprover.on(settings.kubernetes())
             .createdAfter(Instant.parse(settings.text("restored.at")))
             .lost(settings.texts("lost"));
     for (String node : settings.texts("new")) {
-      approver.expectNode(node, settings.address(node));
+      nodes.expectNode(node, settings.address(node));
     }
-    System.out.println(approver.build().approve());
+    CsrApprover approver = nodes.build();
+    Plan plan = approver.plan();
+    System.out.println(plan);
+    System.out.println(approver.approve(plan));
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.examples;
 
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
@@ -27,7 +28,10 @@ public final class CorrectDns {
       for (String master : settings.texts("new")) {
         dns.record(settings.text("record." + master), settings.address(master));
       }
-      System.out.println(dns.build().update());
+      DnsUpdater updater = dns.build();
+      Plan plan = updater.plan();
+      System.out.println(plan);
+      System.out.println(updater.update(plan));
     }
   }
 }

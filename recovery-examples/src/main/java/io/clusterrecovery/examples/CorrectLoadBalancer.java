@@ -1,5 +1,6 @@
 package io.clusterrecovery.examples;
 
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.aws.LoadBalancerUpdater;
 import java.io.IOException;
@@ -25,13 +26,15 @@ public final class CorrectLoadBalancer {
             .toList();
     List<String> leaving = Stream.of(settings.texts("lost")).map(settings::address).toList();
     try (AwsClients aws = settings.aws()) {
-      System.out.println(
+      LoadBalancerUpdater updater =
           LoadBalancerUpdater.on(aws.loadBalancing())
               .targetGroup(settings.text("target.group"))
               .targets(serving.toArray(String[]::new))
               .leaving(leaving.toArray(String[]::new))
-              .build()
-              .update());
+              .build();
+      Plan plan = updater.plan();
+      System.out.println(plan);
+      System.out.println(updater.update(plan));
     }
   }
 }

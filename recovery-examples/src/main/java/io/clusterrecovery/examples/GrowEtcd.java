@@ -1,5 +1,6 @@
 package io.clusterrecovery.examples;
 
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.ssh.SshHost;
 import java.io.IOException;
@@ -19,11 +20,11 @@ public final class GrowEtcd {
     ExampleSettings settings = ExampleSettings.read(arguments);
     for (String name : settings.texts("new")) {
       try (SshHost host = settings.host(name)) {
-        System.out.println(
-            MemberExpander.on(settings.etcd())
-                .add(name, settings.peer(name), host)
-                .build()
-                .expand());
+        MemberExpander expander =
+            MemberExpander.on(settings.etcd()).add(name, settings.peer(name), host).build();
+        Plan plan = expander.plan();
+        System.out.println(plan);
+        System.out.println(expander.expand(plan));
       }
     }
   }

@@ -5,6 +5,8 @@ import io.clusterrecovery.LostMastersRecovery;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.KubeadmJoin;
 import io.clusterrecovery.etcd.KubeadmStaticPods;
@@ -54,15 +56,16 @@ public final class RecoverKubeadm {
     ExampleSettings settings = ExampleSettings.read(arguments);
     try (SshHost survivor = settings.host(settings.text("survivor"));
         SshHost fresh = settings.host(settings.text("new"))) {
-      System.out.println(
+      Runbook runbook =
           new RecoverKubeadm(settings, survivor, fresh)
               .recovery()
               .runbook("kubeadm: lost masters")
               .journal(settings.path("backups").resolve("journal"))
               .listener(ConsoleProgress.to(System.out))
-              .build()
-              .run()
-              .orThrow());
+              .build();
+      RunbookPlan plan = runbook.plan();
+      System.out.println(plan);
+      System.out.println(runbook.run(plan).orThrow());
     }
   }
 

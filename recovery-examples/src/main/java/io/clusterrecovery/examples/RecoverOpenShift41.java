@@ -2,6 +2,8 @@ package io.clusterrecovery.examples;
 
 import io.clusterrecovery.ConsoleProgress;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.site.OpenShift41Platform;
@@ -28,13 +30,14 @@ public final class RecoverOpenShift41 {
     ExampleSettings settings = ExampleSettings.read(arguments);
     try (AwsClients aws = settings.aws();
         RecoverySite site = site(settings, aws)) {
-      System.out.println(
+      Runbook runbook =
           site.runbook("OpenShift 4.1: lost masters")
               .journal(settings.path("backups").resolve("journal"))
               .listener(ConsoleProgress.to(System.out))
-              .build()
-              .run()
-              .orThrow());
+              .build();
+      RunbookPlan plan = runbook.plan();
+      System.out.println(plan);
+      System.out.println(runbook.run(plan).orThrow());
     }
   }
 

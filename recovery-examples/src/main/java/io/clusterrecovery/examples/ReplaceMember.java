@@ -27,7 +27,7 @@ public final class ReplaceMember {
               .build();
       Plan plan = replacing.plan();
       System.out.println(plan);
-      System.out.println(replacing.expand());
+      System.out.println(replacing.expand(plan));
     }
   }
 }

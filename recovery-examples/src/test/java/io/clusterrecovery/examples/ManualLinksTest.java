@@ -58,6 +58,20 @@ class ManualLinksTest {
   }
 
   @Test
+  void guide_hasAtMostTenPagesAndTenThousandWords() throws IOException {
+    String section = prose(DOCS.resolve("README.md")).split("\n## ", -1)[1];
+    List<String> pages = matches(RELATIVE_LINK, section);
+    int words = 0;
+    for (String page : pages) {
+      words += Files.readString(DOCS.resolve(page)).strip().split("\\s+", -1).length;
+    }
+
+    assertThat(section).startsWith("Guide");
+    assertThat(pages).hasSizeBetween(1, 10);
+    assertThat(words).isLessThanOrEqualTo(10_000);
+  }
+
+  @Test
   void code_eachPathInTheManualThatItNames_exists() throws IOException {
     List<Link> named = new ArrayList<>();
     for (Path file : files(TOP)) {

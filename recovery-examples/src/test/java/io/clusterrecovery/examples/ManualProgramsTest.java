@@ -21,11 +21,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The first Java code of the README and of the manual's pages compiles as it stands. */
+/** The Java code of the manual compiles as it stands. {@link ManualProgramsIT} runs it. */
 class ManualProgramsTest {
   private static final Pattern DEPENDENCY = Pattern.compile("<artifactId>recovery-(\\w+)<");
   private static final Pattern MODULE_ON_PATH =
       Pattern.compile("recovery-(\\w+)(.target.[\\w-]*classes|-\\d[\\w.-]*\\.jar)$");
+
+  private static final List<String> ALL_MODULES =
+      List.of("ssh", "etcd", "k8s", "aws", "site", "backup");
 
   /** Declares the variables that a page describes in words. */
   private static final String AROUND_STATEMENTS =
@@ -44,7 +47,7 @@ class ManualProgramsTest {
       import java.util.List;
 
       class Statements {
-        SshHost survivor, newHost;
+        ClusterDescription cluster;
         EtcdCluster etcd;
         ApiClient api;
         AwsClients aws;
@@ -67,7 +70,7 @@ class ManualProgramsTest {
   void operationPage_program_compilesWithTheModulesThatThePageNames(
       String file, String operation, @TempDir Path folder) throws IOException {
     String page = Files.readString(Checkout.file("docs/" + file));
-    String program = firstJava(page);
+    String program = ManualCode.find("docs/" + file, "void main");
     List<String> modules = DEPENDENCY.matcher(page).results().map(m -> m.group(1)).toList();
 
     assertThat(program).contains(operation + ".on(", "public static void main(");
@@ -77,31 +80,51 @@ class ManualProgramsTest {
   @Test
   void operationPage_withoutOneOfItsModules_doesNotCompile(@TempDir Path folder)
       throws IOException {
-    String program = firstJava(Files.readString(Checkout.file("docs/restore.md")));
+    String program = ManualCode.find("docs/restore.md", "void main");
 
     assertThat(errors(program, List.of("etcd"), folder)).contains("io.clusterrecovery.ssh");
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "README.md",
-        "docs/backup.md",
-        "docs/backup-restore.md",
-        "docs/cleaning.md",
-        "docs/connections.md",
-        "docs/control-plane.md",
-        "docs/whole-recovery.md"
-      })
-  void page_statements_compile(String file, @TempDir Path folder) throws IOException {
-    String program = AROUND_STATEMENTS.formatted(firstJava(Files.readString(Checkout.file(file))));
+  @CsvSource({
+    "backup.md, ClusterBackups",
+    "backup-restore.md, backup.restore()",
+    "cleaning.md, ClusterCleaner",
+    "cleaning.md, ControlPlane",
+    "connections.md, EtcdCluster",
+    "java.md, Remedy whole",
+    "whole-recovery.md, RecoverySite"
+  })
+  void page_statements_compile(String file, String text, @TempDir Path folder) throws IOException {
+    String program = AROUND_STATEMENTS.formatted(ManualCode.find("docs/" + file, text));
 
-    assertThat(errors(program, List.of("ssh", "etcd", "k8s", "aws", "site", "backup"), folder))
-        .isEmpty();
+    assertThat(errors(program, ALL_MODULES, folder)).isEmpty();
   }
 
-  private static String firstJava(String page) {
-    return page.split("```java\n", -1)[1].split("```", -1)[0];
+  @ParameterizedTest
+  @CsvSource({
+    "java.md, FiveOperations",
+    "java.md, ReplaceMaster",
+    "java.md, ReportHealth",
+    "outage.md, FollowAdvice",
+    "platforms/own.md, ServiceEtcd"
+  })
+  void page_program_compiles(String file, String name, @TempDir Path folder) throws IOException {
+    assertThat(errors(ManualCode.find("docs/" + file, name), ALL_MODULES, folder)).isEmpty();
+  }
+
+  @Test
+  void readme_itsCode_isPartOfTheProgramThatTheLabRuns() throws IOException {
+    assertThat(ManualCode.find("docs/java.md", "FiveOperations"))
+        .containsIgnoringWhitespaces(ManualCode.blocks("README.md").toArray(String[]::new));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"twoMastersLost", "lostQuorum"})
+  void testingPage_itsTests_areThoseOfTheConsumerProject(String test) throws IOException {
+    assertThat(Checkout.file("recovery-examples/consumer/src/test/java/example/RecoveryTest.java"))
+        .content()
+        .containsIgnoringWhitespaces(ManualCode.find("docs/testing.md", test));
   }
 
   private static String errors(String program, List<String> modules, Path folder)

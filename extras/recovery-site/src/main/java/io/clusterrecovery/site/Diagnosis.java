@@ -78,20 +78,41 @@ public final class Diagnosis {
 
   /**
    * {@return the remedy of the first advice; empty if that needs something from a person, or is a
-   * command on a host} The description must still be open.
+   * command on a host} {@link ClusterDiagnoser.Builder#lost} gives the word that hosts are off. The
+   * description must still be open.
    */
   public Optional<Remedy> remedy() {
     return advice().stream()
         .limit(1)
         .filter(first -> first.needs() == Advice.Need.NOTHING)
         .findFirst()
-        .flatMap(this::remedy);
+        .flatMap(first -> remedy(first, Advice.Need.NOTHING));
   }
 
   /**
    * {@return the remedy of an advice; empty if it needs a host or a snapshot, or is a command on a
-   * host} By choosing it, you give the word or make the choice that it needs.
+   * host}
+   *
+   * @param given {@code WORD_THAT_OFF} vouches that the silent hosts and former members in the
+   *     advice are off and stay off. {@code CHOICE} gives up the data that its text names
+   * @throws IllegalArgumentException if the advice needs a word or a choice that is not given
    */
+  public Optional<Remedy> remedy(Advice chosen, Advice.Need given) {
+    Advice.Need needed = chosen.needs();
+    if (needed != given && (needed == Advice.Need.WORD_THAT_OFF || needed == Advice.Need.CHOICE)) {
+      throw new IllegalArgumentException(
+          "this advice needs %s, not %s: %s".formatted(needed, given, chosen));
+    }
+    return remedies.remedy(chosen, found);
+  }
+
+  /**
+   * {@return the remedy of an advice} By choosing it, you give the word or make the choice that it
+   * needs.
+   *
+   * @deprecated the call does not show that word; use {@link #remedy(Advice, Advice.Need)}
+   */
+  @Deprecated
   public Optional<Remedy> remedy(Advice chosen) {
     return remedies.remedy(chosen, found);
   }

@@ -1,7 +1,7 @@
 package io.clusterrecovery.site;
 
 /**
- * The long waits of a recovery whose limits can be set. {@code docs/waits.md} has their defaults.
+ * The long waits of a recovery whose limits can be set. {@code docs/limits.md} has their defaults.
  */
 public enum WaitLimit {
   /** The restored etcd reads and writes. */

@@ -23,7 +23,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Diagnoses and remedies, as a user of the kit tests them. */
 class DiagnosisInMemoryTest {
-  /** The example of {@code docs/testing.md}. */
+  @Test
+  @SuppressWarnings("deprecation") // programs of earlier releases give the word by their choice
+  void remedy_hostsAreSilent_needsTheWordThatTheyAreOff(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.lose("m1", "m2");
+    Diagnosis found = diagnose(cluster);
+    Advice restore = found.advice().get(1);
+
+    assertThat(found.remedy()).isEmpty();
+    assertThat(found.remedy(restore)).isPresent();
+    assertThatThrownBy(() -> found.remedy(restore, Advice.Need.CHOICE))
+        .hasMessageContaining("needs WORD_THAT_OFF");
+
+    cluster.run(found.remedy(restore, Advice.Need.WORD_THAT_OFF).orElseThrow()).orThrow();
+    assertThat(cluster.voters()).containsExactly("m0");
+  }
+
   @Test
   void damagedMember_isReplaced(@TempDir Path folder) {
     var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
@@ -45,7 +61,7 @@ class DiagnosisInMemoryTest {
 
     Diagnosis found = diagnose(cluster);
     found
-        .remedy(found.advice().get(0))
+        .remedy()
         .orElseThrow()
         .runbook(folder.resolve("journal"))
         .clock(cluster.clock())

@@ -85,7 +85,7 @@ class SelectionTest {
   @Test
   void core_ofThisProject_hasThePromisesEachPlatformAndTheApiCheck() throws IOException {
     List<String> promised =
-        Files.readAllLines(Checkout.file("docs/reliability.md")).stream()
+        Files.readAllLines(Checkout.file("CONTRIBUTING.md")).stream()
             .filter(line -> line.matches("\\| [1-5]\\b.*"))
             .flatMap(row -> Pattern.compile("`(\\w+IT)`").matcher(row).results())
             .map(found -> found.group(1))

@@ -145,12 +145,12 @@ final class OutageHistory {
         if (advice.needs() == Need.HOST) {
           joinNewHosts(advice, named);
         } else {
-          carryOut(() -> found.remedy(advice).orElseThrow());
+          carryOut(() -> found.remedy(advice, advice.needs()).orElseThrow());
         }
       }
       case RESTORE_OWN_DATA, RESTORE_DATABASE_COPY, RESTORE_SNAPSHOT -> {
         requireReasonToRestore();
-        carryOut(() -> found.remedy(advice).orElseThrow());
+        carryOut(() -> found.remedy(advice, advice.needs()).orElseThrow());
       }
       case DISCARD, RENEW, RESUME -> world.violated("unexpected advice: " + advice);
     }
