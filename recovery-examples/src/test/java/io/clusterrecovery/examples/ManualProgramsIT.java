@@ -55,7 +55,7 @@ class ManualProgramsIT {
 
   @Test
   void remedies_oneMemberBreaksAndThenTwoHostsAreLost_keepTheLastWrite() throws Exception {
-    try (Lab lab = threeMasters().aws(false).start()) {
+    try (Lab lab = threeMasters().start()) {
       lab.host("master-2")
           .script("systemctl stop etcd && rm -r /var/lib/etcd/member/wal")
           .orThrow();
@@ -78,7 +78,7 @@ class ManualProgramsIT {
 
   @Test
   void ownMethod_twoMastersLost_restoresTheSnapshotAndKeepsTheOldData() throws Exception {
-    try (Lab lab = threeMasters().aws(false).start()) {
+    try (Lab lab = threeMasters().start()) {
       etcdctl(lab, "put key saved");
       saveSnapshot(lab);
       etcdctl(lab, "put key later");
@@ -95,7 +95,7 @@ class ManualProgramsIT {
   }
 
   private static LabBuilder threeMasters() {
-    return Lab.builder().hosts("master-0", "master-1", "master-2");
+    return Lab.builder().hosts("master-0", "master-1", "master-2").etcd(LabBuilder.ETCD_VERSION);
   }
 
   private static void loseTwo(Lab lab) {

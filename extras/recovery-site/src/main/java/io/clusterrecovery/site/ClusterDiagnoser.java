@@ -56,6 +56,7 @@ public final class ClusterDiagnoser {
     ClusterConnections connections = cluster.connections();
     Set<String> notes = new ConcurrentSkipListSet<>();
     cluster.site().snapshotFolderWarning().ifPresent(notes::add);
+    notes.addAll(cluster.site().sharedAddressWarnings());
     KubernetesLook kubernetes = new KubernetesLook(cluster);
     NewestBackup newest = new NewestBackup(cluster);
     EtcdDiagnoser.Builder etcd = EtcdDiagnoser.on(method()).lost(lost.toArray(String[]::new));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -235,8 +236,29 @@ record SiteDocument(
     return snapshotFolder()
         .filter(any -> isUrl(top, "backups"))
         .map(
-            "The site file's 'backups' holds a URL, but is a folder of this machine: unencrypted snapshots go to %s. For S3, give 'store' in the section 'backup'."
-                ::formatted);
+            folder ->
+                "The site file's 'backups' holds the URL %s, but is a folder of this machine: unencrypted snapshots go to %s. For S3, give 'store' in the section 'backup'."
+                    .formatted(top.text("backups"), folder));
+  }
+
+  /**
+   * {@return a warning for each shared address} It is no error: a successor may have a lost
+   * master's.
+   */
+  List<String> sharedAddressWarnings() {
+    return hosts.stream()
+        .collect(
+            Collectors.groupingBy(
+                host -> host.master().address(),
+                Collectors.mapping(ClusterHost::name, Collectors.toList())))
+        .entrySet()
+        .stream()
+        .filter(shared -> shared.getValue().size() > 1)
+        .map(
+            shared ->
+                "The masters %s have the same address, %s. Correct the site file, or take a master out that is gone."
+                    .formatted(String.join(" and ", shared.getValue()), shared.getKey()))
+        .toList();
   }
 
   private static boolean isUrl(SiteSection top, String key) {

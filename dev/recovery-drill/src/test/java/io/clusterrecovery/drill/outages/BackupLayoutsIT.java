@@ -69,7 +69,7 @@ class BackupLayoutsIT {
           0,
           "run site.yaml --age-key key.txt --lost master-0,master-1,master-2 --snapshot %s --new master-0=%s"
               .formatted(name, host.address()),
-          "'backups' holds a URL",
+          "'backups' holds the URL",
           "take a fresh backup: DONE",
           "keep a fresh snapshot: DONE");
 

@@ -11,7 +11,6 @@ import jdk.jshell.JShell;
 import jdk.jshell.JShellException;
 import jdk.jshell.Snippet;
 import jdk.jshell.SnippetEvent;
-import jdk.jshell.VarSnippet;
 import jdk.jshell.spi.ExecutionEnv;
 import org.jspecify.annotations.Nullable;
 
@@ -60,10 +59,6 @@ final class ScriptFailures {
               .map(found -> found.getMessage(Locale.ROOT))
               .collect(Collectors.joining("\n")));
     }
-    // A method may name a class that comes later. A variable's value would never be computed.
-    return event.status() == Snippet.Status.RECOVERABLE_NOT_DEFINED
-            && event.snippet() instanceof VarSnippet variable
-        ? Optional.of("the type %s is unknown".formatted(variable.typeName()))
-        : Optional.empty();
+    return Optional.empty();
   }
 }

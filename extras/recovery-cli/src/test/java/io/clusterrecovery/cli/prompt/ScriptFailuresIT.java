@@ -26,7 +26,7 @@ class ScriptFailuresIT {
         "shell - < script.jsh | inspekt() | 1 | cannot find symbol | true",
         "shell --fail-fast script.jsh | " + REFUSED + " | 1 | SNAPSHOT_UNREADABLE | false",
         "shell --fail-fast < script.jsh | inspekt() | 1 | cannot find symbol | false",
-        "shell --fail-fast script.jsh | Snapshott s = null | 1 | Snapshott is unknown | false",
+        "shell --fail-fast script.jsh | Snapshott s = null | 1 | class Snapshott | false",
         "shell --fail-fast script.jsh | try { "
             + REFUSED
             + "; } catch (RefusedException e) {} | 0 | help() | true"
@@ -55,6 +55,16 @@ class ScriptFailuresIT {
                 "unset SSH_AUTH_SOCK; HOME=$PWD JDK_JAVA_OPTIONS=-Duser.home=$PWD recover init mistyped.invalid"))
         .isEqualTo(4);
     assertThat(screen).contains("HOST_UNREACHABLE", "does not resolve");
+  }
+
+  @Test
+  void diagnose_slipsInTheSiteFile_areNamedAlthoughNoHostAnswers() throws Exception {
+    Files.writeString(
+        folder.resolve("site.yaml"),
+        "platform: systemd\nmasters: {a: 127.0.0.10, b: 127.0.0.10}\nbackups: s3://b/p\n");
+
+    assertThat(run("recover diagnose site.yaml --json")).isEqualTo(1);
+    assertThat(screen).contains("a and b have the same address", "s3://b/p");
   }
 
   private int run(String command) throws Exception {
