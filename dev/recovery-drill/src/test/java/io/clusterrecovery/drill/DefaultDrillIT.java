@@ -46,7 +46,7 @@ class DefaultDrillIT {
     assertThat(screen.lines().filter(line -> line.startsWith("WARNING"))).doesNotHaveDuplicates();
     String run = RunHistory.read(folder.resolve("journal")).run().orElseThrow().value();
     assertThat(
-            Pattern.compile("\\d{8}-\\d{6}[-\\w]*")
+            Pattern.compile("\\d{8}-\\d{6}(-\\w+)?")
                 .matcher(screen)
                 .results()
                 .map(MatchResult::group))
