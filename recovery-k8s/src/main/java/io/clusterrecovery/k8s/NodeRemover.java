@@ -54,14 +54,14 @@ public final class NodeRemover implements RecoveryStep<List<String>> {
   }
 
   /**
-   * {@return when the kubelet of a node has renewed its lease last} Changes nothing.
+   * {@return when the kubelet of a node has last renewed its lease or its status} Changes nothing.
    *
    * @throws RecoveryException if the API cannot be used
    */
   public static Optional<Instant> lastReport(ApiClient client, String node) {
     KubeApi api = KubeApi.of(requireNonNull(client, "client"));
     return new ApiCalls(api, RunContext.standalone())
-        .read("read the lease of " + node, () -> LostNode.readAsAllowed(api, node).renewed());
+        .read("read the lease of " + node, () -> LostNode.readAsAllowed(api, node).lastReport());
   }
 
   @Override

@@ -75,6 +75,25 @@ class FailureTimeTest {
   }
 
   @Test
+  void find_youngNodeWithoutALease_isAfterItsHeartbeat() throws IOException {
+    HttpServer api = serving(404, "{}");
+    serve(
+        api,
+        "/api/v1/nodes/dead",
+        200,
+        """
+    {"metadata": {"creationTimestamp": "2026-05-01T09:55:00Z"},
+     "status": {"conditions": [{"type": "Ready", "status": "Unknown", "lastHeartbeatTime": "2026-05-01T09:55:00Z"}]}}
+    """);
+    try {
+      assertThat(new FailureTime(client(api), List.of("dead"), true).find(NOW))
+          .isEqualTo("2026-05-01T09:55:01Z");
+    } finally {
+      api.stop(0);
+    }
+  }
+
+  @Test
   void find_apiFails_isRefused() throws IOException {
     HttpServer api = serving(503, "{}");
     try {

@@ -9,6 +9,7 @@ import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Reply;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -61,10 +62,19 @@ public record LostNode(String name, Optional<JsonObject> node, Optional<Instant>
     return isAlive(restoredAt) ? State.ALIVE : State.STALE;
   }
 
-  /** {@return whether a kubelet has reported after the restore, and has not fallen silent since} */
-  public boolean isAlive(Instant restoredAt) {
+  /**
+   * {@return the kubelet's last sign of life} A kubelet that dies just after it has registered
+   * leaves no lease.
+   */
+  public Optional<Instant> lastReport() {
     return Stream.of(renewed, node.flatMap(object -> NodeState.of(object).heartbeat()))
         .flatMap(Optional::stream)
+        .max(Comparator.naturalOrder());
+  }
+
+  /** {@return whether a kubelet has reported after the restore, and has not fallen silent since} */
+  public boolean isAlive(Instant restoredAt) {
+    return lastReport().stream()
         .filter(restoredAt::isBefore)
         .anyMatch(sign -> silentSince().filter(sign::isBefore).isEmpty());
   }
