@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -228,6 +229,9 @@ class KubeAccessTest {
   @CsvSource(
       delimiter = '|',
       value = {
+        "server: 'https://s:64x3' | token: t | the server of context a is not a valid URL",
+        "server: 'https://s' | tokenFile: very-secret | tokenFile names no existing file",
+        "server: 'https://s' | client-certificate-data: LS0tLS1FTkQgQ0VSVElGSUNBVEU=, client-key: very-secret | client-key names no existing file",
         "Server: s | token: t | the cluster of context a has no server",
         "server: 'https://s', certificate-authority: no.crt | token: t | no.crt cannot be read",
         "server: 'https://s', certificate-authority-data: DATA+OMITTED | token: t | certificate-authority-data has no whole CERTIFICATE",
@@ -244,7 +248,9 @@ class KubeAccessTest {
     """
             .formatted(cluster, user));
 
-    assertThat(refused(standard("")).found()).contains(usual.toString(), fault);
+    RefusedException refusal = refused(standard(""));
+    assertThat(refusal.found()).contains(usual.toString(), fault);
+    assertThat(Throwables.getStackTrace(refusal)).doesNotContain("very-secret");
   }
 
   @Test

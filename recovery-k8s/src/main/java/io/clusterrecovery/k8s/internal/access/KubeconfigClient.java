@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import okhttp3.HttpUrl;
 import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,10 @@ final class KubeconfigClient {
     @Nullable TokenSource tokens = tokens();
     user.map().keySet().removeAll(List.of("token", "tokenFile", "exec"));
     ApiClient client = buildWithLibrary();
+    if (HttpUrl.parse(client.getBasePath()) == null) {
+      throw new IOException(
+          "the server of context %s is not a valid URL".formatted(config.getCurrentContext()));
+    }
     OkHttpClient made = client.getHttpClient();
     OkHttpClient.Builder http = made.newBuilder();
     NamedTlsSockets sockets =
@@ -88,6 +93,11 @@ final class KubeconfigClient {
     if (!embedded && !fields.has(field)) {
       return;
     }
+    // The value may be the key itself, which a message must not have.
+    if (!embedded && field.equals(KEY) && !Files.exists(Path.of(fields.text(KEY)))) {
+      throw new IOException(
+          "client-key names no existing file. The key itself belongs in client-key-data");
+    }
     String place =
         "in context %s, %s"
             .formatted(
@@ -105,9 +115,11 @@ final class KubeconfigClient {
       throw new IOException(
           place + " cannot be read: " + FailureText.of(e, Path.of(fields.text(field))));
     }
-    if (new String(content, UTF_8)
-        .lines()
-        .noneMatch(line -> line.startsWith("-----END") && line.contains(type))) {
+    String pem = new String(content, UTF_8);
+    if (pem.contains("ENCRYPTED")) {
+      throw new IOException(place + " has a password. Decrypt it with 'openssl pkey'");
+    }
+    if (pem.lines().noneMatch(line -> line.startsWith("-----END") && line.contains(type))) {
       throw new IOException(
           "%s has no whole %s in PEM format%s"
               .formatted(

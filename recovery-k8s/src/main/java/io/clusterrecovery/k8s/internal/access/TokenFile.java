@@ -6,6 +6,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -31,6 +32,11 @@ final class TokenFile implements TokenSource {
     try {
       last = TokenSource.checked(new String(InputLimit.CREDENTIAL.read(file), UTF_8), "the file");
     } catch (IOException | RefusedException e) {
+      if (last.isEmpty() && !Files.exists(file)) {
+        // The value may be the token itself, so neither message nor cause may have it.
+        throw new IOException(
+            "tokenFile names no existing file. The token itself belongs in 'token'");
+      }
       if (last.isEmpty()) {
         throw new IOException("tokenFile " + file + ": " + FailureText.of(e, file), e);
       }

@@ -23,7 +23,11 @@ interface TokenSource {
   static String checked(String raw, String where) throws IOException {
     String token = raw.strip();
     if (token.isEmpty() || !token.chars().allMatch(each -> each > ' ' && each <= '~')) {
-      throw new IOException(where + (token.isEmpty() ? " is empty" : " is not a token"));
+      throw new IOException(
+          where
+              + (token.isEmpty()
+                  ? " is empty"
+                  : " is not a token: it has a blank, a line break or a special character"));
     }
     return token;
   }
