@@ -1,7 +1,12 @@
 package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.internal.shared.EditedText;
+import java.io.IOException;
 import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -11,6 +16,7 @@ import jdk.jshell.JShell;
 import jdk.jshell.JShellException;
 import jdk.jshell.Snippet;
 import jdk.jshell.SnippetEvent;
+import jdk.jshell.SourceCodeAnalysis.Completeness;
 import jdk.jshell.spi.ExecutionEnv;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +30,25 @@ final class ScriptFailures {
   /** Gives each failure to the listener, before JShell prints it. */
   static void reportTo(Consumer<String> wanted) {
     listener = wanted;
+  }
+
+  /** Throws for a statement that is open at the end of a file, which JShell would drop silently. */
+  static void requireClosed(Path script) throws IOException {
+    List<String> lines = EditedText.decode(Files.readAllBytes(script)).lines().toList();
+    int begin = 0;
+    try (JShell parser = JShell.builder().executionEngine("local").build()) {
+      // JShellTool.getInput joins lines in the same way.
+      for (int end = 1; end <= lines.size(); end++) {
+        String source = String.join("\n", lines.subList(begin, end));
+        Completeness state = parser.sourceCodeAnalysis().analyzeCompletion(source).completeness();
+        if (source.matches("/[^/*].*") || state.isComplete() || state == Completeness.EMPTY) {
+          begin = end;
+        }
+      }
+    }
+    if (begin < lines.size()) {
+      throw new IOException("the statement in line %s is never closed".formatted(begin + 1));
+    }
   }
 
   /** Watches a JShell that is starting, also the one after a {@code /reset}. */

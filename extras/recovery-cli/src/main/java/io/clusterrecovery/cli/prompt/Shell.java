@@ -1,9 +1,12 @@
 package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.ConsoleProgress;
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.StandardOutput;
-import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,21 +32,31 @@ public final class Shell {
     PromptCompletion.comments(Path.of(System.getProperty("recovery.sources", "sources")));
     PromptCompletion.indexAfterFirstAnswer();
     List<String> options = new ArrayList<>(List.of(arguments));
+    List<Path> scripts = findScripts(options);
+    for (Path script : scripts) {
+      try {
+        ScriptFailures.requireClosed(script);
+      } catch (IOException e) {
+        stop(Printable.line(script + ": " + FailureText.of(e, script)));
+      }
+    }
     AtomicBoolean failed = new AtomicBoolean();
     if (options.remove("--fail-fast")) {
       ScriptFailures.reportTo(Shell::stop);
-    } else if (!terminal || namesScript(options)) {
+    } else if (!terminal || !scripts.isEmpty()) {
+      // A person's typing errors are no failure of the session.
       ScriptFailures.reportTo(failure -> failed.set(true));
     }
     int status = run(JavaShellToolBuilder.builder(), options);
     System.exit(StandardOutput.check("shell", status == 0 && failed.get() ? FAILED : status));
   }
 
-  /** A person's typing errors are no failure of the session. */
-  private static boolean namesScript(List<String> options) {
+  private static List<Path> findScripts(List<String> options) {
     return IntStream.range(0, options.size())
         .filter(i -> i == 0 || !options.get(i - 1).equals("--startup"))
-        .anyMatch(i -> new File(options.get(i)).exists());
+        .mapToObj(i -> Path.of(options.get(i)))
+        .filter(Files::isRegularFile)
+        .toList();
   }
 
   @SuppressWarnings({

@@ -23,6 +23,7 @@ class ScriptFailuresIT {
       delimiter = '|',
       value = {
         "shell script.jsh | " + REFUSED + " | 1 | SNAPSHOT_UNREADABLE | true",
+        "shell script.jsh | if (true) { | 1 | line 1 is never closed | false",
         "shell - < script.jsh | inspekt() | 1 | cannot find symbol | true",
         "shell --fail-fast script.jsh | " + REFUSED + " | 1 | SNAPSHOT_UNREADABLE | false",
         "shell --fail-fast < script.jsh | inspekt() | 1 | cannot find symbol | false",
