@@ -51,8 +51,11 @@ record Chain(List<Link> links) {
       return true;
     }
     boolean allSeen = of(Part.HOST).stream().allMatch(Link::isProven);
+    // An API server is ready only with etcd, although etcd may reject the SDK.
+    boolean apiReady = of(Part.API_SERVER).stream().anyMatch(Link::isProven);
     return allSeen
         && VITAL.stream()
+            .filter(part -> part != Part.ETCD || !apiReady)
             .map(this::of)
             .anyMatch(
                 same ->

@@ -260,7 +260,7 @@ public final class ClusterRestore {
       throw new IllegalArgumentException(
           left.isEmpty()
               ? "all masters of the site are lost, so there is none to restore on. Empty hosts need a backup with the cluster's keys, as 'recover backup take' makes it"
-              : "these masters are left: %s. Choose one with survivor(…); 'recover diagnose' tells which"
+              : "these masters are left: %s. Choose one with survivor(…); 'recover diagnose' says whether you need a restore, and on which"
                   .formatted(String.join(", ", left.stream().map(ClusterHost::name).toList())));
     }
     return left.get(0);

@@ -15,7 +15,9 @@ final class OutageTasks {
 
   /** {@return whether a command has ended with the tasks that are left} */
   static Check check(Outage outage, String command, List<String> printed) {
-    List<String> optional = outage.kind().optionalTasks();
+    List<String> optional = new ArrayList<>(outage.kind().optionalTasks());
+    // The lab's authorities last a week, so a renewal rightly lists them.
+    optional.add("The authority /etc/kubernetes/pki/");
     Predicate<String> counts = task -> optional.stream().noneMatch(task::startsWith);
     return LeftTasks.check(
         after(outage, command).stream().filter(counts).toList(),
@@ -46,6 +48,9 @@ final class OutageTasks {
           outage.name().endsWith("-off-too-long")
               ? List.of("These nodes stay silent: worker-0.", "These nodes are cordoned: master-0")
               : List.of("Replace your copies of /etc/kubernetes/admin.conf", "Check the workers."));
+      if (outage.name().endsWith("-short-lived")) {
+        left.add("Renew the short-lived certificates");
+      }
     }
     return left;
   }

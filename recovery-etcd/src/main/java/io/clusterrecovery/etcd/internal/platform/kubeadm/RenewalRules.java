@@ -5,7 +5,6 @@ import io.clusterrecovery.HostState.CertificateSpan;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -86,9 +85,10 @@ record RenewalRules(String host, CertificateDates used, List<RenewableCertificat
             "%s: the authority %s expired at %s.".formatted(host, span.path(), span.until()),
             rotate + " If the clock of the host is wrong, correct the clock instead.");
       } else {
-        plan.warn(
+        String ends =
             "The authority %s ends at %s, and all its certificates with it. A renewal does not extend it. %s"
-                .formatted(span.path(), span.until(), rotate));
+                .formatted(span.path(), span.until(), rotate);
+        plan.warn(ends).remains(ends);
       }
     }
   }
@@ -105,15 +105,19 @@ record RenewalRules(String host, CertificateDates used, List<RenewableCertificat
                 plan.warn(
                     "kubeadm on %s makes no %s keys, so %s gets %s."
                         .formatted(host, one.oldKey(), one.path(), one.key())));
-    toRenew().stream()
-        .map(RenewableCertificate::lifetime)
-        .filter(time -> time.compareTo(SOON) <= 0)
-        .min(Comparator.naturalOrder())
-        .ifPresent(
-            time ->
-                plan.warn(
-                    "Certificates on %s keep their short lifetime, and end again in %s hours."
-                        .formatted(host, time.toHours())));
+    List<String> shortLived =
+        toRenew().stream()
+            .filter(one -> one.lifetime().compareTo(SOON) <= 0)
+            .map(one -> "%s (%s hours)".formatted(one.path(), one.lifetime().toHours()))
+            .toList();
+    if (!shortLived.isEmpty()) {
+      plan.warn(
+              "Certificates on %s keep their short lifetime: %s."
+                  .formatted(host, String.join(", ", shortLived)))
+          .remains(
+              "Renew the short-lived certificates on %s again before they end. 'kubeadm certs renew' there gives them kubeadm's lifetime instead, a year by default."
+                  .formatted(host));
+    }
   }
 
   /**

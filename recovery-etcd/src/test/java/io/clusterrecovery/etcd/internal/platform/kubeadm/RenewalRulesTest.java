@@ -56,6 +56,20 @@ class RenewalRulesTest {
 
     assertThat(plan.build().refusals()).hasSize(refusals);
     assertThat(plan.build().warnings()).hasSize(warnings);
+    assertThat(plan.build().remaining()).hasSize(warnings);
+  }
+
+  @Test
+  void warn_shortLifetime_namesTheFileAndLeavesATask() {
+    Plan.Builder plan = Plan.of("renew", "a");
+
+    rules(3, dates(2, "apiserver.crt")).warn(plan);
+
+    assertThat(plan.build().warnings())
+        .singleElement()
+        .asString()
+        .contains("apiserver.crt (72 hours)");
+    assertThat(plan.build().remaining()).singleElement().asString().contains("kubeadm certs renew");
   }
 
   @Test
