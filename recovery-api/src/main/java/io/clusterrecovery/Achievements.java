@@ -20,6 +20,7 @@ final class Achievements {
           entry(RecoveryPart.GROWTH.title() + ".*", "The new members are voters."),
           entry(RecoveryPart.API.title(), "The API works."),
           entry(RecoveryPart.NODES.title() + ".*", "The masters' nodes are Ready."),
+          entry("readmit nodes", "The readmitted nodes are Ready, unless a task below names them."),
           entry("renew certificates: .+", "Certificates that were due are renewed."),
           entry(
               "roll back",

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** The steps of a plan without refusals, each in a few words. */
 final class StepOutline {
   private static final int FEW_CHANGES = 12;
-  private static final int MOST_TARGETS = 4;
+  private static final int MOST_TARGETS = 12;
 
   /** An intent that only waits, checks or saves a file, without a second action. */
   private static final Pattern HARMLESS =
@@ -64,7 +64,10 @@ final class StepOutline {
         .formatted(
             changes.size(),
             targets.size() > MOST_TARGETS
-                ? targets.size() + " targets"
+                ? "%s and %s more"
+                    .formatted(
+                        String.join(", ", targets.subList(0, MOST_TARGETS)),
+                        targets.size() - MOST_TARGETS)
                 : String.join(", ", targets));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.internal.shared.Plans;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,17 @@ class SummariesTest {
   }
 
   @Test
+  void planSummary_manyTargets_namesTheFirstTwelve() {
+    Plan.Builder plan = plan();
+    IntStream.range(0, 14)
+        .forEach(i -> plan.change(Change.of("c" + i, "approve", "n" + i, "a", "b")));
+    book.step("readmit nodes", new Step(plan));
+
+    assertThat(book.build().plan().summary())
+        .containsIgnoringWhitespaces("on n0, n1", "n11 and 2 more");
+  }
+
+  @Test
   void reportSummary_skippedStep_claimsOnlyWhatWasProven() {
     ByteArrayOutputStream log = new ByteArrayOutputStream();
     book.listener(ConsoleProgress.to(new PrintStream(log, true, UTF_8)));
@@ -74,8 +86,12 @@ class SummariesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"remove members, have left etcd", "roll back, as before the restore"})
-  void reportSummary_removalOrRollback_saysWhatHolds(String step, String said) {
+  @CsvSource({
+    "remove members, have left etcd",
+    "roll back, as before the restore",
+    "readmit nodes, are Ready"
+  })
+  void reportSummary_otherRemedies_saysWhatHolds(String step, String said) {
     book.step(step, RESTORE);
 
     assertThat(book.build().run().summary()).contains(said);
