@@ -85,7 +85,7 @@ public final class Recover {
             () -> Output.printFailure(Failure.INTERRUPTED, wantsJson(List.of(arguments)), command),
             () -> command.execute(arguments));
     command.getOut().flush();
-    System.exit(StandardOutput.check("recover", status));
+    System.exit(StandardOutput.check("recover", status, System.out, System.err));
   }
 
   /**

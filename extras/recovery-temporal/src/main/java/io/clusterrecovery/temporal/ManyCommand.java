@@ -108,7 +108,7 @@ public final class ManyCommand {
   /** Runs the command, and ends the process with its exit status. */
   public static void main(String[] arguments) {
     int status = run(List.of(arguments), System.getenv(), ServerOptions::connect, System.out);
-    System.exit(StandardOutput.check("many", status));
+    System.exit(StandardOutput.check("many", status, System.out, System.err));
   }
 
   static int run(

@@ -1,6 +1,7 @@
 package io.clusterrecovery.internal.shared;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -11,14 +12,13 @@ public final class StandardOutput {
   private StandardOutput() {}
 
   /** {@return the command's exit status, or 7 in place of 0 if output was lost} */
-  @SuppressWarnings("SystemOut") // only commands call this
-  public static int check(String command, int status) {
-    if (!System.out.checkError()) {
+  public static int check(String command, int status, PrintStream out, PrintStream err) {
+    if (!out.checkError()) {
       return status;
     }
     // A reader such as head closes its pipe on purpose, and needs no message.
     if (!isPipe()) {
-      System.err.println(command + ": the standard output could not be written. Is the disk full?");
+      err.println(command + ": the standard output could not be written. Is the disk full?");
     }
     return status == 0 ? NOT_WRITTEN : status;
   }

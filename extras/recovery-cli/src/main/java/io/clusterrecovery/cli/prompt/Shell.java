@@ -48,21 +48,22 @@ public final class Shell {
       ScriptFailures.reportTo(failure -> failed.set(true));
     }
     int status = run(JavaShellToolBuilder.builder(), options);
-    System.exit(StandardOutput.check("shell", status == 0 && failed.get() ? FAILED : status));
+    System.exit(
+        StandardOutput.check(
+            "shell", status == 0 && failed.get() ? FAILED : status, System.out, System.err));
   }
 
+  /** {@return the files among the arguments, except the values of options} */
   private static List<Path> findScripts(List<String> options) {
     return IntStream.range(0, options.size())
-        .filter(i -> i == 0 || !options.get(i - 1).equals("--startup"))
+        .filter(i -> i == 0 || !options.get(i - 1).matches("--?(startup|.*path)"))
         .mapToObj(i -> Path.of(options.get(i)))
         .filter(Files::isRegularFile)
         .toList();
   }
 
-  @SuppressWarnings({
-    "SystemOut",
-    "SystemExitOutsideMain"
-  }) // JShell cannot be told to stop a script
+  /** JShell cannot be told to stop a script. */
+  @SuppressWarnings({"SystemOut", "SystemExitOutsideMain"})
   private static void stop(String failure) {
     System.err.println("shell: the script has stopped. " + failure);
     System.exit(FAILED);
