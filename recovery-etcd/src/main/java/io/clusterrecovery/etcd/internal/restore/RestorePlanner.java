@@ -279,7 +279,7 @@ public final class RestorePlanner {
     RestoreCheckpoint.of(run)
         .flatMap(begun -> RestoreMarker.rolledBack(settings.survivor(), run.runId()))
         .ifPresent(plan::refuse);
-    boolean kubernetes = isKubernetes(source, own);
+    boolean kubernetes = isKubernetes(source, own) || isHeldByEarlierAttempt();
     Supplier<QuorumObservation> again = () -> data.applyTo(observer.observeAgain(seen, own));
     Supplier<RestoreGate> ordinary =
         () ->
@@ -423,6 +423,13 @@ public final class RestorePlanner {
     return own.identity().isPresent()
         || (source instanceof RestoreSource.FromSnapshot from
             && !from.inspected().clusters().isEmpty());
+  }
+
+  /** That attempt may have moved the survivor's data aside, and with it the sign of Kubernetes. */
+  private boolean isHeldByEarlierAttempt() {
+    return RestoreCheckpoint.of(run).isPresent()
+        && settings.method().holdsControllers()
+        && settings.apiHosts().stream().anyMatch(ControllerHold::isThere);
   }
 
   /** The gate stops them, once quorum is proven lost. */
