@@ -17,8 +17,9 @@ import java.util.Optional;
  *
  * @param source what tells the source from others: the digest of a snapshot
  * @param members the members as etcd listed them; empty if it did not
+ * @param kubernetes whether the data showed Kubernetes; false if an earlier release began the run
  */
-record RestoreCheckpoint(String source, List<EtcdMember> members) {
+record RestoreCheckpoint(String source, List<EtcdMember> members, boolean kubernetes) {
 
   /** A later version may know more of it. */
   private static final ObjectMapper JSON =

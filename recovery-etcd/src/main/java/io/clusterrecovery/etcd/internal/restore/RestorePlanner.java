@@ -271,15 +271,15 @@ public final class RestorePlanner {
           "The survivor's own data does not show which members are voters: %s. So all other members must be down."
               .formatted(own.votersUnknown()));
     }
+    boolean kubernetes = isKubernetes(source, own) || wasKubernetes();
     RestoreCheckpoint memory =
-        new RestoreCheckpoint(source.id(), votersKnown ? seen.listed() : List.of());
+        new RestoreCheckpoint(source.id(), votersKnown ? seen.listed() : List.of(), kubernetes);
     RestoreCheckpoint.of(run).map(m -> m.refusals(source)).stream()
         .flatMap(List::stream)
         .forEach(plan::refuse);
     RestoreCheckpoint.of(run)
         .flatMap(begun -> RestoreMarker.rolledBack(settings.survivor(), run.runId()))
         .ifPresent(plan::refuse);
-    boolean kubernetes = isKubernetes(source, own) || isHeldByEarlierAttempt();
     Supplier<QuorumObservation> again = () -> data.applyTo(observer.observeAgain(seen, own));
     Supplier<RestoreGate> ordinary =
         () ->
@@ -425,10 +425,16 @@ public final class RestorePlanner {
             && !from.inspected().clusters().isEmpty());
   }
 
-  /** That attempt may have moved the survivor's data aside, and with it the sign of Kubernetes. */
-  private boolean isHeldByEarlierAttempt() {
-    return RestoreCheckpoint.of(run).isPresent()
-        && settings.method().holdsControllers()
+  /**
+   * An earlier attempt may have moved the survivor's data aside. If an earlier release made that
+   * attempt, only its hold tells.
+   */
+  private boolean wasKubernetes() {
+    return RestoreCheckpoint.of(run).filter(begun -> begun.kubernetes() || hasHold()).isPresent();
+  }
+
+  private boolean hasHold() {
+    return settings.method().holdsControllers()
         && settings.apiHosts().stream().anyMatch(ControllerHold::isThere);
   }
 

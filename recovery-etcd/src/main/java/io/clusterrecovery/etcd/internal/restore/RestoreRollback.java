@@ -34,6 +34,7 @@ import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
+import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -104,7 +105,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
             .toList();
     if (undo.stage() == Undo.Stage.RESTORED) {
       plan.warn("The rollback takes revisions back, so watchers may keep objects that are gone.");
-      plan.remains(RestoreRevisions.restartWatchers(true));
+      plan.remains(RestoreRevisions.restartWatchers(mayBeKubernetes()));
     }
     refusals(trace, undo).forEach(plan::refuse);
     return new Prepared<>(
@@ -198,6 +199,11 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
   private static void leaveStopped(String member, String why, Plan.Builder plan) {
     plan.warn("%s %s, so the rollback does not start it.".formatted(member, why));
     plan.remains("Let %s join again; 'recover diagnose' prints the command.".formatted(member));
+  }
+
+  private boolean mayBeKubernetes() {
+    SurvivorData restored = SurvivorData.of(settings.survivor(), settings.method());
+    return !(restored instanceof SurvivorData.Read) || restored.identity().isPresent();
   }
 
   /** {@return the hosts that this restore may have fenced} */

@@ -286,7 +286,7 @@ class QuorumRestorerTest {
 
   @Test
   void memory_ofARunBegunWithAnotherSnapshot_refuses() {
-    RestoreCheckpoint memory = new RestoreCheckpoint("another", List.of());
+    RestoreCheckpoint memory = new RestoreCheckpoint("another", List.of(), false);
 
     assertThat(
             memory.refusals(

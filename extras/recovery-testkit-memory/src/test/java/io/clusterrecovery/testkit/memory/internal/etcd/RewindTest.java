@@ -217,6 +217,7 @@ class RewindTest {
   @Test
   void rollback_ofTheOnlyRewind_startsAllMembers() {
     assertThat(rollBack(attempt(host -> true).orThrow()).remaining())
+        .contains("Restart the programs that watch this etcd.")
         .noneMatch(task -> task.contains("join again"));
     assertThat(List.of(a, b, c)).allMatch(each -> each.runs);
   }
