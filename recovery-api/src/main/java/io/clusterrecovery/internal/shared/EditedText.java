@@ -24,9 +24,12 @@ public final class EditedText {
     if (bytes.length > 1 && (bytes[0] & 0xff) + (bytes[1] & 0xff) == 0xff + 0xfe) {
       return new String(bytes, UTF_16);
     }
+    String text = new String(bytes, UTF_8);
+    if (text.startsWith("\ufeff")) {
+      return text.substring(1);
+    }
     try {
-      String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      return text.startsWith("\ufeff") ? text.substring(1) : text;
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
       return new String(bytes, WINDOWS);
     }

@@ -24,6 +24,14 @@ class EditedTextTest {
   }
 
   @Test
+  void decode_markedUtf8WithAnInvalidByte_dropsTheMark() {
+    byte[] saved = "\ufeffcafé #?".getBytes(UTF_8);
+    saved[saved.length - 1] = (byte) 0xe9;
+
+    assertThat(EditedText.decode(saved)).isEqualTo("café #\ufffd");
+  }
+
+  @Test
   void decodeYaml_noBreakSpaces_becomeBlanksExceptInsideAValue() {
     String copied = "a:~\r\n~~-~b:~ {~c:~d,~e:~f~}~#\n~~-~my~file~\n".replace('~', '\u00a0');
 
