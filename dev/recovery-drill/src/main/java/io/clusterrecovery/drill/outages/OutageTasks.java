@@ -11,13 +11,19 @@ import java.util.regex.Pattern;
 final class OutageTasks {
   private static final Pattern LOST = Pattern.compile("--lost[\\s\\\\]+(\\S+)");
 
+  /** The lab's authorities last a week. */
+  private static final List<String> AFTER_KUBEADM_RENEWAL =
+      List.of(
+          "The authority /etc/kubernetes/pki/etcd/ca.crt",
+          "The authority /etc/kubernetes/pki/ca.crt",
+          "Replace your copies of /etc/kubernetes/admin.conf",
+          "Check the workers.");
+
   private OutageTasks() {}
 
   /** {@return whether a command has ended with the tasks that are left} */
   static Check check(Outage outage, String command, List<String> printed) {
-    List<String> optional = new ArrayList<>(outage.kind().optionalTasks());
-    // The lab's authorities last a week, so a renewal rightly lists them.
-    optional.add("The authority /etc/kubernetes/pki/");
+    List<String> optional = outage.kind().optionalTasks();
     Predicate<String> counts = task -> optional.stream().noneMatch(task::startsWith);
     return LeftTasks.check(
         after(outage, command).stream().filter(counts).toList(),
@@ -47,7 +53,7 @@ final class OutageTasks {
       left.addAll(
           outage.name().endsWith("-off-too-long")
               ? List.of("These nodes stay silent: worker-0.", "These nodes are cordoned: master-0")
-              : List.of("Replace your copies of /etc/kubernetes/admin.conf", "Check the workers."));
+              : AFTER_KUBEADM_RENEWAL);
       if (outage.name().endsWith("-short-lived")) {
         left.add("Renew the short-lived certificates");
       }
