@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.ShortList;
 import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,14 +61,6 @@ final class StepOutline {
     // A record is "NAME A in zone ID", and a target "ADDRESS in target group NAME".
     List<String> targets =
         changes.stream().map(change -> change.on().split(" in ", 2)[0]).distinct().toList();
-    return "%s changes on %s"
-        .formatted(
-            changes.size(),
-            targets.size() > MOST_TARGETS
-                ? "%s and %s more"
-                    .formatted(
-                        String.join(", ", targets.subList(0, MOST_TARGETS)),
-                        targets.size() - MOST_TARGETS)
-                : String.join(", ", targets));
+    return "%s changes on %s".formatted(changes.size(), ShortList.of(targets, MOST_TARGETS));
   }
 }

@@ -3,6 +3,7 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.internal.shared.ShortList;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -36,10 +37,8 @@ record WaitingNodes(String asked, List<String> names) {
     }
     String cure = "Readmit the nodes that wait. This checks each request, and loses nothing.";
     String evidence =
-        "Kubelets wait for the approval of their certificates: %s%s."
-            .formatted(
-                String.join(", ", names.subList(0, Math.min(NAMED, names.size()))),
-                names.size() > NAMED ? " and %s more".formatted(names.size() - NAMED) : "");
+        "Kubelets wait for the approval of their certificates: %s."
+            .formatted(ShortList.of(names, NAMED));
     List<Advice> advice = new ArrayList<>(found.advice());
     if (found.causes().stream().map(Cause::kind).allMatch(LESSER::contains)) {
       advice.add(

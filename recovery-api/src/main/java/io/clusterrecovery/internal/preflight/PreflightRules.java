@@ -6,6 +6,7 @@ import io.clusterrecovery.HostState;
 import io.clusterrecovery.PreflightReport;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.ShortList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 
 /** Decides what of the hosts' states stands in the way of a recovery. */
 public final class PreflightRules {
@@ -113,10 +113,7 @@ public final class PreflightRules {
   }
 
   private static String listed(List<String> paths) {
-    String first = paths.stream().sorted().limit(PATHS_SHOWN).collect(Collectors.joining(", "));
-    return paths.size() <= PATHS_SHOWN
-        ? first
-        : "%s and %s more".formatted(first, paths.size() - PATHS_SHOWN);
+    return ShortList.of(paths.stream().sorted().toList(), PATHS_SHOWN);
   }
 
   private static String consequence(CertificateUse use) {

@@ -135,10 +135,8 @@ public final class AwsConnections implements UrlConnectionFactory {
   /** As on the command line, the bundle takes the place of the usual authorities. */
   private static SSLSocketFactory trusting(Path bundle) {
     try {
-
       // Drops byte order marks, and the zeros of UTF-16.
       String pem = Files.readString(bundle, ISO_8859_1).replaceAll("[\\x00\\x80-\\xff]", "");
-
       SSLContext tls = SSLContext.getInstance("TLS");
       tls.init(null, new TrustManager[] {Certificates.trustManagerOf(pem)}, null);
       return tls.getSocketFactory();

@@ -13,10 +13,10 @@ import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.status.LiveAnswer;
+import io.clusterrecovery.internal.shared.ShortList;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -98,17 +98,13 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
       return Optional.empty();
     }
     String named =
-        expired.stream()
-            .limit(NAMED)
-            .map(HostState.CertificateSpan::path)
-            .collect(Collectors.joining(", "));
-    String more = expired.size() > NAMED ? " and %s more".formatted(expired.size() - NAMED) : "";
+        ShortList.of(expired.stream().map(HostState.CertificateSpan::path).toList(), NAMED);
     return Optional.of(
         new Cause(
             Kind.CERTIFICATE_EXPIRED,
             host,
-            "Certificates have expired, one of them at %s: %s%s."
-                .formatted(expired.get(0).until(), named, more),
+            "Certificates have expired, one of them at %s: %s."
+                .formatted(expired.get(0).until(), named),
             cure,
             List.of()));
   }

@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.internal.shared.ShortList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -47,7 +48,8 @@ final class RollbackRules {
       refusals.add(
           new Refusal(
               Code.ROLLBACK_WOULD_LOSE,
-              "Clients have written to the restored cluster: %s.".formatted(shown(kept)),
+              "Clients have written to the restored cluster: %s."
+                  .formatted(ShortList.of(kept, MOST_SHOWN)),
               "Keep the restored cluster. The old data stays on the host."));
     }
     return refusals;
@@ -60,12 +62,5 @@ final class RollbackRules {
         || key.equals("compact_rev_key")
         || API_SERVERS.matcher(key).matches()
         || (parts.length == 4 && parts[0].isEmpty() && PASSING.contains(parts[2]));
-  }
-
-  private static String shown(List<String> keys) {
-    String first = String.join(", ", keys.subList(0, Math.min(MOST_SHOWN, keys.size())));
-    return keys.size() > MOST_SHOWN
-        ? first + " and %s more".formatted(keys.size() - MOST_SHOWN)
-        : first;
   }
 }

@@ -8,6 +8,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.ShortList;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -203,10 +204,6 @@ public final class UnpackedSnapshots {
   }
 
   private static String shown(List<String> names) {
-    String first = String.join(", ", names.subList(0, Math.min(SHOWN, names.size())));
-    if (names.size() > SHOWN) {
-      return "%s and %s more".formatted(first, names.size() - SHOWN);
-    }
-    return names.isEmpty() ? "nothing" : first;
+    return names.isEmpty() ? "nothing" : ShortList.of(names, SHOWN);
   }
 }

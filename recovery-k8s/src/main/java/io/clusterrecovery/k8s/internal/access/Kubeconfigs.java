@@ -100,7 +100,6 @@ final class Kubeconfigs {
   }
 
   private static void add(Map<String, Object> known, List<Object> more, Path file) {
-
     for (Object each : more) {
       Map<?, ?> entry = (Map<?, ?>) each;
       absolute(entry, file.toAbsolutePath());
