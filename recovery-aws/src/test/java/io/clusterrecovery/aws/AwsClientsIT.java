@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.testkit.AwsCall;
 import io.clusterrecovery.testkit.AwsSimulator;
+import io.clusterrecovery.testkit.internal.machine.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -104,12 +105,8 @@ class AwsClientsIT {
   }
 
   private String run(String... profile) throws Exception {
-    ProcessBuilder process =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-cp",
-            System.getProperty("java.class.path"),
-            AwsClientsMain.class.getName());
+    ProcessBuilder process = ChildJvm.of(AwsClientsMain.class.getName());
+
     process.command().addAll(List.of(profile));
     process.environment().keySet().removeIf(name -> name.startsWith("AWS_"));
     process.environment().putAll(environment);

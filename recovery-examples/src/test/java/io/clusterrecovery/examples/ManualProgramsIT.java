@@ -8,6 +8,8 @@ import io.clusterrecovery.k8s.KubeAccess;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabBuilder;
 import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.machine.ChildJvm;
+import io.clusterrecovery.testkit.internal.release.ManualCode;
 import io.kubernetes.client.openapi.apis.CoreV1Api;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +17,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,21 +122,18 @@ class ManualProgramsIT {
   /** Runs a program in a JVM of its own, requires its success, and returns its screen. */
   private String run(Lab lab, String page, String name, String answers) throws Exception {
     String program =
-        Pattern.compile("10\\.0\\.0\\.1(\\d)")
-            .matcher(ManualCode.find("docs/" + page, name).replace("example.com", lab.zone()))
-            .replaceAll(found -> lab.host("master-" + found.group(1)).address());
+        ManualCode.withAddresses(
+            ManualCode.find("docs/" + page, name).replace("example.com", lab.zone()),
+            host -> lab.host(host).address());
     Files.copy(
         lab.sshConfig(),
         Files.createDirectories(home.resolve(".ssh")).resolve("config"),
         StandardCopyOption.REPLACE_EXISTING);
     Path screen = Path.of("target", name + "-screen.txt");
     ProcessBuilder java =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin/java").toString(),
+        ChildJvm.of(
                 "-XX:TieredStopAtLevel=1",
                 "-Duser.home=" + home,
-                "-cp",
-                System.getProperty("java.class.path"),
                 Files.writeString(home.resolve(name + ".java"), program).toString())
             .directory(home.toFile())
             .redirectInput(Files.writeString(home.resolve("answers"), answers).toFile())

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.testkit.internal.release.Checkout;
+import io.clusterrecovery.testkit.internal.release.ManualCode;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

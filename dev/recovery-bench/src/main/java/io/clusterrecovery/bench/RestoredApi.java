@@ -59,7 +59,6 @@ final class RestoredApi {
               .getResourceVersion();
       return Long.parseLong(revision) >= BUMP;
     } catch (ApiException e) {
-
       return false;
     }
   }

@@ -8,6 +8,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.k8s.KubeAccess;
 import io.clusterrecovery.ssh.SshHost;
+import io.clusterrecovery.testkit.internal.machine.ChildJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -39,13 +40,10 @@ class SmallHeapTest {
   void inputs_inASmallHeap_areReadOrRefused() throws Exception {
     writeInputs();
     Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        ChildJvm.of(
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-Duser.home=" + folder,
-                "-cp",
-                System.getProperty("java.class.path"),
                 Reader.class.getName())
             .directory(folder.toFile())
             .redirectErrorStream(true)

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.testkit.internal.aws.MotoServer;
+import io.clusterrecovery.testkit.internal.machine.ChildJvm;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -37,10 +38,7 @@ class AwsSimulatorMainIT {
   }
 
   private Process start() throws IOException {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-cp",
-            System.getProperty("java.class.path"),
+    return ChildJvm.of(
             AwsSimulatorMain.class.getName(),
             "--dir",
             dir.toString(),

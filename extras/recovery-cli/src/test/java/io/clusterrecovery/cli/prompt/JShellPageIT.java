@@ -8,7 +8,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabExtension;
-import io.clusterrecovery.testkit.internal.release.Checkout;
+import io.clusterrecovery.testkit.internal.release.ManualCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,8 +53,12 @@ class JShellPageIT {
     try (TypedTerminal terminal =
         new TypedTerminal(shell, home, environment, Duration.ofMinutes(12))) {
       screen.append(terminal.awaitPrompt());
-      for (String line : javaLines(Checkout.file("docs/jshell.md"))) {
-        String answer = terminal.type(withAddressesOf(lab, line));
+      String code =
+          ManualCode.withAddresses(
+              String.join("", ManualCode.blocks("docs/jshell.md")),
+              name -> lab.host(name).address());
+      for (String line : code.lines().toList()) {
+        String answer = terminal.type(line);
         screen.append(answer);
         assertThat(answer).as("%s", screen).doesNotContainPattern(COMPLAINT);
       }
@@ -90,21 +93,6 @@ class JShellPageIT {
     List.of("master-3", "master-4").forEach(lab::create);
     List.of("master-1", "master-2").forEach(name -> lab.host(name).powerOff());
     Files.copy(lab.sshConfig(), Files.createDirectory(home.resolve(".ssh")).resolve("config"));
-  }
-
-  /** The page gives master-N the address 10.0.0.1N; each lab has a network of its own. */
-  private static String withAddressesOf(Lab lab, String line) {
-    return Pattern.compile("10\\.0\\.0\\.1(\\d)")
-        .matcher(line)
-        .replaceAll(found -> lab.host("master-" + found.group(1)).address());
-  }
-
-  private static List<String> javaLines(Path page) throws IOException {
-    return Pattern.compile("(?s)```java\n(.*?)```")
-        .matcher(Files.readString(page))
-        .results()
-        .flatMap(block -> block.group(1).lines())
-        .toList();
   }
 
   private static String kubectl(Lab lab, String... arguments) throws IOException {

@@ -19,6 +19,7 @@ import io.clusterrecovery.backup.BackupStore.Entry;
 import io.clusterrecovery.backup.S3Store;
 import io.clusterrecovery.backup.internal.store.Seaweed.Kind;
 import io.clusterrecovery.testkit.internal.machine.Await;
+import io.clusterrecovery.testkit.internal.machine.ChildJvm;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -342,12 +343,9 @@ class S3StoreIT {
   void at_keyInTheEnvironment_movesMoreThanTheHeapHolds(@TempDir Path folder) throws Exception {
     Path log = folder.resolve("log");
     ProcessBuilder command =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin/java").toString(),
+        ChildJvm.of(
             "-Xmx48m",
             "-Duser.home=" + folder,
-            "-cp",
-            System.getProperty("java.class.path"),
             StoreProgram.class.getName(),
             place.toString(),
             seaweed.server.endpoint().toString(),

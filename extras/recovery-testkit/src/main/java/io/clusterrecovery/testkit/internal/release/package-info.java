@@ -1,4 +1,4 @@
-/** The SDK's own releases, for the tests that hold today's code to them. */
+/** The SDK's own releases and manual, for the tests that hold today's code to them. */
 @NullMarked
 package io.clusterrecovery.testkit.internal.release;
 
