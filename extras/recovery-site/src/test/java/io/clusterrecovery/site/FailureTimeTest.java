@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The API is a server of this test, which has one lease. */
-// Takes about 62 s: one case waits until the retries of a failing API have ended.
 class FailureTimeTest {
   private static final Instant NOW = Instant.parse("2026-05-01T10:00:00Z");
 
@@ -126,6 +125,7 @@ class FailureTimeTest {
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     serve(
         api, "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/dead", status, lease);
+    serve(api, "/readyz", 200, "ok");
     api.start();
     return api;
   }
