@@ -12,7 +12,7 @@ final class OutageTasks {
   private static final Pattern LOST = Pattern.compile("--lost[\\s\\\\]+(\\S+)");
 
   /** The lab's authorities last a week. */
-  private static final List<String> AFTER_KUBEADM_RENEWAL =
+  private static final List<String> AFTER_RENEWAL =
       List.of(
           "The authority /etc/kubernetes/pki/etcd/ca.crt",
           "The authority /etc/kubernetes/pki/ca.crt",
@@ -53,7 +53,7 @@ final class OutageTasks {
       left.addAll(
           outage.name().endsWith("-off-too-long")
               ? List.of("These nodes stay silent: worker-0.", "These nodes are cordoned: master-0")
-              : AFTER_KUBEADM_RENEWAL);
+              : AFTER_RENEWAL);
       if (outage.name().endsWith("-short-lived")) {
         left.add("Renew the short-lived certificates");
       }
