@@ -10,14 +10,15 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import org.junit.jupiter.api.Tag;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** What people get to see at a prompt. */
 class PublicTypesTest {
+  private static final Pattern UNPUBLISHED =
+      Pattern.compile(".*/io/clusterrecovery/(.*/)?(examples|testkit|internal)/.*");
 
   @Test
-  @Tag("full")
   void publicType_thatHasInstances_saysWhatItIs() {
     classes()
         .that()
@@ -26,13 +27,12 @@ class PublicTypesTest {
         .areNotInterfaces()
         .and()
         .areNotAssignableTo(Throwable.class)
-        .and()
-        .resideOutsideOfPackages("..examples..", "..testkit..", "..internal..")
         .and(haveInstances())
         .should(sayWhatTheyAre())
         .check(
             new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .withImportOption(file -> !file.matches(UNPUBLISHED))
                 .importPackages("io.clusterrecovery"));
   }
 
