@@ -164,6 +164,8 @@ class OpenShift41FailuresIT {
     assertThat(failed.code()).as(failed.getMessage()).isEqualTo(Code.DISK_FULL);
     assertThat(failed.getMessage()).contains("copying data", STOPPED, "rollback()");
     host.script("rm /home/core/filler; mount -o remount,size=2g /home/core").orThrow();
+    // The kubelet does this too, if it collects garbage before the script stops it.
+    host.script("rm -rf /var/log/pods/*_etcd-member-*").orThrow();
     book.isDoneWhenResumed(restorer(survivor.ssh()));
     survivor.assertOldDataIsKept();
   }

@@ -183,9 +183,15 @@ public record OpenShift41Facts(HostAnswers answers, String kubelet, Optional<Str
     return answers.words("addresses");
   }
 
-  /** The name of the member, by the process that runs, else by the pod that ran. */
-  String name() {
-    return runningName.orElse(answers.text("podname"));
+  /**
+   * The name of the member, by the process that runs, else by the log of the pod that ran. The
+   * kubelet deletes that log soon after a script has moved the manifest away (kuberuntime_gc.go,
+   * {@code evictPodLogsDirectories}).
+   */
+  Optional<String> name() {
+    return runningName
+        .or(() -> Optional.of(answers.text("podname")))
+        .filter(name -> !name.isEmpty());
   }
 
   /** Scripts that run there now. */

@@ -88,7 +88,12 @@ public final class OpenShift41Restore implements Restoration {
 
   private void describe(Plan.Builder plan) {
     plan.fact("script", OpenShift41Facts.RESTORE + ", in " + OpenShift41Facts.HOME);
-    plan.fact("member, by the host", facts.name() + "=" + OpenShift41Rules.peerUrl(facts));
+    plan.fact("member, by the host", member());
+    if (!inPlace && facts.name().isEmpty()) {
+      plan.note(
+          "etcd does not run on %s, and its pod has no log. So the SDK compares only the member's peer URL with the host, not its name."
+              .formatted(host.name()));
+    }
     proxy.describe("proxy", plan);
     actions.forEach(action -> describe(action, plan));
     List<String> forgotten =
@@ -185,14 +190,18 @@ public final class OpenShift41Restore implements Restoration {
       if (assignments.reveal().length > 0) {
         HostFile.write(host, variables, assignments);
       }
-      String member = facts.name() + "=" + OpenShift41Rules.peerUrl(facts);
       Command command =
-          HostScripts.sh(OpenShift41HostScripts.RUN, variables, runFolder + "/snapshot.db", member)
+          HostScripts.sh(
+                  OpenShift41HostScripts.RUN, variables, runFolder + "/snapshot.db", member())
               .asRoot();
       order.gate().pass(run, List.of(change(RUN_SCRIPT)));
       run.change(change(RUN_SCRIPT), () -> job.start(command));
     }
     RestoreScriptCheck.requireEnded(job.follow(() -> help(run), run), run);
+  }
+
+  private String member() {
+    return facts.name().orElse(order.memberName()) + "=" + OpenShift41Rules.peerUrl(facts);
   }
 
   private void help(RunContext run) {

@@ -113,19 +113,14 @@ final class OpenShift41Rules {
         : "no SRV record of '%s' leads to this host".formatted(domain);
   }
 
+  /** A host that shows no name is still known by its peer URL. */
   private static List<Refusal> memberRefusals(
       String host, OpenShift41Facts facts, String memberName, URI peerUrl) {
     List<Refusal> refusals = new ArrayList<>();
-    if (facts.name().isEmpty()) {
+    String name = facts.name().orElse(memberName);
+    if (!name.equals(memberName)) {
       refusals.add(
-          unsupported(
-              "The SDK does not know the member name of etcd on %s: etcd does not run, and there is no log of its pod."
-                  .formatted(host),
-              "Start the kubelet, so that it starts etcd's pod."));
-    } else if (!facts.name().equals(memberName)) {
-      refusals.add(
-          mismatch(
-              "etcd on %s is called '%s', not '%s'.".formatted(host, facts.name(), memberName)));
+          mismatch("etcd on %s is called '%s', not '%s'.".formatted(host, name, memberName)));
     }
     if (!facts.dnsName().isEmpty() && !peerUrl(facts).equals(peerUrl.toString())) {
       refusals.add(

@@ -64,7 +64,14 @@ class OpenShift41RulesTest {
             seen().without("name=").with("name=etcd-member-other"),
             Code.MEMBER_MISMATCH,
             "etcd-member-other"),
-        Arguments.of(seen().without("name="), Code.ETCD_CONFIG_UNSUPPORTED, "member name"),
+        Arguments.of(
+            seen().without("name=").with("podname=etcd-member-other"),
+            Code.MEMBER_MISMATCH,
+            "etcd-member-other"),
+        Arguments.of(
+            seen().without("name=").without("dns=").with("dns=etcd-1.lab.test"),
+            Code.MEMBER_MISMATCH,
+            "https://etcd-1.lab.test:2380"),
         Arguments.of(
             seen().without("dns=").with("dns=etcd-1.lab.test"),
             Code.MEMBER_MISMATCH,
@@ -78,7 +85,7 @@ class OpenShift41RulesTest {
   @Test
   void refusals_onlyCopyOfTheManifestLeftByAHalfRun_areNone() {
     OpenShift41Facts half =
-        seen().without("manifest=").with("leftover=etcd-member.yaml 11").facts();
+        seen().without("manifest=").without("name=").with("leftover=etcd-member.yaml 11").facts();
     assertThat(refusals(half)).isEmpty();
   }
 
