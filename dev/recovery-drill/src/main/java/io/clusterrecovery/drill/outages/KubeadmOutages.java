@@ -72,6 +72,14 @@ public final class KubeadmOutages {
   static final String JOIN =
       "kubeadm: {join: {skipPhases: [preflight], nodeRegistration: {kubeletExtraArgs: [{name: node-ip, value: \\\"{address}\\\"}]}}}";
 
+  /** The lab's authorities last a week. */
+  private static final List<String> RENEWAL_TASKS =
+      List.of(
+          "The authority /etc/kubernetes/pki/etcd/ca.crt",
+          "The authority /etc/kubernetes/pki/ca.crt",
+          "Replace your copies of /etc/kubernetes/admin.conf",
+          "Check the workers.");
+
   private KubeadmOutages() {}
 
   /** {@return the outages, in the order in which they run} */
@@ -97,10 +105,11 @@ public final class KubeadmOutages {
             .mendedBy(Outages::rewind)
             .losingChanges(),
         Outage.of(
-            "kubeadm-expired",
-            THREE_MASTERS,
-            "recover renew",
-            lab -> lab.whileStopped(EXPIRE, 0, 1, 2)),
+                "kubeadm-expired",
+                THREE_MASTERS,
+                "recover renew",
+                lab -> lab.whileStopped(EXPIRE, 0, 1, 2))
+            .leavingAfterRenewal(RENEWAL_TASKS),
         Outage.of(
             "kubeadm-runtime-down",
             THREE_MASTERS,
@@ -118,12 +127,15 @@ public final class KubeadmOutages {
                 lab -> crash(lab, BAD_DATABASE, 0))
             .losingChanges(),
         Outage.of(
-            "kubeadm-single-expired",
-            ONE_MASTER,
-            "recover renew",
-            lab -> lab.whileStopped(EXPIRE, 0)),
+                "kubeadm-single-expired",
+                ONE_MASTER,
+                "recover renew",
+                lab -> lab.whileStopped(EXPIRE, 0))
+            .leavingAfterRenewal(RENEWAL_TASKS),
         Outage.of("kubeadm-short-lived", ONE_MASTER, "healthy", lab -> lab.on(SHORT_LIVED, 0))
             .mendedBy(lab -> lab.recover("renew master-0"))
+            .leavingAfterRenewal(RENEWAL_TASKS)
+            .leavingAfterRenewal(List.of("Renew the short-lived certificates"))
             .verifiedBy(lab -> lab.on(RENEWED_ALIKE, 0)),
         Outage.of(
                 "kubeadm-expired-without-data",
@@ -131,6 +143,7 @@ public final class KubeadmOutages {
                 "recover renew",
                 KubeadmOutages::expireWithoutData)
             .mendedBy(KubeadmOutages::renewWithoutStart)
+            .leavingAfterRenewal(RENEWAL_TASKS)
             .losingChanges(),
         Outage.of(
             "kubeadm-webhook",

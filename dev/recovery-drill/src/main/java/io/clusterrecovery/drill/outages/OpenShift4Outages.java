@@ -74,6 +74,8 @@ public final class OpenShift4Outages {
                 lab -> crash(lab, BAD_DATABASE, lab.memberNumbers()))
             .losingChanges(),
         Outage.of(platform + "-off-too-long", kind, "recover renew", OpenShift4OffTooLong::strike)
+            .leavingAfterRenewal(
+                List.of("These nodes stay silent: worker-0.", "These nodes are cordoned: master-0"))
             .verifiedBy(OpenShift4OffTooLong::verify));
   }
 

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param fromSnapshot whether the changes after the snapshot are lost
  * @param host the host that is diagnosed
  * @param verifying throws if the mended lab lacks something that only this outage demands
+ * @param renewalTasks the beginnings of the tasks that {@code recover renew} leaves
  */
 public record Outage(
     String name,
@@ -26,7 +28,8 @@ public record Outage(
     @Nullable Consumer<OutageLab> byHand,
     boolean fromSnapshot,
     String host,
-    Consumer<OutageLab> verifying) {
+    Consumer<OutageLab> verifying,
+    List<String> renewalTasks) {
 
   /**
    * A lab. Each outage leaves its lab healthy, so the next one uses it too.
@@ -58,22 +61,30 @@ public record Outage(
   }
 
   static Outage of(String name, Kind kind, String shows, Consumer<OutageLab> breaking) {
-    return new Outage(name, kind, breaking, shows, null, false, "master-0", lab -> {});
+    return new Outage(name, kind, breaking, shows, null, false, "master-0", lab -> {}, List.of());
   }
 
   Outage mendedBy(Consumer<OutageLab> person) {
-    return new Outage(name, kind, breaking, shows, person, fromSnapshot, host, verifying);
+    return new Outage(
+        name, kind, breaking, shows, person, fromSnapshot, host, verifying, renewalTasks);
   }
 
   Outage losingChanges() {
-    return new Outage(name, kind, breaking, shows, byHand, true, host, verifying);
+    return new Outage(name, kind, breaking, shows, byHand, true, host, verifying, renewalTasks);
   }
 
   Outage seenFrom(String other) {
-    return new Outage(name, kind, breaking, shows, byHand, fromSnapshot, other, verifying);
+    return new Outage(
+        name, kind, breaking, shows, byHand, fromSnapshot, other, verifying, renewalTasks);
   }
 
   Outage verifiedBy(Consumer<OutageLab> check) {
-    return new Outage(name, kind, breaking, shows, byHand, fromSnapshot, host, check);
+    return new Outage(name, kind, breaking, shows, byHand, fromSnapshot, host, check, renewalTasks);
+  }
+
+  /** Adds to the tasks that a renewal must leave. */
+  Outage leavingAfterRenewal(List<String> tasks) {
+    List<String> all = Stream.concat(renewalTasks.stream(), tasks.stream()).toList();
+    return new Outage(name, kind, breaking, shows, byHand, fromSnapshot, host, verifying, all);
   }
 }

@@ -11,14 +11,6 @@ import java.util.regex.Pattern;
 final class OutageTasks {
   private static final Pattern LOST = Pattern.compile("--lost[\\s\\\\]+(\\S+)");
 
-  /** The lab's authorities last a week. */
-  private static final List<String> AFTER_RENEWAL =
-      List.of(
-          "The authority /etc/kubernetes/pki/etcd/ca.crt",
-          "The authority /etc/kubernetes/pki/ca.crt",
-          "Replace your copies of /etc/kubernetes/admin.conf",
-          "Check the workers.");
-
   private OutageTasks() {}
 
   /** {@return whether a command has ended with the tasks that are left} */
@@ -50,13 +42,7 @@ final class OutageTasks {
       left.add(LeftTasks.RESTART_WATCHERS);
     }
     if (command.startsWith("recover renew")) {
-      left.addAll(
-          outage.name().endsWith("-off-too-long")
-              ? List.of("These nodes stay silent: worker-0.", "These nodes are cordoned: master-0")
-              : AFTER_RENEWAL);
-      if (outage.name().endsWith("-short-lived")) {
-        left.add("Renew the short-lived certificates");
-      }
+      left.addAll(outage.renewalTasks());
     }
     return left;
   }
