@@ -79,6 +79,10 @@ public final class DrillLauncher {
     if (kubernetes != null) {
       parts.addAll(List.of("--kubernetes", kubernetes));
     }
+    DrillPlatforms.withOutages(arguments.outages).stream()
+        .map(ListedPlatform::usualEtcd)
+        .filter(etcd -> !etcd.equals(options.etcd()))
+        .forEach(etcd -> parts.addAll(List.of("--etcd", etcd)));
     return install(parts);
   }
 

@@ -55,7 +55,7 @@ public record DrillOptions(
 
   static DrillOptions of(DrillArguments given) {
     ListedPlatform platform = given.listedPlatform();
-    String etcd = given.etcd == null ? platform.etcdVersions().get(0) : given.etcd;
+    String etcd = given.etcd == null ? platform.usualEtcd() : given.etcd;
     Source source = source(given.from);
     Path scripts = given.scripts == null ? null : given.scripts.toAbsolutePath();
     requireFitting(platform, etcd, source, scripts);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.drill.outages.Outage;
+import io.clusterrecovery.drill.outages.OutageDrill;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +30,13 @@ public final class DrillPlatforms {
   /** {@return the outages of all of them} */
   public static List<Outage> outages() {
     return ALL.stream().flatMap(platform -> platform.parts().outages().stream()).toList();
+  }
+
+  /** {@return the platforms that have one of the outages that {@code --outage} names} */
+  static List<ListedPlatform> withOutages(List<String> names) {
+    return ALL.stream()
+        .filter(platform -> !OutageDrill.select(platform.parts().outages(), names).isEmpty())
+        .toList();
   }
 
   /** {@return the platform of that name, or why there is none as an exception} */

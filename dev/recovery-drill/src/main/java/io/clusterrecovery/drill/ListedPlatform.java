@@ -25,6 +25,11 @@ record ListedPlatform(
     kubernetesByEtcd = Map.copyOf(kubernetesByEtcd);
   }
 
+  /** {@return the version of etcd that it runs without {@code --etcd}, and in its outages} */
+  String usualEtcd() {
+    return etcdVersions.get(0);
+  }
+
   @Override
   public String toString() {
     return name;

@@ -51,17 +51,21 @@ public final class OutageDrill {
     }
   }
 
+  /** {@return those of the outages that the values of {@code --outage} name} */
+  public static List<Outage> select(List<Outage> outages, List<String> names) {
+    return outages.stream()
+        .filter(outage -> names.contains(ALL) || names.contains(outage.name()))
+        .toList();
+  }
+
   /**
    * {@return whether all of these outages have held}
    *
    * @param reports where the runs of {@code recover} are kept
    */
   public static boolean run(List<String> names, Path reports, PrintStream out) {
-    List<Outage> wanted =
-        all().stream()
-            .filter(outage -> names.contains(ALL) || names.contains(outage.name()))
-            .toList();
-    Map<String, String> results = new OutageDrill(reports, out).run(wanted);
+    Map<String, String> results = new OutageDrill(reports, out).run(select(all(), names));
+    out.println();
     results.forEach((name, result) -> out.printf("%-24s %s%n", name, result));
     return results.values().stream().allMatch(result -> result.startsWith("held"));
   }
@@ -76,7 +80,9 @@ public final class OutageDrill {
         while (held
             && results.size() < outages.size()
             && outages.get(results.size()).kind().equals(kind)) {
-          held = attempt(outages.get(results.size()), lab, results);
+          Outage outage = outages.get(results.size());
+          held = attempt(outage, lab, results);
+          out.printf("== %s %s%n", outage.name(), results.get(outage.name()));
         }
       } catch (IOException e) {
         throw new UncheckedIOException(e);
