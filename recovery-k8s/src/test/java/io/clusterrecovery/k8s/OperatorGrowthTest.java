@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OperatorGrowthTest {
   private static final String ETCD = EtcdOperator.ETCDS.path() + "/cluster";
@@ -129,14 +131,30 @@ class OperatorGrowthTest {
             await(
                 look -> {
                   if (look == 1 || look == 2) {
-                    throw new RefusedException(
-                        new Refusal(Code.ETCD_UNREACHABLE, "etcd does not answer.", "Wait."), null);
+                    throw unreachable();
                   }
                   return look == 0
                       ? List.of(OLD)
                       : new ArrayList<>(List.of(OLD, entry("m1", "10.0.0.11", true)));
                 }))
         .hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 3})
+  void await_operatorRestartsEtcdAfterTheLastVote_succeeds(int lookWithAllVotes) {
+    List<MemberList.Entry> all = List.of(OLD, entry("m1", "10.0.0.11", true));
+
+    List<MemberList.Entry> grown =
+        await(
+            look -> {
+              if (look > lookWithAllVotes) {
+                throw unreachable();
+              }
+              return look == lookWithAllVotes ? all : List.of(OLD);
+            });
+
+    assertThat(grown).isEqualTo(all);
   }
 
   @Test
@@ -190,6 +208,11 @@ class OperatorGrowthTest {
           'addresses': [{'type': 'InternalIP', 'address': '%s'}]}}
         """
                 .formatted(name, address));
+  }
+
+  private static RefusedException unreachable() {
+    return new RefusedException(
+        new Refusal(Code.ETCD_UNREACHABLE, "etcd does not answer.", "Wait."), null);
   }
 
   private static MemberList.Entry entry(String name, String address, boolean votes) {

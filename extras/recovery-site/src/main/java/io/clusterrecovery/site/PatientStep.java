@@ -10,7 +10,10 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.internal.shared.ForwardingStep;
 import java.time.Duration;
 
-/** A step that begins while operators restart API servers: it looks again until the API answers. */
+/**
+ * A step that begins while operators restart API servers and etcd's members: it looks again until
+ * they answer.
+ */
 final class PatientStep {
   private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final Duration PACE = Duration.ofSeconds(2);
@@ -27,7 +30,7 @@ final class PatientStep {
     try {
       return Poll.done(step.prepare(run));
     } catch (RecoveryException e) {
-      if (e.code() != Code.API_UNREACHABLE) {
+      if (e.code() != Code.API_UNREACHABLE && e.code() != Code.ETCD_UNREACHABLE) {
         throw e;
       }
       return Poll.notYet(e.found());

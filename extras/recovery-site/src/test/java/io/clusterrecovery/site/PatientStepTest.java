@@ -12,13 +12,16 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.testkit.FakeClock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class PatientStepTest {
   private int looks;
 
-  @Test
-  void carryOut_apiIsAwayAtFirst_looksAgain() {
-    assertThat(carryOut(Code.API_UNREACHABLE)).isEqualTo("done at look 4");
+  @ParameterizedTest
+  @EnumSource(names = {"API_UNREACHABLE", "ETCD_UNREACHABLE"})
+  void carryOut_serverIsAwayAtFirst_looksAgain(Code failure) {
+    assertThat(carryOut(failure)).isEqualTo("done at look 4");
   }
 
   @Test

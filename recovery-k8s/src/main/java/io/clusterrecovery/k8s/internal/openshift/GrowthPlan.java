@@ -30,7 +30,8 @@ public record GrowthPlan(
   public Prepared<List<MemberList.Entry>> prepared(RunContext run) {
     Optional<JsonObject> operator =
         new ApiCalls(api, run).read("read etcd's operator", () -> EtcdOperator.find(api));
-    GrowthView view = new GrowthView(members.members(), operator.orElseGet(JsonObject::new));
+    List<MemberList.Entry> listed = members.members();
+    GrowthView view = new GrowthView(listed, operator.orElseGet(JsonObject::new));
     List<Master> missing = view.missing(masters);
     Plan.Builder plan = Plan.of(OPERATION, api.address());
     masters.forEach(
@@ -57,8 +58,11 @@ public record GrowthPlan(
         plan.build(),
         own -> {
           List<MemberList.Entry> grown =
-              new GrowthRun(api, members, masters, stallLimit, own.at("OpenShift's operators"))
-                  .grown(missing, limit);
+              missing.isEmpty()
+                  ? listed
+                  : new GrowthRun(
+                          api, members, masters, stallLimit, own.at("OpenShift's operators"))
+                      .awaitVotes(missing, limit);
           // A client that may not list Machines sees none, which proves nothing.
           if (!machines.machines().isEmpty()) {
             own.remainsFor(TaskSubject.OLD_MACHINES.name(), machines.task().stream().toList());

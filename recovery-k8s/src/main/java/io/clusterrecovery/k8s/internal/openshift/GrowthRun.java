@@ -13,6 +13,7 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.k8s.internal.api.Denials;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,22 +45,18 @@ public final class GrowthRun {
         "all masters vote");
   }
 
-  /** {@return the members at the end} */
-  List<MemberList.Entry> grown(List<Master> missing, Duration limit) {
-    if (!missing.isEmpty()) {
-      run.change(change(missing), () -> await(limit));
-    }
-    return members.members();
+  /**
+   * {@return the members that etcd listed when all masters voted} etcd is not asked again, because
+   * the operator goes on to restart each member.
+   */
+  List<MemberList.Entry> awaitVotes(List<Master> missing, Duration limit) {
+    Wait wait = Wait.named("etcd's operator has made voters of all masters", limit).every(PACE);
+    List<MemberList.Entry> listed = new ArrayList<>();
+    run.change(change(missing), () -> listed.addAll(Denials.await(run, wait, this::look)));
+    return List.copyOf(listed);
   }
 
-  private void await(Duration limit) {
-    Denials.await(
-        run,
-        Wait.named("etcd's operator has made voters of all masters", limit).every(PACE),
-        this::look);
-  }
-
-  private Poll<Boolean> look() {
+  private Poll<List<MemberList.Entry>> look() {
     Optional<JsonObject> operator = EtcdOperator.find(api);
     List<MemberList.Entry> listed;
     try {
@@ -67,13 +64,11 @@ public final class GrowthRun {
     } catch (RecoveryException e) {
       return Poll.notYet(e.found());
     }
-    return judge(new GrowthView(listed, operator.orElseGet(JsonObject::new)));
+    GrowthView view = new GrowthView(listed, operator.orElseGet(JsonObject::new));
+    return view.missing(masters).isEmpty() ? Poll.done(listed) : judgeUnfinished(view);
   }
 
-  private Poll<Boolean> judge(GrowthView view) {
-    if (view.missing(masters).isEmpty()) {
-      return Poll.done(true);
-    }
+  private Poll<List<MemberList.Entry>> judgeUnfinished(GrowthView view) {
     Optional<Refusal> idle = view.idleness();
     if (idle.isPresent()) {
       return Poll.never(idle.get().code(), idle.get().found(), idle.get().next());
