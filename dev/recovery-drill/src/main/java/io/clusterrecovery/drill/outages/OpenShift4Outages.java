@@ -9,8 +9,6 @@ import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.OpenShift4Layout;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The outages of OpenShift 4.12 and later, whose operator adds the members of etcd. */
 public final class OpenShift4Outages {
@@ -64,7 +62,7 @@ public final class OpenShift4Outages {
                 kind,
                 "recover replace master-0 master-2 --new",
                 lab -> lose(lab, 2))
-            .mendedBy(lab -> replaceByHand(lab, layout)),
+            .mendedBy(OpenShift4Outages::replaceByHand),
         Outage.of(platform + "-machine-lost", kind, "--replace-machines", lab -> lose(lab, 1))
             .mendedBy(OpenShift4Outages::replaceMachine),
         Outage.of(
@@ -132,26 +130,13 @@ public final class OpenShift4Outages {
   }
 
   /**
-   * The person forgets the new host's second address at first, follows the advice, and deletes the
-   * old Machine as the report says.
+   * The person gives one address of the new host, so the SDK must take the second from its Machine.
+   * Then the person deletes the old Machine, as the report says.
    */
-  private static void replaceByHand(OutageLab lab, OpenShift4Layout layout) {
+  private static void replaceByHand(OutageLab lab) {
     LabHost host = lab.lab().create("master-3");
     lab.members().add(host.name());
-    String fresh = " --new master-3=" + host.address();
-    String screen =
-        lab.type(
-                "recover replace master-0 master-2"
-                    + fresh
-                    + " --ssh-config "
-                    + lab.lab().sshConfig())
-            .screen();
-    Matcher resume =
-        Pattern.compile("(?s)CSR_HELD.*To continue: recover (resume \\S+)").matcher(screen);
-    if (!resume.find()) {
-      throw new IllegalStateException("the request with the second address was not held");
-    }
-    lab.recover(resume.group(1) + fresh + "+" + layout.secondAddress(host.address()));
+    lab.recover("replace master-0 master-2 --new master-3=" + host.address());
     lab.kubectl(
         "master-0",
         "-n",
