@@ -204,11 +204,21 @@ rm -r old new
         1);
   }
 
+  /** etcd runs on a full disk until its database has no free page left. */
   private static void fillDisk(OutageLab lab) {
-    crash(
-        lab,
+    lab.whileStopped(
         "set -e; cd /var/lib; mv etcd/member member; mount -t tmpfs -o size=400m,mode=700 tmpfs etcd; rm -f member/wal/*.tmp; mv member etcd; cat /dev/zero > etcd/filler || true",
         2);
+    lab.await(
+        "a crash of master-2",
+        () -> {
+          writeLargeValue(lab);
+          lab.on(CRASHED, 2);
+        });
+  }
+
+  private static void writeLargeValue(OutageLab lab) {
+    lab.etcdctl("master-0").run("put", "large", "x".repeat(100_000));
   }
 
   private static void exceedQuota(OutageLab lab) {
@@ -218,8 +228,7 @@ rm -r old new
         () -> {
           lab.etcdctl("master-0").run("endpoint", "status");
           try {
-            IntStream.range(0, 50)
-                .forEach(i -> lab.etcdctl("master-0").run("put", "large", "x".repeat(100_000)));
+            IntStream.range(0, 50).forEach(i -> writeLargeValue(lab));
           } catch (IllegalStateException full) {
             return;
           }
