@@ -54,6 +54,13 @@ public final class KubeadmOutages {
         openssl x509 -in apiserver.crt -checkend $((360 * 86400))
       """;
 
+  /** Does what the remaining task advises, so that the lab's next renewal does not list it too. */
+  private static final String RENEW_WITH_KUBEADM =
+      """
+      kubeadm certs renew front-proxy-client &&
+        openssl x509 -in /etc/kubernetes/pki/front-proxy-client.crt -checkend $((360 * 86400))
+      """;
+
   private static final String WEBHOOK =
       """
       apiVersion: admissionregistration.k8s.io/v1
@@ -136,7 +143,7 @@ public final class KubeadmOutages {
             .mendedBy(lab -> lab.recover("renew master-0"))
             .leavingAfterRenewal(RENEWAL_TASKS)
             .leavingAfterRenewal(List.of("Renew the short-lived certificates"))
-            .verifiedBy(lab -> lab.on(RENEWED_ALIKE, 0)),
+            .verifiedBy(KubeadmOutages::verifyShortLived),
         Outage.of(
                 "kubeadm-expired-without-data",
                 ONE_MASTER,
@@ -171,6 +178,11 @@ public final class KubeadmOutages {
     lab.on(
         "kubeadm reset --force --skip-phases=remove-etcd-member; rm -rf /var/lib/etcd/* /var/lib/cluster-recovery",
         2);
+  }
+
+  private static void verifyShortLived(OutageLab lab) {
+    lab.on(RENEWED_ALIKE, 0);
+    lab.on(RENEW_WITH_KUBEADM, 0);
   }
 
   private static void expireWithoutData(OutageLab lab) {
