@@ -37,8 +37,9 @@ final class PublishedMembers {
   private static final String SCRIPT =
       HostScripts.load(PublishedMembers.class, "published-members.sh");
 
+  /** A length of 123 or 125 is itself a brace. JSON far from the path belongs to something else. */
   private static final Pattern PUBLISHED =
-      Pattern.compile("/0/members/([0-9a-f]+)/attributes[^{]*(\\{.*})", Pattern.DOTALL);
+      Pattern.compile("/0/members/([0-9a-f]+)/attributes[^{}]{1,200}[{}]?(\\{[^{}]+})");
 
   private PublishedMembers() {}
 
