@@ -131,7 +131,9 @@ public final class ApiProofs {
       throw Refusals.refused(
           e.denied() ? Code.API_ACCESS_DENIED : Code.API_UNREACHABLE,
           e.said() + ".",
-          "Check that the SDK's kubeconfig may list Nodes.",
+          e.denied()
+              ? "Check that the SDK's kubeconfig may list Nodes."
+              : "Give the API server a minute. If this stays so, look at its load and its log.",
           e);
     }
     return ready;

@@ -95,6 +95,16 @@ class ApiProofsTest {
   }
 
   @Test
+  void findOtherMasters_apiServerTimesOut_doesNotBlameTheKubeconfig() {
+    api.fault = call -> 504;
+
+    assertThatThrownBy(() -> proofs.findOtherMasters(List.of(MASTER)))
+        .hasMessageContaining(Code.API_UNREACHABLE.name())
+        .hasMessageContaining("Give the API server a minute")
+        .hasMessageNotContaining("kubeconfig");
+  }
+
+  @Test
   void findOtherMasters_withoutPermission_isRefusedUntilItIsGiven() {
     put("/api/v1/nodes/m2", "{metadata: {name: m2}}");
     api.fault = call -> 403;

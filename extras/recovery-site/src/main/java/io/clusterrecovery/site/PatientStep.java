@@ -21,7 +21,7 @@ final class PatientStep {
   private PatientStep() {}
 
   static <R> RecoveryStep<R> of(RecoveryStep<R> step) {
-    Wait wait = Wait.named("the API answers, to " + step.operation(), LIMIT).every(PACE);
+    Wait wait = Wait.named("the API and etcd answer, to " + step.operation(), LIMIT).every(PACE);
     return new ForwardingStep<>(
         step, run -> run.at("Kubernetes").await(wait, () -> look(step, run)));
   }

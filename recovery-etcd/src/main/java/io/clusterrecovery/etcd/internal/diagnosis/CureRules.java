@@ -137,7 +137,9 @@ record CureRules(ClusterLook seen, Roster roster) {
               Kind.NO_ACCESS,
               look.name(),
               "The SDK cannot read etcd's data.",
-              "Check etcd's data directory there.",
+              look.process() == ProcessState.STARTING
+                  ? "etcd writes to its data while it starts. Give it a minute. If this stays so, check its data directory."
+                  : "Check etcd's data directory there.",
               List.of()));
     }
     return causes;

@@ -298,6 +298,18 @@ class DiagnosisRulesTest {
             List.of(looks), List.of(), Set.of(), Optional.empty(), false, Optional.empty()));
   }
 
+  @ParameterizedTest
+  @CsvSource({"STARTING, Give it a minute", "STOPPED, Check etcd's data directory"})
+  void decide_dataCannotBeRead_asksForPatienceOnlyWhileEtcdStarts(
+      ProcessState process, String cure) {
+    MemberLook unread = answering("c", process, Data.UNKNOWN, Optional.empty());
+
+    assertThat(decide(look("a", "serves"), look("b", "serves"), unread).advice())
+        .singleElement()
+        .satisfies(advice -> assertThat(advice.action()).isEqualTo(Advice.Action.CURE))
+        .satisfies(advice -> assertThat(advice.text()).contains(cure));
+  }
+
   @Test
   void decide_allRunAndNoneAnswers_doesNotClaimThatQuorumIsLost() {
     EtcdDiagnosis found = decide(look("a", "mute"), look("b", "mute"), look("c", "mute"));

@@ -30,8 +30,7 @@ public record GrowthPlan(
   public Prepared<List<MemberList.Entry>> prepared(RunContext run) {
     Optional<JsonObject> operator =
         new ApiCalls(api, run).read("read etcd's operator", () -> EtcdOperator.find(api));
-    List<MemberList.Entry> listed = members.members();
-    GrowthView view = new GrowthView(listed, operator.orElseGet(JsonObject::new));
+    GrowthView view = new GrowthView(members.members(), operator.orElseGet(JsonObject::new));
     List<Master> missing = view.missing(masters);
     Plan.Builder plan = Plan.of(OPERATION, api.address());
     masters.forEach(
@@ -59,7 +58,7 @@ public record GrowthPlan(
         own -> {
           List<MemberList.Entry> grown =
               missing.isEmpty()
-                  ? listed
+                  ? view.members()
                   : new GrowthRun(
                           api, members, masters, stallLimit, own.at("OpenShift's operators"))
                       .awaitVotes(missing, limit);
