@@ -57,6 +57,7 @@ class EndpointCheckTest {
 
   private static final String ADMIN = "/etc/kubernetes/admin.conf";
   private static final char[] PASSWORD = "test".toCharArray();
+  private static final KeyPair KEY = Keys.rsa(2048);
 
   /** Holds the endpoints' port and does not listen, so that only a tunnel gets an answer. */
   private final Socket closed = new Socket();
@@ -73,11 +74,10 @@ class EndpointCheckTest {
   @BeforeEach
   void start() throws Exception {
     closed.bind(new InetSocketAddress(0));
-    KeyPair key = Keys.rsa(2048);
-    X509Certificate certificate = certificate(key);
+    X509Certificate certificate = certificate(KEY);
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, PASSWORD);
-    store.setKeyEntry("it", key.getPrivate(), PASSWORD, new X509Certificate[] {certificate});
+    store.setKeyEntry("it", KEY.getPrivate(), PASSWORD, new X509Certificate[] {certificate});
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, PASSWORD);
     SSLContext tls = SSLContext.getInstance("TLS");

@@ -8,8 +8,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
@@ -44,10 +42,7 @@ class AdviceTest {
   /** A call as advice writes it, such as {@code acceptAlias()} or {@code lost(…)}. */
   private static final Pattern CALL = Pattern.compile("(?<![\\w$-])([a-z][A-Za-z0-9]+)\\((?!s\\))");
 
-  private static final JavaClasses CLASSES =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages(BASE);
+  private static final JavaClasses CLASSES = BuiltClasses.ALL;
 
   /** One class with what it says, and the tests that do it. */
   private record Row(String refuser, List<String> tests) {

@@ -3,9 +3,6 @@ package io.clusterrecovery.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,11 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ReadingOrderTest {
   private static final Pattern LISTED = Pattern.compile("<li>\\{@link (\\w+)}");
-
-  private static final JavaClasses CLASSES =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("io.clusterrecovery.etcd", "io.clusterrecovery.k8s");
 
   @ParameterizedTest
   @CsvSource({"etcd, restore", "etcd, growth", "k8s, csr"})
@@ -63,7 +55,7 @@ class ReadingOrderTest {
 
   /** Nested classes count as the class around them. */
   private static Set<String> users(String type) {
-    return CLASSES.stream()
+    return BuiltClasses.ALL.stream()
         .filter(each -> outermost(each).equals(type))
         .flatMap(each -> each.getDirectDependenciesToSelf().stream())
         .map(dependency -> outermost(dependency.getOriginClass()))

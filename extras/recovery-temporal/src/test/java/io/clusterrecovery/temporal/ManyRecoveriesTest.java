@@ -9,9 +9,11 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateException;
 import io.temporal.testing.TestWorkflowEnvironment;
+import io.temporal.worker.WorkerOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +28,10 @@ class ManyRecoveriesTest {
 
   @BeforeEach
   void startWorker() {
-    RecoveryWorker.register(temporal.newWorker(QUEUE), sites);
+    // Temporal otherwise holds a heartbeat back for 80 % of its timeout (HeartbeatContextImpl).
+    WorkerOptions options =
+        WorkerOptions.newBuilder().setMaxHeartbeatThrottleInterval(Duration.ofSeconds(1)).build();
+    RecoveryWorker.register(temporal.newWorker(QUEUE, options), sites);
     temporal.start();
   }
 
@@ -375,7 +380,7 @@ class ManyRecoveriesTest {
     long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).as("waited for too long").isLessThan(end);
-      Thread.onSpinWait();
+      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
     }
   }
 }

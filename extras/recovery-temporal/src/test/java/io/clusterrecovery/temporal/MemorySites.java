@@ -7,12 +7,14 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /** Clusters in memory. Their recovery has two steps, and a journal that every worker reaches. */
 final class MemorySites implements ClusterSite.Directory {
@@ -144,7 +146,7 @@ final class MemorySites implements ClusterSite.Directory {
 
     private void act() {
       while (slow.contains(name)) {
-        Thread.onSpinWait();
+        LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
       }
       if (unreachable.contains(name)) {
         throw new IllegalStateException("no route to the host");

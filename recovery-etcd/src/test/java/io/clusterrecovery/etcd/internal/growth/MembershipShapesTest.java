@@ -18,10 +18,11 @@ import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** What must hold for every move in every cluster of up to seven members. */
-// Takes about 40 s: it tries every shape of a cluster.
+// Takes about 25 s: it tries every shape of a cluster.
 class MembershipShapesTest {
   private static final int SHAPES = 19_000;
 
@@ -61,19 +62,19 @@ class MembershipShapesTest {
     MembershipAction action = MembershipDecision.next(now, shape.wanted());
     while (action.change().isPresent()) {
       actions++;
-      assertThat(actions).as(shape.toString()).isLessThan(40);
+      assertThat(actions).as("%s", shape).isLessThan(40);
       check(shape, now, action);
       now = MembershipForecast.after(action, now);
       action = MembershipDecision.next(now, shape.wanted());
     }
     if (action instanceof Refuse refuse) {
-      assertThat(refuse.why()).as(shape.toString()).isNotEmpty();
+      assertThat(refuse.why()).as("%s", shape).isNotEmpty();
     }
     return actions;
   }
 
   private static void check(Shape shape, List<VoterReport> before, MembershipAction action) {
-    String what = shape + ": " + action;
+    Supplier<String> what = () -> shape + ": " + action;
     List<VoterReport> after = MembershipForecast.after(action, before);
     if (!(action instanceof Start)) {
       assertThat(up(before)).as(what).isGreaterThanOrEqualTo(needed(before));

@@ -17,22 +17,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+// Takes about 40 s: with all rounds, it tries any evidence of three members.
+@Tag("core")
+@Tag("rounds")
 public class QuorumDecisionTest {
   private static final List<MemberEvidence> SURVIVORS = shapes(Standing.SURVIVOR);
   private static final List<MemberEvidence> OTHERS = others();
 
   @Nested
   class EveryShape {
+    static IntStream sizes() {
+      return IntStream.rangeClosed(1, Boolean.getBoolean("allRounds") ? 3 : 2);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
+    @MethodSource("sizes")
     void refusals_ofAnyEvidenceOfUpToThreeMembers_followTheRule(int members) {
       assertThat(everyCombination(members, SURVIVORS, OTHERS)).isPositive();
     }

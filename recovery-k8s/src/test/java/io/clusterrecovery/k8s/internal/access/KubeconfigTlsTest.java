@@ -63,9 +63,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KubeconfigTlsTest {
   private static final String NAME = "api-int.example.com";
   private static final char[] PASSWORD = "test".toCharArray();
+  private static final KeyPair KEY = Keys.rsa(2048);
 
   @TempDir Path folder;
-  private final KeyPair key = Keys.rsa(2048);
   private Certificate certificate;
   private HttpsServer server;
   private String asked = "";
@@ -76,7 +76,7 @@ class KubeconfigTlsTest {
     certificate = certificate();
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, PASSWORD);
-    store.setKeyEntry("it", key.getPrivate(), PASSWORD, new Certificate[] {certificate});
+    store.setKeyEntry("it", KEY.getPrivate(), PASSWORD, new Certificate[] {certificate});
     store.setCertificateEntry("ca", certificate);
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, PASSWORD);
@@ -113,7 +113,7 @@ class KubeconfigTlsTest {
         """
             .formatted(
                 pem("CERTIFICATE", certificate.getEncoded()).replace("\n", "\\n"),
-                pem("PRIVATE KEY", key.getPrivate().getEncoded()).replace("\n", "\\n"));
+                pem("PRIVATE KEY", KEY.getPrivate().getEncoded()).replace("\n", "\\n"));
     Path printed = Files.writeString(folder.resolve("printed"), json);
 
     assertThat(
@@ -175,7 +175,7 @@ class KubeconfigTlsTest {
     return "{client-certificate-data: %s, client-key-data: %s}"
         .formatted(
             base64(pem("CERTIFICATE", certificate.getEncoded())),
-            base64(pem("PRIVATE KEY", key.getPrivate().getEncoded())));
+            base64(pem("PRIVATE KEY", KEY.getPrivate().getEncoded())));
   }
 
   /** {@return the status of the answer to a call by a kubeconfig} */
@@ -223,7 +223,7 @@ class KubeconfigTlsTest {
                 Date.from(now.minus(Duration.ofDays(1))),
                 Date.from(now.plus(Duration.ofDays(1))),
                 me,
-                key.getPublic())
+                KEY.getPublic())
             .addExtension(
                 Extension.subjectAlternativeName,
                 false,
@@ -233,7 +233,7 @@ class KubeconfigTlsTest {
                         .toArray(GeneralName[]::new)));
     return new JcaX509CertificateConverter()
         .getCertificate(
-            builder.build(new JcaContentSignerBuilder("SHA256withRSA").build(key.getPrivate())));
+            builder.build(new JcaContentSignerBuilder("SHA256withRSA").build(KEY.getPrivate())));
   }
 
   private static String base64(String text) {

@@ -23,7 +23,7 @@ class AllStatesTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
   void advice_eachMemberInEachState_leadsOut(int size) {
-    assertLeadsOut(size, ALL || size < 3 ? 1 : 7);
+    assertLeadsOut(size, ALL || size == 1 ? 1 : size == 2 ? 5 : 23);
   }
 
   @Test
@@ -49,7 +49,7 @@ class AllStatesTest {
 
   @Test
   void remedies_killedAndWithLostCalls_keepWhatIsPromised() {
-    long count = ALL ? 300 : 40;
+    long count = ALL ? 300 : 15;
     Histories histories = new Histories(0, OutageHistory::troubled);
 
     assertThat(histories.run(count, TIME)).isEmpty();

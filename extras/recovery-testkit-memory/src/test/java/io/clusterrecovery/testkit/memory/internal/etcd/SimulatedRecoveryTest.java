@@ -3,12 +3,13 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Simulated recoveries: the SDK recovers clusters of a model, while hosts, network and people do
@@ -23,7 +24,8 @@ class SimulatedRecoveryTest {
   private static final Duration TIME = Duration.ofMinutes(20);
 
   private static final int ENOUGH_TO_FIND = 1_000;
-  private static final int HISTORIES = Boolean.getBoolean("allRounds") ? 1_500 : 200;
+  private static final boolean ALL = Boolean.getBoolean("allRounds");
+  private static final int HISTORIES = ALL ? 1_500 : 50;
 
   @Test
   void histories_ofFixedSeeds_keepWhatIsPromised() {
@@ -35,15 +37,19 @@ class SimulatedRecoveryTest {
     assertThat(histories.done()).isEqualTo(count);
   }
 
+  static List<Rule> rules() {
+    return ALL ? List.of(Rule.values()) : List.of(Rule.GATE);
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("rules")
   void histories_withoutARule_fail(Rule rule) {
     assertThat(new Histories(0, Set.of(rule)).run(ENOUGH_TO_FIND, TIME)).isPresent();
   }
 
   @Test
   void history_ofTheSameSeed_isTheSame() {
-    for (long seed = 0; seed < 10; seed++) {
+    for (long seed = 0; seed < (ALL ? 10 : 3); seed++) {
       assertThat(Histories.one(seed, Set.of()).told())
           .isEqualTo(Histories.one(seed, Set.of()).told());
     }

@@ -1,27 +1,23 @@
-package io.clusterrecovery.examples;
+package io.clusterrecovery.compatibility;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** What people get to see at a prompt. */
 class PublicTypesTest {
-  private static final Pattern UNPUBLISHED =
-      Pattern.compile(".*/io/clusterrecovery/(.*/)?(examples|testkit|internal)/.*");
-
   @Test
   void publicType_thatHasInstances_saysWhatItIs() {
     classes()
         .that()
+        .resideOutsideOfPackages("..examples..", "..testkit..", "..internal..")
+        .and()
         .arePublic()
         .and()
         .areNotInterfaces()
@@ -29,11 +25,7 @@ class PublicTypesTest {
         .areNotAssignableTo(Throwable.class)
         .and(haveInstances())
         .should(sayWhatTheyAre())
-        .check(
-            new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .withImportOption(file -> !file.matches(UNPUBLISHED))
-                .importPackages("io.clusterrecovery"));
+        .check(BuiltClasses.ALL);
   }
 
   private static DescribedPredicate<JavaClass> haveInstances() {

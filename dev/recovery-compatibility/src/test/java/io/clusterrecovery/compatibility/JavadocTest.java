@@ -1,8 +1,9 @@
-package io.clusterrecovery.examples;
+package io.clusterrecovery.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a user can call or extend is described, as the compiler's own check of comments sees it. */
-// Takes about 50 s: the compiler checks the comments of every module.
 class JavadocTest {
 
   @ParameterizedTest
@@ -39,22 +39,33 @@ class JavadocTest {
       })
   void module_whatIsPublic_hasACommentAndItsExceptions(String module, @TempDir Path classes)
       throws IOException {
-    assertThat(missing(Checkout.module(module).resolve("src/main/java"), classes)).isEmpty();
+    assertThat(missing(Checkout.module(module), classes)).isEmpty();
   }
 
-  private static List<String> missing(Path sources, Path classes) throws IOException {
+  private static List<String> missing(Path module, Path classes) throws IOException {
+    String built =
+        module.resolve("target/classes")
+            + File.pathSeparator
+            + System.getProperty("java.class.path");
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
     List<String> options =
         List.of(
-                List.of("-proc:none", "-Xdoclint:missing/protected", "-Xmaxwarns", "10000"),
-                List.of("-d", classes.toString(), "-cp", System.getProperty("java.class.path")))
-            .stream()
-            .flatMap(List::stream)
-            .toList();
-    try (Stream<Path> files = Files.walk(sources);
+            "-proc:none",
+            "-Xdoclint:missing/protected",
+            "-Xmaxwarns",
+            "10000",
+            "-d",
+            classes.toString(),
+            "-cp",
+            built);
+    try (Stream<Path> files = Files.walk(module.resolve("src/main/java"));
         StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
-      List<Path> java = files.filter(file -> file.toString().endsWith(".java")).toList();
+      List<Path> java =
+          files
+              .filter(file -> file.toString().endsWith(".java"))
+              .filter(file -> !file.toString().contains("/internal/"))
+              .toList();
       assertThat(
               compiler
                   .getTask(
@@ -70,7 +81,6 @@ class JavadocTest {
     return found.getDiagnostics().stream()
         .map(JavadocTest::told)
         .filter(told -> told.contains("no comment") || told.contains("no @throws"))
-        .filter(told -> !told.contains("/internal/"))
         .toList();
   }
 
