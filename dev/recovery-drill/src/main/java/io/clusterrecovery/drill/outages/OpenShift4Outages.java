@@ -137,13 +137,9 @@ public final class OpenShift4Outages {
     LabHost host = lab.lab().create("master-3");
     lab.members().add(host.name());
     lab.recover("replace master-0 master-2 --new master-3=" + host.address());
-    lab.kubectl(
-        "master-0",
-        "-n",
-        "openshift-machine-api",
-        "delete",
-        "machine",
-        "lab-master-2",
-        "--wait=false");
+    String[] delete = {
+      "-n", "openshift-machine-api", "delete", "machine", "lab-master-2", "--wait=false"
+    };
+    lab.await("the deletion of the old Machine", () -> lab.kubectl("master-0", delete));
   }
 }

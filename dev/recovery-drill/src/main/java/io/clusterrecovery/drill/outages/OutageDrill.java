@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -195,10 +196,18 @@ public final class OutageDrill {
           host + " has '" + late + "' as its last write");
       ask(lab, etcdctl, "put", "/outage/after", host);
       if (outage.kind().hasKubernetes()) {
-        lab.kubectl(host, "create", "configmap", outage.name() + "-" + host);
-        lab.kubectl(host, "wait", "--for=condition=Ready", "--timeout=2m", "node/" + host);
+        lab.await("the API server of " + host, () -> checkApi(lab, host));
       }
     }
+  }
+
+  /**
+   * A request can time out while an operator restarts the host's etcd, and still take effect. So
+   * each attempt writes a new object.
+   */
+  private static void checkApi(OutageLab lab, String host) {
+    lab.kubectl(host, "create", "configmap", "outage-" + UUID.randomUUID());
+    lab.kubectl(host, "wait", "--for=condition=Ready", "--timeout=20s", "node/" + host);
   }
 
   /** {@return the names of the members that an etcd lists, sorted} */
