@@ -9,10 +9,13 @@ import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.OpenShift4Layout;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The outages of OpenShift 4.12 and later, whose operator adds the members of etcd. */
 public final class OpenShift4Outages {
   private static final String BACKUP = "/home/core/backup/";
+  private static final String MACHINE_API = "openshift-machine-api";
 
   /** These are true in this untidy lab. */
   private static final List<String> OPTIONAL_TASKS =
@@ -62,7 +65,7 @@ public final class OpenShift4Outages {
                 kind,
                 "recover replace master-0 master-2 --new",
                 lab -> lose(lab, 2))
-            .mendedBy(OpenShift4Outages::replaceByHand),
+            .mendedBy(lab -> replaceByHand(lab, layout)),
         Outage.of(platform + "-machine-lost", kind, "--replace-machines", lab -> lose(lab, 1))
             .mendedBy(OpenShift4Outages::replaceMachine),
         Outage.of(
@@ -130,16 +133,64 @@ public final class OpenShift4Outages {
   }
 
   /**
-   * The person gives one address of the new host, so the SDK must take the second from its Machine.
-   * Then the person deletes the old Machine, as the report says.
+   * The person gives one of the new host's two addresses. On 4.12 the SDK must take the second from
+   * the Machine; on the other release the Machine lacks it, and the person follows the advice. Then
+   * the person deletes the old Machine, as the report says.
    */
-  private static void replaceByHand(OutageLab lab) {
+  private static void replaceByHand(OutageLab lab, OpenShift4Layout layout) {
     LabHost host = lab.lab().create("master-3");
     lab.members().add(host.name());
-    lab.recover("replace master-0 master-2 --new master-3=" + host.address());
-    String[] delete = {
-      "-n", "openshift-machine-api", "delete", "machine", "lab-master-2", "--wait=false"
-    };
-    lab.await("the deletion of the old Machine", () -> lab.kubectl("master-0", delete));
+    String fresh = " --new master-3=" + host.address();
+    String replace = "replace master-0 master-2" + fresh;
+    if (layout == OpenShift4Layout.FROM_4_12) {
+      lab.recover(replace);
+    } else {
+      leaveOneAddress(lab, host);
+      lab.recover(
+          resumeAfterHeldRequest(lab, replace)
+              + fresh
+              + "+"
+              + layout.secondAddress(host.address()));
+    }
+    lab.await(
+        "the deletion of the old Machine",
+        () ->
+            lab.kubectl(
+                "master-0", "-n", MACHINE_API, "delete", "machine/lab-master-2", "--wait=false"));
+  }
+
+  private static void leaveOneAddress(OutageLab lab, LabHost host) {
+    String machine = "machine/lab-" + host.name();
+    // A test of the JSON patch fails until the Machine API has written the addresses.
+    String patch =
+        """
+        [{"op": "test", "path": "/status/addresses/0/type", "value": "InternalIP"},
+         {"op": "replace", "path": "/status/addresses",
+          "value": [{"type": "InternalIP", "address": "%s"}]}]"""
+            .formatted(host.address());
+    lab.await(
+        "the addresses of " + machine,
+        () ->
+            lab.kubectl(
+                "master-0",
+                "-n",
+                MACHINE_API,
+                "patch",
+                machine,
+                "--subresource=status",
+                "--type=json",
+                "--patch=" + patch));
+  }
+
+  /** {@return the arguments that continue a command, which must stop at a held request} */
+  private static String resumeAfterHeldRequest(OutageLab lab, String arguments) {
+    String screen =
+        lab.type("recover " + arguments + " --ssh-config " + lab.lab().sshConfig()).screen();
+    Matcher resume =
+        Pattern.compile("(?s)CSR_HELD.*To continue: recover (resume \\S+)").matcher(screen);
+    if (!resume.find()) {
+      throw new IllegalStateException("the request with the second address was not held");
+    }
+    return resume.group(1);
   }
 }
