@@ -122,17 +122,21 @@ public record HostDatabase(
    * @throws IOException as {@link #read}
    */
   static void checkPages(RemoteHost host, String dataDirectory) throws IOException {
-    RemotePages source = new RemotePages(host, path(dataDirectory));
-    SteadyRead.once(
-        source.blocks(),
+    SteadyRead.repeated(
+        ATTEMPTS,
         () -> {
-          BoltFile file = BoltFile.open(source, source.size());
-          BoltPages pages = new BoltPages(file);
-          for (BoltBucket bucket : BoltBucket.all(file, pages)) {
-            bucket.walk(pages, (page, keyAt, keySize, valueSize) -> {});
-          }
-          return file;
+          RemotePages source = new RemotePages(host, path(dataDirectory));
+          return SteadyRead.once(source.blocks(), () -> walkPages(source));
         });
+  }
+
+  private static BoltFile walkPages(BoltSource source) throws IOException {
+    BoltFile file = BoltFile.open(source, source.size());
+    BoltPages pages = new BoltPages(file);
+    for (BoltBucket bucket : BoltBucket.all(file, pages)) {
+      bucket.walk(pages, (page, keyAt, keySize, valueSize) -> {});
+    }
+    return file;
   }
 
   private static RecentChanges changesSince(BoltSource source, long revision) throws IOException {

@@ -1,12 +1,16 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteFile;
@@ -78,6 +82,29 @@ class StoredMembersTest {
 
     assertThat(data.stored().why()).isEmpty();
     assertThat(names(data.members(), Role.VOTER)).isEqualTo("a b");
+  }
+
+  /** An etcd that crashes writes to its database at each start. */
+  @Test
+  void checkPages_databaseIsWrittenToOnce_readsItAgain() throws Exception {
+    copy(resource("restored-by-3.5"), folder);
+    Path database = folder.resolve("member/snap/db");
+    byte[] written = Files.readAllBytes(database);
+    written[1000] ^= 1; // in the first meta page, behind its fields
+    doAnswer(
+            call -> {
+              Command command = call.getArgument(0);
+              CommandResult result = RunHere.run(command);
+              if (!command.arguments().contains("stat")) {
+                Files.write(database, written);
+              }
+              return result;
+            })
+        .when(host)
+        .run(any());
+
+    assertThatNoException().isThrownBy(() -> HostDatabase.checkPages(host, folder.toString()));
+    assertThat(database).hasBinaryContent(written);
   }
 
   /** What is needed of a log can be some hundred megabytes. */
