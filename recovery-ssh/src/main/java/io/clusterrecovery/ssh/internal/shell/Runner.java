@@ -82,6 +82,11 @@ public final class Runner {
     return starter.start(Task.asRoot(what, arguments, new byte[0], UNUSED), out, new Tail());
   }
 
+  /** Starts a command whose standard input is written to {@link Exec#stdin()}. */
+  public Exec feed(String what, Command command, OutputStream out) {
+    return starter.start(new Task(what, command, true), out, new Tail());
+  }
+
   /** Throws unless a command that has ended had begun, and how it ended is known. */
   public void requireEnd(Exec exec) {
     starter.requireEnd(exec);
