@@ -15,6 +15,7 @@ import io.clusterrecovery.aws.internal.dns.DnsNames;
 import io.clusterrecovery.aws.internal.dns.DnsSettings;
 import io.clusterrecovery.aws.internal.dns.LostAddresses;
 import io.clusterrecovery.aws.internal.dns.ZoneChoice;
+import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.time.Duration;
@@ -77,21 +78,29 @@ public final class DnsUpdaterBuilder {
     return chosen(new ZoneChoice.ById(plain));
   }
 
+  /**
+   * Sets the zone by its name. Refused if several zones have it, such as a private and a public
+   * one. A public zone also needs {@link #acceptPublicZone}.
+   */
+  public DnsUpdaterBuilder zoneNamed(String name) {
+    return chosen(new ZoneChoice.Named(DnsName.require(name)));
+  }
+
   /** Sets the zone to the private zone with that name. Refused if there are several. */
   public DnsUpdaterBuilder privateZone(String name) {
-    return chosen(new ZoneChoice.ByName(DnsNames.require(name), true, Optional.empty()));
+    return chosen(new ZoneChoice.ByName(DnsName.require(name), true, Optional.empty()));
   }
 
   /** Sets the zone to the private zone with that name for that VPC, given by the VPC's id. */
   public DnsUpdaterBuilder privateZone(String name, String vpc) {
     Optional<String> id = Optional.of(requireNonNull(vpc, "vpc"));
-    return chosen(new ZoneChoice.ByName(DnsNames.require(name), true, id));
+    return chosen(new ZoneChoice.ByName(DnsName.require(name), true, id));
   }
 
   /** Sets the zone to the public zone with that name. This also allows changes of a public zone. */
   public DnsUpdaterBuilder publicZone(String name) {
     publicAccepted = true;
-    return chosen(new ZoneChoice.ByName(DnsNames.require(name), false, Optional.empty()));
+    return chosen(new ZoneChoice.ByName(DnsName.require(name), false, Optional.empty()));
   }
 
   /**
@@ -105,7 +114,7 @@ public final class DnsUpdaterBuilder {
    *     already given
    */
   public DnsUpdaterBuilder record(String name, String ip) {
-    AddressRecord record = new AddressRecord(DnsNames.require(name), Ip.require(ip));
+    AddressRecord record = new AddressRecord(DnsName.require(name), Ip.require(ip));
     String type = Ip.recordType(record.address());
     for (AddressRecord earlier : records) {
       if (earlier.name().equals(record.name()) && Ip.recordType(earlier.address()).equals(type)) {
@@ -167,7 +176,7 @@ public final class DnsUpdaterBuilder {
       throw new IllegalArgumentException(
           "etcdRecords takes one or more addresses of one family, each once: " + addresses);
     }
-    DnsSettings.Etcd given = new DnsSettings.Etcd(DnsNames.require(domain), addresses);
+    DnsSettings.Etcd given = new DnsSettings.Etcd(DnsName.require(domain), addresses);
     etcd = SetOnce.value("etcdRecords", etcd, given);
     return this;
   }
@@ -184,7 +193,7 @@ public final class DnsUpdaterBuilder {
 
   /** Allows the change of that record even if it is an alias. It becomes a normal record. */
   public DnsUpdaterBuilder acceptAlias(String name) {
-    alias.add(DnsNames.require(name));
+    alias.add(DnsName.require(name));
     return this;
   }
 
@@ -193,7 +202,7 @@ public final class DnsUpdaterBuilder {
    * one with that set identifier. Its routing policy stays.
    */
   public DnsUpdaterBuilder acceptRouted(String name, String setIdentifier) {
-    String plain = DnsNames.require(name);
+    String plain = DnsName.require(name);
     String held = routed.putIfAbsent(plain, requireNonNull(setIdentifier, "setIdentifier"));
     if (held != null) {
       throw new IllegalStateException(
@@ -204,7 +213,7 @@ public final class DnsUpdaterBuilder {
 
   /** Allows the change of that record even if it has several values. All of them are replaced. */
   public DnsUpdaterBuilder acceptSeveralValues(String name) {
-    severalValues.add(DnsNames.require(name));
+    severalValues.add(DnsName.require(name));
     return this;
   }
 
@@ -213,7 +222,7 @@ public final class DnsUpdaterBuilder {
    * it.
    */
   public DnsUpdaterBuilder acceptForeign(String name) {
-    foreign.add(DnsNames.require(name));
+    foreign.add(DnsName.require(name));
     return this;
   }
 
@@ -343,16 +352,31 @@ public final class DnsUpdaterBuilder {
    * process can make it.
    *
    * @param run as its journal tells it
-   * @throws IllegalStateException if the zone was not given by {@link #zone(String)}
+   * @throws IllegalStateException unless the zone was given by {@link #zone(String)}, or by a
+   *     {@link #zoneNamed name} that fits at most one zone of the run
    */
   public Optional<RecoveryStep<DnsResult>> undoingRun(RunHistory run) {
-    if (!(zone instanceof ZoneChoice.ById byId)) {
-      throw new IllegalStateException("a journal names zones by their ids: give one with zone(…)");
-    }
+    Optional<String> changed = findZoneIn(run);
     DnsUpdater updater = new DnsUpdater(route53, settings(List.of(), Map.of(), List.of()));
-    return Optional.of(DnsBatches.editsOf(run, byId.id()))
-        .filter(edits -> !edits.isEmpty())
-        .map(edits -> updater.undoing(byId.id(), edits));
+    return changed.flatMap(
+        id ->
+            Optional.of(DnsBatches.editsOf(run, id))
+                .filter(edits -> !edits.isEmpty())
+                .map(edits -> updater.undoing(id, edits)));
+  }
+
+  /** Route 53 is not asked, because the name may belong to another zone by now. */
+  private Optional<String> findZoneIn(RunHistory run) {
+    if (zone instanceof ZoneChoice.ById byId) {
+      return Optional.of(byId.id());
+    }
+    if (zone instanceof ZoneChoice.Named named) {
+      List<String> ids = DnsBatches.zonesOf(run, named.name());
+      if (ids.size() <= 1) {
+        return ids.stream().findFirst();
+      }
+    }
+    throw new IllegalStateException("a journal names zones by their ids: give one with zone(…)");
   }
 
   private DnsSettings settings(

@@ -13,6 +13,7 @@ import io.clusterrecovery.aws.internal.balancer.InstanceFinder;
 import io.clusterrecovery.aws.internal.balancer.LoadBalancerRollback;
 import io.clusterrecovery.aws.internal.balancer.RequireTarget;
 import io.clusterrecovery.aws.internal.balancer.TargetsBefore;
+import io.clusterrecovery.internal.shared.AwsNames;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.time.Duration;
@@ -57,7 +58,7 @@ public final class LoadBalancerUpdaterBuilder {
    *     already given
    */
   public LoadBalancerUpdaterBuilder targetGroup(String arn) {
-    return add(new GroupRef.ByArn(RequireTarget.groupArn(arn)));
+    return add(new GroupRef.ByArn(AwsNames.requireGroupArn(arn)));
   }
 
   /**

@@ -9,6 +9,7 @@ import io.clusterrecovery.aws.internal.balancer.GroupRef;
 import io.clusterrecovery.aws.internal.balancer.RequireTarget;
 import io.clusterrecovery.aws.internal.balancer.TargetTestimony;
 import io.clusterrecovery.aws.internal.calls.AwsTestimony;
+import io.clusterrecovery.internal.shared.AwsNames;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,7 @@ public final class LoadBalancerWitness implements Witness {
    *     already given
    */
   public LoadBalancerWitness targetGroup(String arn) {
-    return with(new GroupRef.ByArn(RequireTarget.groupArn(arn)));
+    return with(new GroupRef.ByArn(AwsNames.requireGroupArn(arn)));
   }
 
   /**

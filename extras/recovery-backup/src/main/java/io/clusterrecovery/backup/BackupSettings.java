@@ -8,6 +8,7 @@ import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.site.SiteSection;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
  * @param recipients the public keys that backups are encrypted to
  */
 record BackupSettings(SiteSection section, List<String> recipients, Trust trust, Places places) {
+  private static final URI ANY_BUCKET = URI.create("s3://bucket");
+
   static BackupSettings of(ClusterDescription cluster) {
     SiteSection section = cluster.settings().section("backup");
     SiteSection systemd = cluster.settings().section("systemd");
@@ -65,12 +68,46 @@ record BackupSettings(SiteSection section, List<String> recipients, Trust trust,
     return uid;
   }
 
+  /** {@return the message for each wrong value} */
+  static List<String> findMistakes(SiteSection section) {
+    List<Runnable> checks =
+        List.of(
+            () -> checked(section, "recipients", Envelope::recipient),
+            () -> checked(section, "signers", SigningKey::signer),
+            () -> checked(section, "files", Places::checked),
+            () -> section.optional("clusterUid").ifPresent(uid -> uid(section, uid)),
+            () ->
+                set(
+                    section,
+                    "addressingStyle",
+                    style -> S3Store.at(ANY_BUCKET).addressingStyle(style)),
+            () ->
+                set(
+                    section,
+                    "serverSideEncryption",
+                    kind -> S3Store.at(ANY_BUCKET).serverSideEncryption(kind)),
+            () -> section.optional("store").ifPresent(any -> openStore(section).close()));
+    List<String> mistakes = new ArrayList<>();
+    for (Runnable check : checks) {
+      try {
+        check.run();
+      } catch (InvalidSiteException e) {
+        mistakes.add(String.valueOf(e.getMessage()));
+      }
+    }
+    return mistakes;
+  }
+
   boolean hasStore() {
     return section.optional("store").isPresent();
   }
 
   /** {@return the site's store} Connects to nothing. */
   BackupStore openStore() {
+    return openStore(section);
+  }
+
+  private static BackupStore openStore(SiteSection section) {
     String place =
         section
             .optional("store")
@@ -82,16 +119,16 @@ record BackupSettings(SiteSection section, List<String> recipients, Trust trust,
     if (!place.matches("(?i)[a-z][a-z0-9]+:/.*")) {
       return FolderStore.at(section.path("store").orElseThrow());
     }
-    Optional<URI> endpoint = section.url("endpoint");
+
     URI bucket = section.url("store").orElseThrow();
     try {
       S3Store.Builder s3 = S3Store.at(bucket);
-      endpoint.ifPresent(s3::endpoint);
+      section.url("endpoint").ifPresent(url -> set(section, "endpoint", any -> s3.endpoint(url)));
       section.optional("region").ifPresent(s3::region);
       section.optional("profile").ifPresent(s3::profile);
-      set("addressingStyle", s3::addressingStyle);
-      set("serverSideEncryption", s3::serverSideEncryption);
-      set("kmsKeyId", s3::kmsKeyId);
+      set(section, "addressingStyle", s3::addressingStyle);
+      set(section, "serverSideEncryption", s3::serverSideEncryption);
+      set(section, "kmsKeyId", s3::kmsKeyId);
       return s3.build();
     } catch (InvalidSiteException e) {
       throw e;
@@ -100,7 +137,7 @@ record BackupSettings(SiteSection section, List<String> recipients, Trust trust,
     }
   }
 
-  private void set(String key, Consumer<String> setter) {
+  private static void set(SiteSection section, String key, Consumer<String> setter) {
     Optional<String> value = section.optional(key);
     try {
       value.ifPresent(setter);

@@ -9,6 +9,7 @@ import io.clusterrecovery.backup.internal.archive.SigningKey;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.site.BackupFinder;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.SiteSection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -106,6 +107,11 @@ public final class SiteBackupFinder implements BackupFinder {
         : catalog
             .newestSignedExcept(abandoned)
             .flatMap(older -> senders.rules().lossSince(older.name(), older.revision()));
+  }
+
+  @Override
+  public List<String> findMistakes(SiteSection backup) {
+    return BackupSettings.findMistakes(backup);
   }
 
   @Override

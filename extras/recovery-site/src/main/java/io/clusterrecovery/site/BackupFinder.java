@@ -4,6 +4,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -63,5 +64,13 @@ public interface BackupFinder {
    */
   default boolean canTake(ClusterDescription cluster) {
     return false;
+  }
+
+  /**
+   * {@return a sentence with file and line for each wrong value in a site's section {@code backup}}
+   * Asks no host and no store.
+   */
+  default List<String> findMistakes(SiteSection backup) {
+    return List.of();
   }
 }

@@ -97,6 +97,14 @@ public final class ClusterDescription implements AutoCloseable {
     return site.top();
   }
 
+  /**
+   * {@return a sentence with file and line for each value that is wrong or has no effect} Such a
+   * value stops only an operation that needs it. The reader has logged these warnings.
+   */
+  public List<String> warnings() {
+    return SiteKeys.findWarnings(site);
+  }
+
   /** {@return the text of a site file that describes this cluster} */
   public String text() {
     return site.text();

@@ -58,6 +58,7 @@ public final class ClusterDiagnoser {
     Set<String> notes = new ConcurrentSkipListSet<>();
     cluster.site().snapshotFolderWarning().ifPresent(notes::add);
     notes.addAll(cluster.site().sharedAddressWarnings());
+    notes.addAll(cluster.warnings());
     KubernetesLook kubernetes = new KubernetesLook(cluster);
     NewestBackup newest = new NewestBackup(cluster);
     EtcdDiagnoser.Builder etcd = EtcdDiagnoser.on(method()).lost(lost.toArray(String[]::new));

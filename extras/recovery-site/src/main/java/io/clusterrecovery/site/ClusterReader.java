@@ -23,6 +23,7 @@ import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Makes a {@link ClusterDescription} from a site file or from a host. Not thread-safe. */
 public final class ClusterReader {
@@ -120,7 +121,8 @@ public final class ClusterReader {
   }
 
   /**
-   * {@return the cluster in a site file} Connects to nothing.
+   * {@return the cluster in a site file} Connects to nothing. Logs its {@linkplain
+   * ClusterDescription#warnings warnings}.
    *
    * @throws InvalidSiteException if the file cannot be read, or has something that it must not have
    */
@@ -224,6 +226,8 @@ public final class ClusterReader {
 
   private ClusterDescription described(
       SiteDocument site, String source, HostAccess access, Map<String, RemoteHost> open) {
+    SiteKeys.findWarnings(site)
+        .forEach(warning -> LoggerFactory.getLogger(ClusterReader.class).warn(warning));
     return new ClusterDescription(
         site,
         source,

@@ -54,6 +54,8 @@ final class KubernetesLook {
           : links;
     } catch (RecoveryException e) {
       return unknown(name, "The SDK cannot ask kube-apiserver. " + e.found());
+    } catch (InvalidSiteException e) {
+      return unknown(name, "The SDK cannot ask kube-apiserver. " + e.getMessage());
     }
   }
 

@@ -140,16 +140,7 @@ record SiteAssembly(
     }
     return Stream.of(List.of(survivor), staying, rejoining, places)
         .flatMap(List::stream)
-        .map(
-            place ->
-                place
-                    .dns()
-                    .orElseThrow(
-                        () ->
-                            new IllegalArgumentException(
-                                "the site file has a zone, but no 'dns' for master "
-                                    + place.name()
-                                    + ". Give it for all masters, or for none")))
+        .map(cluster.site()::requireRecord)
         .toArray(String[]::new);
   }
 

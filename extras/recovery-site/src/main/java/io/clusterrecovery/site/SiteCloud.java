@@ -7,6 +7,7 @@ import io.clusterrecovery.aws.Ec2Witness;
 import io.clusterrecovery.aws.LoadBalancerUpdater;
 import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
 import io.clusterrecovery.aws.LoadBalancerWitness;
+import io.clusterrecovery.internal.shared.AwsNames;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -49,7 +50,9 @@ final class SiteCloud implements AutoCloseable {
   }
 
   private DnsUpdaterBuilder dns(String zone) {
-    DnsUpdaterBuilder dns = DnsUpdater.on(aws.route53()).zone(zone);
+    SiteValue.ZONE.check(settings, "zone");
+    DnsUpdaterBuilder dns = DnsUpdater.on(aws.route53());
+    settings.pass("zone", AwsNames.isZoneId(zone) ? dns::zone : dns::zoneNamed);
     if (settings.flag("publicZone").orElse(false)) {
       dns.acceptPublicZone();
     }

@@ -2,6 +2,7 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.site.ClusterHost.Role;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -38,39 +39,12 @@ record SiteDocument(
           "backups",
           "backup");
 
-  static final List<String> MASTER =
-      List.of("address", "alsoAt", "member", "roles", "ssh", "peerUrl", "dns", "instance");
-  static final List<String> SSH = List.of("user", "port", "identity", "knownHosts", "config");
-  static final List<String> ETCD = List.of("port", "tls", "ca", "certificate", "key", "user");
-  static final List<String> KUBERNETES =
-      List.of("port", "kubeconfig", "context", "kubeconfigOnMaster");
-  static final List<String> AWS =
-      List.of(
-          "profile",
-          "region",
-          "endpoint",
-          "zone",
-          "publicZone",
-          "targetGroups",
-          "targetPort",
-          "targetZone",
-          "ec2Witness");
-
-  /** {@code recovery-backup} checks their values. */
-  static final List<String> BACKUP =
-      List.of(
-          "store",
-          "endpoint",
-          "region",
-          "profile",
-          "addressingStyle",
-          "serverSideEncryption",
-          "kmsKeyId",
-          "recipients",
-          "signingKey",
-          "signers",
-          "clusterUid",
-          "files");
+  static final List<String> MASTER = List.copyOf(SiteKeys.MASTER.keySet());
+  static final List<String> SSH = List.copyOf(SiteKeys.SSH.keySet());
+  static final List<String> ETCD = List.copyOf(SiteKeys.ETCD.keySet());
+  static final List<String> KUBERNETES = List.copyOf(SiteKeys.KUBERNETES.keySet());
+  static final List<String> AWS = List.copyOf(SiteKeys.AWS.keySet());
+  static final List<String> BACKUP = List.copyOf(SiteKeys.BACKUP.keySet());
 
   /** What a person has to say anew for each run, with the option that says so. */
   private static final List<String> PER_RUN =
@@ -259,6 +233,29 @@ record SiteDocument(
                 "The masters %s have the same address, %s. Correct the site file, or take a master out that is gone."
                     .formatted(String.join(" and ", shared.getValue()), shared.getKey()))
         .toList();
+  }
+
+  /** Throws if the site has a zone, and names the records of only some of etcd's hosts. */
+  void requireRecordsOfAllOrNone() {
+    if (top.section("aws").keys().contains("zone")
+        && hosts.stream().anyMatch(host -> host.dns().isPresent())) {
+      hosts.stream().filter(host -> host.runs(Role.ETCD)).forEach(this::requireRecord);
+    }
+  }
+
+  /** {@return the name of a host's DNS record} */
+  String requireRecord(ClusterHost host) {
+    SiteSection masters = top.section("masters");
+    if (masters.isSection(host.name())) {
+      masters.section(host.name()).pass("dns", DnsName::require);
+    }
+    return host.dns()
+        .orElseThrow(
+            () ->
+                masters.wrong(
+                    host.name(),
+                    "the site file has a zone, but no 'dns' for master %s. Give it for all masters, or for none"
+                        .formatted(host.name())));
   }
 
   private static boolean isUrl(SiteSection top, String key) {

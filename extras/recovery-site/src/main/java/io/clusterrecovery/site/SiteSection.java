@@ -4,6 +4,7 @@ import io.clusterrecovery.FailureText;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -133,6 +135,27 @@ public final class SiteSection {
     return optional(key).stream().toList();
   }
 
+  /** Gives the text of a key to a setter, and adds the line to the setter's complaint. */
+  void pass(String key, Consumer<String> setter) {
+    if (optional(key).isPresent()) {
+      passEach(key, setter);
+    }
+  }
+
+  /** Does the same with each text of a list. */
+  void passEach(String key, Consumer<String> setter) {
+    List<String> texts = texts(key);
+    for (int i = 0; i < texts.size(); i++) {
+      try {
+        setter.accept(texts.get(i));
+      } catch (IllegalArgumentException e) {
+        throw value(key) instanceof SequenceNode list
+            ? wrong(list.getValue().get(i), FailureText.of(e))
+            : wrong(key, FailureText.of(e));
+      }
+    }
+  }
+
   private String item(String key, Node item) {
     if (item instanceof ScalarNode scalar) {
       return scalar.getValue().strip();
@@ -142,12 +165,22 @@ public final class SiteSection {
 
   /** {@return the path of a key} {@code ~} is the user's home. */
   public Optional<Path> path(String key) {
-    return optional(key)
-        .map(
-            text ->
-                text.equals("~") || text.startsWith("~/")
-                    ? Path.of(System.getProperty("user.home") + text.substring(1))
-                    : origin.toAbsolutePath().resolveSibling(text).normalize());
+    try {
+      return optional(key)
+          .map(
+              text ->
+                  text.equals("~") || text.startsWith("~/")
+                      ? Path.of(System.getProperty("user.home") + text.substring(1))
+                      : origin.toAbsolutePath().resolveSibling(text).normalize());
+    } catch (InvalidPathException e) {
+      boolean ascii = e.getInput().chars().allMatch(character -> character < 128);
+      throw wrong(
+          key,
+          ascii
+              ? "'%s' is not a path: %s".formatted(key, e.getReason())
+              : "'%s' has characters that Java cannot use for files in this locale. Start the program with LC_ALL=C.UTF-8"
+                  .formatted(key));
+    }
   }
 
   /** {@return the URL of a key} */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.aws.LoadBalancerUpdater;
 import io.clusterrecovery.aws.internal.calls.Require;
+import io.clusterrecovery.internal.shared.AwsNames;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,21 +13,13 @@ import java.util.stream.Stream;
 public final class RequireTarget {
   private static final int HIGHEST_PORT = 65535;
   private static final int MOST = 100;
-  private static final String ARN = "arn:[a-z-]+:elasticloadbalancing:[^:\\s]*:[0-9]*:";
-  private static final Pattern GROUP = Pattern.compile(ARN + "targetgroup/\\S+");
-  private static final Pattern BALANCER = Pattern.compile(ARN + "loadbalancer/\\S+");
+
+  private static final Pattern BALANCER =
+      Pattern.compile(AwsNames.BALANCING_ARN + "loadbalancer/\\S+");
   private static final Pattern NAME =
       Pattern.compile("[a-zA-Z0-9]([a-zA-Z0-9-]{0,30}[a-zA-Z0-9])?");
-  private static final Pattern INSTANCE = Pattern.compile("i-[0-9a-f]{8,17}");
 
   private RequireTarget() {}
-
-  public static String groupArn(String arn) {
-    if (!GROUP.matcher(requireNonNull(arn, "arn")).matches()) {
-      throw new IllegalArgumentException("'" + arn + "' is not the ARN of a target group");
-    }
-    return arn;
-  }
 
   public static String name(String name) {
     if (!NAME.matcher(requireNonNull(name, "name")).matches()) {
@@ -59,17 +52,13 @@ public final class RequireTarget {
 
   public static List<String> instances(String setter, String... ids) {
     List<String> given = each(setter, ids);
-    for (String id : given) {
-      if (!isInstance(id)) {
-        throw new IllegalArgumentException("'" + id + "' is not an instance id");
-      }
-    }
+    given.forEach(AwsNames::requireInstance);
     return given;
   }
 
   public static List<String> ids(String setter, String... ids) {
     List<String> given = each(setter, ids);
-    given.stream().filter(id -> !isInstance(id)).forEach(Require::ipv4);
+    given.stream().filter(id -> !AwsNames.isInstance(id)).forEach(Require::ipv4);
     return given;
   }
 
@@ -104,10 +93,6 @@ public final class RequireTarget {
       throw new IllegalStateException(
           "no target group was given: use targetGroup(…), targetGroupNamed(…) or loadBalancer(…)");
     }
-  }
-
-  private static boolean isInstance(String id) {
-    return INSTANCE.matcher(id).matches();
   }
 
   private static List<String> each(String setter, String... values) {

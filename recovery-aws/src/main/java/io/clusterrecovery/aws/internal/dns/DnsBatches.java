@@ -12,12 +12,15 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The batches that this run handed in for these records, kept in its journal: after a crash the
  * zone holds what is wanted, but the name servers may not, nor may resolvers have forgotten.
  */
 public final class DnsBatches {
+  private static final Pattern INTENT = Pattern.compile("/edits \\d+ of (\\S+) for ");
+
   private final RunContext run;
   private final String records;
 
@@ -71,10 +74,10 @@ public final class DnsBatches {
 
   /** {@return the edits of another run in a zone, each from its first value to its last} */
   public static List<DnsEdit> editsOf(RunHistory other, String zoneId) {
-    Pattern intent = Pattern.compile(".*/edits \\d+ of " + Pattern.quote(zoneId) + " for .*");
+
     Map<RecordId, DnsEdit> whole = new LinkedHashMap<>();
     other.remembered().entrySet().stream()
-        .filter(value -> intent.matcher(value.getKey()).matches())
+        .filter(value -> zoneIn(value.getKey()).anyMatch(zoneId::equals))
         .flatMap(value -> RecordText.parse(value.getValue()).stream())
         .forEach(
             edit ->
@@ -83,6 +86,22 @@ public final class DnsBatches {
                     edit,
                     (first, last) -> new DnsEdit(first.id(), first.before(), last.after())));
     return List.copyOf(whole.values());
+  }
+
+  /** {@return the ids of the zones in which another run has edited only names of that domain} */
+  public static List<String> zonesOf(RunHistory other, String domain) {
+    return other.remembered().keySet().stream()
+        .flatMap(DnsBatches::zoneIn)
+        .distinct()
+        .filter(
+            id ->
+                editsOf(other, id).stream()
+                    .allMatch(edit -> DnsNames.within(domain, edit.id().name()).isPresent()))
+        .toList();
+  }
+
+  private static Stream<String> zoneIn(String key) {
+    return INTENT.matcher(key).results().map(found -> found.group(1));
   }
 
   private List<String> numbered(IntFunction<String> key) {

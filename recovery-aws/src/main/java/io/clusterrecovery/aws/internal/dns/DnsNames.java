@@ -1,31 +1,16 @@
 package io.clusterrecovery.aws.internal.dns;
 
-import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.shared.DnsName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Names of records, and how they are completed by the zone's. */
 public final class DnsNames {
-  private static final int LONGEST = 253;
-  private static final Pattern NAME =
-      Pattern.compile(
-          "[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)*");
 
   private DnsNames() {}
-
-  public static String require(String name) {
-    requireNonNull(name, "name");
-    String plain = DnsName.normalized(name);
-    if (plain.length() > LONGEST || !NAME.matcher(plain).matches()) {
-      throw new IllegalArgumentException("'" + name + "' is not a host name in DNS");
-    }
-    return plain;
-  }
 
   /** What Route 53 sorts by: the labels from the last to the first, with a dot at the end. */
   static String sortKey(String name) {

@@ -13,6 +13,14 @@ public sealed interface ZoneChoice {
     }
   }
 
+  /** By its name alone, which no other zone may have. */
+  record Named(String name) implements ZoneChoice {
+    @Override
+    public String toString() {
+      return "zone " + name;
+    }
+  }
+
   /**
    * By its name and kind.
    *

@@ -7,6 +7,7 @@ import io.clusterrecovery.internal.shared.DnsName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.services.route53.Route53Client;
 import software.amazon.awssdk.services.route53.model.GetHostedZoneResponse;
@@ -31,7 +32,12 @@ final class ZoneFinder {
     if (choice instanceof ZoneChoice.ById zone) {
       return seen(byId(zone.id()).hostedZone());
     }
-    return byName((ZoneChoice.ByName) choice);
+    if (choice instanceof ZoneChoice.Named zone) {
+      return byName(choice, zone.name(), any -> true);
+    }
+    ZoneChoice.ByName wanted = (ZoneChoice.ByName) choice;
+    return byName(
+        choice, wanted.name(), zone -> isPrivate(zone) == wanted.isPrivate() && isOf(zone, wanted));
   }
 
   private GetHostedZoneResponse byId(String id) {
@@ -49,12 +55,10 @@ final class ZoneFinder {
     }
   }
 
-  private ZoneSeen byName(ZoneChoice.ByName choice) {
-    List<HostedZone> named = allNamed(choice.name());
-    List<HostedZone> fitting =
-        named.stream()
-            .filter(zone -> isPrivate(zone) == choice.isPrivate() && isOf(zone, choice))
-            .toList();
+  private ZoneSeen byName(ZoneChoice choice, String name, Predicate<HostedZone> fits) {
+    List<HostedZone> named = allNamed(name);
+    List<HostedZone> fitting = named.stream().filter(fits).toList();
+    boolean nameAlone = choice instanceof ZoneChoice.Named;
     if (fitting.size() == 1) {
       return seen(fitting.get(0));
     }
@@ -66,14 +70,18 @@ final class ZoneFinder {
       throw run.failure(
           Code.ZONE_UNKNOWN,
           "There is no %s; %s.".formatted(choice, others),
-          "Check the name, the kind (private or public) and the VPC. Check that the client uses the"
-              + " account that owns the zone.",
+          (nameAlone
+                  ? "Check the name."
+                  : "Check the name, the kind (private or public) and the VPC.")
+              + " Check that the client uses the account that owns the zone.",
           null);
     }
     throw run.failure(
         Code.ZONE_AMBIGUOUS,
         "There is more than one %s: %s.".formatted(choice, listed(fitting)),
-        "Choose the zone by its id, or by its VPC.",
+        nameAlone
+            ? "Give the id of the zone in place of its name."
+            : "Choose the zone by its id, or by its VPC.",
         null);
   }
 

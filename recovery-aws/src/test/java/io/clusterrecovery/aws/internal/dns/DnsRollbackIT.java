@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.AwsTestClients;
 import io.clusterrecovery.aws.DnsResult;
 import io.clusterrecovery.aws.DnsUpdater;
@@ -77,6 +79,27 @@ class DnsRollbackIT {
     long changing = changing();
     assertThat(updater.rollback(result).changed()).isEmpty();
     assertThat(changing()).isEqualTo(changing);
+  }
+
+  @Test
+  void zoneNamed_secondZoneOfThatName_isNotGuessedButTheRunIsUndone() {
+    DnsUpdater updater =
+        DnsUpdater.on(route53).zoneNamed("Lab.Test.").record("etcd-1", "10.0.1.13").build();
+    Runbook.Builder book = Runbook.named("names").clock(clock).journal(dir.resolve("journal"));
+    book.step("correct DNS", updater);
+    book.build().run().orThrow();
+    assertThat(values("etcd-1", "A")).containsExactly("10.0.1.13");
+    route53.createHostedZone(zone -> zone.name("lab.test").callerReference("public"));
+    RunHistory history = book.build().history();
+
+    run().carryOut(DnsUpdater.on(route53).zoneNamed("lab.test").undoingRun(history).orElseThrow());
+
+    assertThat(values("etcd-1", "A")).containsExactly("10.0.0.11");
+    assertThat(DnsUpdater.on(route53).zoneNamed("other.test").undoingRun(history)).isEmpty();
+    assertThat(run().plan(updater).refusals())
+        .singleElement()
+        .asString()
+        .contains("ZONE_AMBIGUOUS", "private " + aws.zoneId(), "public ", "Give the id");
   }
 
   @Test

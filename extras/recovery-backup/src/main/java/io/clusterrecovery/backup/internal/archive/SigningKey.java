@@ -3,6 +3,7 @@ package io.clusterrecovery.backup.internal.archive;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.site.SiteSection;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,8 +63,13 @@ public final class SigningKey {
    * can read}
    */
   public static boolean isAtHandFor(SiteSection backup) {
-    return backup.optional("store").isPresent()
-        && backup.path("signingKey").filter(Files::isReadable).isPresent();
+    try {
+      return backup.optional("store").isPresent()
+          && backup.path("signingKey").filter(Files::isReadable).isPresent();
+    } catch (InvalidSiteException e) {
+      // The reader of the site file has warned, and a recovery needs no fresh backup.
+      return false;
+    }
   }
 
   /**
