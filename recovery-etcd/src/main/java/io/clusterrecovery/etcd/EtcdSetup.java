@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
@@ -63,12 +62,7 @@ public record EtcdSetup(
                     Stream.of("etcd-cafile", "etcd-certfile", "etcd-keyfile")
                         .flatMap(flag -> Stream.ofNullable(all.get(flag))))
             .toList();
-    boolean usable =
-        ofApi.size() == 3
-            && HostCommands.holds(
-                host,
-                "looking for etcd's client certificate",
-                Command.of("ls", "--", ofApi.get(0), ofApi.get(1), ofApi.get(2)).asRoot());
+    boolean usable = ofApi.size() == 3 && HostCommands.hasFiles(host, ofApi);
     return new EtcdSetup(
         settings.isEmpty()
             ? Optional.empty()

@@ -3,7 +3,6 @@ package io.clusterrecovery.site;
 import static io.clusterrecovery.internal.shared.IpAddresses.bracketed;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
@@ -67,14 +66,31 @@ final class ClusterConnections implements AutoCloseable {
   }
 
   RemoteHost host(Master master) {
-    return hosts.computeIfAbsent(
-        target(master), target -> closeLater(target, access.open(target, false)));
+    return hosts.computeIfAbsent(target(master), target -> open(master, target, false));
   }
 
   /** {@return the same for a host that may well be silent} */
   RemoteHost briefly(Master master) {
-    return briefHosts.computeIfAbsent(
-        target(master), target -> closeLater(target, access.open(target, true)));
+    return briefHosts.computeIfAbsent(target(master), target -> open(master, target, true));
+  }
+
+  /**
+   * The ids of changes contain the host's name, so a resumed run must find the same one. Whether a
+   * master's name {@link HostAccess#standsFor} its address depends on DNS and on the release. Such
+   * a host is therefore called by its address.
+   */
+  private RemoteHost open(Master master, String target, boolean brief) {
+    RemoteHost host = closeLater(target, access.open(target, brief));
+    boolean resolved =
+        described(master)
+            .map(known -> !known.ssh().equals(target))
+            .orElseGet(() -> !target.equals(master.address()) && target.equals(host.name()));
+    if (!resolved || host.equals(access.own().apply(target))) {
+      return host;
+    }
+    try (RemoteHost byAddress = access.open(master.address(), brief)) {
+      return new RenamedHost(host, byAddress.name());
+    }
   }
 
   private RemoteHost closeLater(String target, RemoteHost host) {
@@ -228,12 +244,7 @@ final class ClusterConnections implements AutoCloseable {
         && setup.clientUrl().filter(url -> "http".equals(url.getScheme())).isPresent()) {
       return Optional.empty();
     }
-    if (!setup.tls().isEmpty()
-        && (named.contains("")
-            || !HostCommands.holds(
-                host,
-                "looking for etcd's client certificate",
-                Command.of("ls", "--", named.get(0), named.get(1), named.get(2)).asRoot()))) {
+    if (!setup.tls().isEmpty() && (named.contains("") || !HostCommands.hasFiles(host, named))) {
       return Optional.of(setup.tls());
     }
     return Optional.of(

@@ -149,9 +149,36 @@ class ClusterDescriptionTest {
 
     try (ClusterDescription cluster =
         read("platform: kubeadm\nssh: {config: config}\nmasters: {localhost: " + master + "}")) {
-      assertThat(cluster.connect("localhost").name()).isEqualTo(dialled);
+      assertThat(cluster.connect("localhost").toString()).contains("@" + dialled + " ");
       assertThat(cluster.connections().unusedSettings(cluster.host("localhost")).isPresent())
           .isEqualTo(noted);
+    }
+  }
+
+  /**
+   * The expected names are those of release fb3dfa33, which has stored them in the ids of changes.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Host local*;User ops | localhost: 127.0.0.1 | 127.0.0.1",
+        "Host local*;User ops;Port 2222 | localhost: 127.0.0.1 | 127.0.0.1",
+        "Host local*;User ops;Host *;Port 2222 | localhost: 127.0.0.1 | 127.0.0.1:2222",
+        "Host local*;User ops | localhost: {address: 127.0.0.1, ssh: localhost} | localhost",
+        "Host local*;User ops | other: 10.0.0.1 | 127.0.0.1",
+        "Host local*;User ops;Port 2222 | other: 10.0.0.1 | localhost:2222"
+      })
+  void host_reachedByItsName_isCalledAsInStoredRuns(String config, String masters, String name)
+      throws IOException {
+    Files.writeString(folder.resolve("config"), config.replace(';', '\n'));
+    Master master = new Master("localhost", "127.0.0.1");
+
+    try (ClusterDescription cluster =
+        read("platform: kubeadm\nssh: {config: config}\nmasters: {" + masters + "}")) {
+      assertThat(cluster.connections().host(master).toString()).startsWith("ops@localhost");
+      assertThat(cluster.connections().host(master).name()).isEqualTo(name);
+      assertThat(cluster.connections().briefly(master).name()).isEqualTo(name);
     }
   }
 

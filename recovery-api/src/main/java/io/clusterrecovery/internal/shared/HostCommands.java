@@ -10,6 +10,7 @@ import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Runs commands that must succeed. A failure names the action, such as "copying etcd's data",
@@ -70,6 +71,13 @@ public final class HostCommands {
       throw failed(host, action, result);
     }
     return result.succeeded();
+  }
+
+  /** {@return whether all these files exist} Fails as {@link #holds} does. */
+  public static boolean hasFiles(RemoteHost host, List<String> paths) {
+    String[] arguments = Stream.concat(Stream.of("--"), paths.stream()).toArray(String[]::new);
+    return holds(
+        host, "looking for " + String.join(", ", paths), Command.of("ls", arguments).asRoot());
   }
 
   /** {@return the failure of an action whose command ended with this result} */

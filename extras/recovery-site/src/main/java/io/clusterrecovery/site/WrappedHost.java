@@ -1,0 +1,78 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Command;
+import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.DetachedCommand;
+import io.clusterrecovery.PrintedLine;
+import io.clusterrecovery.RemoteFile;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.TransferProgress;
+import io.clusterrecovery.Tunnel;
+import io.clusterrecovery.Upload;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Passes each call on to another host, which its owner closes. */
+interface WrappedHost extends RemoteHost {
+  RemoteHost host();
+
+  @Override
+  default String name() {
+    return host().name();
+  }
+
+  @Override
+  default List<String> forced() {
+    return host().forced();
+  }
+
+  @Override
+  default int sshPort() {
+    return host().sshPort();
+  }
+
+  @Override
+  default CommandResult run(Command command) {
+    return host().run(command);
+  }
+
+  @Override
+  default CommandResult run(Command command, Consumer<PrintedLine> lines) {
+    return host().run(command, lines);
+  }
+
+  @Override
+  default DetachedCommand start(String name, Command command) {
+    return host().start(name, command);
+  }
+
+  @Override
+  default Optional<DetachedCommand> find(String name) {
+    return host().find(name);
+  }
+
+  @Override
+  default Optional<byte[]> read(String path) {
+    return host().read(path);
+  }
+
+  @Override
+  default RemoteFile upload(Upload upload, Consumer<TransferProgress> progress) {
+    return host().upload(upload, progress);
+  }
+
+  @Override
+  default RemoteFile download(String path, Path to, Consumer<TransferProgress> progress) {
+    return host().download(path, to, progress);
+  }
+
+  @Override
+  default Tunnel tunnel(String to, int port) {
+    return host().tunnel(to, port);
+  }
+
+  @Override
+  default void close() {}
+}
