@@ -7,6 +7,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.SnapshotSender;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.ClusterOperations;
@@ -44,9 +45,7 @@ record Senders(SenderRules rules, Map<String, SnapshotSender> byHost) {
                 byHost.put(host, sender);
                 return answer(host, sender, trust);
               } catch (RecoveryException e) {
-                String found =
-                    e.found().startsWith(host + ": ") ? e.found() : host + ": " + e.found();
-                Refusal why = new Refusal(e.code(), found, e.next());
+                Refusal why = new Refusal(e.code(), FailedLook.about(host, e.found()), e.next());
                 return new SenderRules.Answer(
                     host, Optional.of(why), false, 0, SenderRules.Keys.NONE, Optional.empty());
               }

@@ -4,6 +4,7 @@ import io.clusterrecovery.Link;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.TextTable;
 import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.ArrayList;
@@ -90,9 +91,8 @@ record DiagnosisText(
             link -> link.host().equals(host) && String.join(" ", link.evidence()).contains(words));
   }
 
-  /** The failure of a connection may begin with the host's name already. */
   private static String about(String host, String line) {
-    return paragraph(line.startsWith(host + ":") ? line : host + ": " + line);
+    return paragraph(FailedLook.about(host, line));
   }
 
   private static String paragraph(String line) {

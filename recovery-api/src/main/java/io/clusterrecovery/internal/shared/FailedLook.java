@@ -83,13 +83,26 @@ public record FailedLook(Reach reach, Refusal why) {
     };
   }
 
-  /** Shows the reason in a plan. It is no fact, because its words differ from look to look. */
+  /** Shows the reason in a plan. */
   public void tell(String host, Plan.Builder plan) {
-    plan.note(NOTE + about(host));
+    tell(host, why.found(), plan);
+  }
+
+  /** Shows why a look has failed. That is no fact, because its words differ from look to look. */
+  public static void tell(String host, String reason, Plan.Builder plan) {
+    plan.note(NOTE + about(host, reason));
   }
 
   /** {@return the reason, beginning with the host's name} */
   public String about(String host) {
-    return why.found().startsWith(host + ":") ? why.found() : host + ": " + why.found();
+    return about(host, why.found());
+  }
+
+  /**
+   * {@return a text, beginning with the host's name} The failure of a connection may have it
+   * already.
+   */
+  public static String about(String host, String text) {
+    return text.startsWith(host + ":") ? text : host + ": " + text;
   }
 }

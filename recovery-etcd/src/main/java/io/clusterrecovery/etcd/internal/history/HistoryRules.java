@@ -5,6 +5,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.internal.shared.FailedLook;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -175,16 +176,12 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
   private static void tellUnseen(
       HostHistory host, MemberHistory through, boolean named, Plan.Builder plan) {
     if (host.part() == KnownHost.Part.STAYS) {
-      host.failure()
-          .map(Refusal::found)
-          .or(() -> host.unread().map("Its database was not read: %s."::formatted))
-          .ifPresent(
-              why -> plan.warn("The data on %s was not compared. %s".formatted(host.name(), why)));
+      warnUncompared(host, plan);
       return;
     }
     host.failure().ifPresent(plan::refuse);
     if (named) {
-      unread(host).ifPresent(plan::warn);
+      unread(host).ifPresent(any -> warnUncompared(host, plan));
     } else {
       unread(host).ifPresent(found -> plan.refuse(Code.FILE_UNREADABLE, found, AGAIN_OR_KEEP));
     }
@@ -203,6 +200,19 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                     "etcd runs on %s as a member that %s does not list, and the SDK can neither ask it nor read its data."
                         .formatted(host.name(), through.name()),
                     AGAIN_OR_KEEP));
+  }
+
+  private static void warnUncompared(HostHistory host, Plan.Builder plan) {
+    host.failure()
+        .map(Refusal::found)
+        .or(() -> host.unread().map("Its database was not read: %s."::formatted))
+        .ifPresent(
+            why -> {
+              plan.warn(
+                  "The data on %s was not compared, and may be of another cluster."
+                      .formatted(host.name()));
+              FailedLook.tell(host.name(), why, plan);
+            });
   }
 
   private Optional<String> whyGivenUp(Side other, Side kept) {

@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
+import io.clusterrecovery.internal.shared.FailedLook;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -148,6 +149,36 @@ class HistoryRulesTest {
 
     assertThat(plan.refusals()).isEqualTo(part == Part.STAYS ? List.of() : List.of(broken));
     assertThat(plan.warnings()).hasSize(part == Part.STAYS ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STAYS, true", "STAYS, false", "LEAVES, false"})
+  void decide_reasonOfAFailedLookVaries_showsItOutsideTheFingerprint(Part part, boolean ofHost) {
+    Plan first = decideWithUnseen(part, ofHost, "request 1");
+
+    assertThat(first.fingerprint())
+        .isEqualTo(decideWithUnseen(part, ofHost, "request 2").fingerprint());
+    assertThat(first.warnings()).hasSize(1);
+    assertThat(first.notes())
+        .singleElement()
+        .asString()
+        .startsWith(FailedLook.NOTE + "b: ")
+        .contains("request 1");
+  }
+
+  private static Plan decideWithUnseen(Part part, boolean ofHost, String why) {
+    HostHistory kept = host("a serves abc 9");
+    HostHistory unseen =
+        new HostHistory(
+            "b",
+            part,
+            Optional.empty(),
+            List.of(),
+            Optional.of(why).filter(any -> !ofHost),
+            Optional.of(new Refusal(Code.CONNECTION_LOST, why, "Try again."))
+                .filter(any -> ofHost));
+    return new HistoryRules(List.of(kept, unseen), Optional.of("a"))
+        .decide(kept.history().orElseThrow());
   }
 
   @ParameterizedTest
