@@ -38,11 +38,7 @@ final class MemberAliases {
               if (seen.named(name).isEmpty() && !seen.members().isEmpty()) {
                 Optional<EtcdMember> there =
                     seen.members().stream()
-                        // The master may have succeeded a lost member, and taken its peer URL.
-                        .filter(
-                            m ->
-                                !m.member().started()
-                                    || m.standing() != MemberEvidence.Standing.VOUCHED_LOST)
+                        .filter(member -> !mayHaveSuccessor(member, seen))
                         .map(MemberEvidence::member)
                         .filter(member -> Witnesses.isAt(member, master, settings.survivor()))
                         .findFirst();
@@ -56,6 +52,16 @@ final class MemberAliases {
     return meant.isEmpty()
         ? Optional.empty()
         : Optional.of(settings.renamed(name -> meant.getOrDefault(name, Optional.of(name))));
+  }
+
+  /**
+   * After a snapshot, a new master may have taken the address of a lost member. In the survivor's
+   * own list, another name at that address is a mistake.
+   */
+  private static boolean mayHaveSuccessor(MemberEvidence member, QuorumObservation seen) {
+    return seen.source() == QuorumObservation.Source.SNAPSHOT
+        && member.member().started()
+        && member.standing() == MemberEvidence.Standing.VOUCHED_LOST;
   }
 
   /** {@return the masters without a member on which an etcd runs all the same} */
