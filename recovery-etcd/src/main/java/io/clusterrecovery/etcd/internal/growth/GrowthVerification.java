@@ -110,10 +110,10 @@ record GrowthVerification(GrowthSettings settings, ClusterCalls calls, RunContex
           "Open the peer port: %s. Until then, etcd may not survive the loss of a member."
               .formatted(port));
     }
-    for (String failure : ports.failures()) {
+    for (RecoveryException failure : ports.failures().values()) {
       tasks.add(
           "Check that each member reaches the peer ports of the others. The SDK could not: "
-              + failure);
+              + failure.found());
     }
     return tasks;
   }

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LearnerCheck {
   /** A resolver or a network may fail for a moment. */
-  private static final Duration CLOSED_LIMIT = Duration.ofSeconds(15);
+  private static final Duration PROOF_LIMIT = Duration.ofSeconds(15);
 
   private final GrowthSettings settings;
   private final MemberGrowth growth;
   private final Clock clock;
-  private @Nullable Duration closedSince;
+  private @Nullable Duration unprovenSince;
   private boolean passed;
 
   LearnerCheck(GrowthSettings settings, MemberGrowth growth, Clock clock) {
@@ -48,10 +48,27 @@ final class LearnerCheck {
     if (!unfit.isEmpty()) {
       return Poll.never(unfit.get(0).code(), unfit.get(0).found(), unfit.get(0).next());
     }
-    List<PeerProbe.Closed> closed =
-        new PeerProbe(settings).probe(List.of(learner), MembershipRules.members(reports)).closed();
-    passed = closed.isEmpty();
-    return passed ? Poll.done(learner.id()) : closed(closed.get(0));
+    PeerProbe.Result ports =
+        new PeerProbe(settings).probe(List.of(learner), MembershipRules.members(reports));
+    String host = growth.add().host().name();
+    if (!ports.closed().isEmpty()) {
+      return retryOrFail(
+          Code.ETCD_UNREACHABLE,
+          "The new member runs, but %s.".formatted(ports.closed().get(0)),
+          "Check the peer URL, --listen-peer-urls of etcd on %s, and the firewall between the hosts. Then run the step again."
+              .formatted(host));
+    }
+    // The learner's own host reaches the port whatever a firewall does.
+    Optional<RecoveryException> failure = ports.failureOfAllBut(host);
+    if (failure.isPresent()) {
+      return retryOrFail(
+          failure.get().code(),
+          "The new member runs, but no other host could try its peer port. "
+              + failure.get().found(),
+          failure.get().next());
+    }
+    passed = true;
+    return Poll.done(learner.id());
   }
 
   /** A host that does not answer now cannot tell; a quota that is too small raises an alarm. */
@@ -63,16 +80,11 @@ final class LearnerCheck {
     }
   }
 
-  private Poll<String> closed(PeerProbe.Closed port) {
-    Duration since = closedSince == null ? clock.elapsed() : closedSince;
-    closedSince = since;
-    if (clock.elapsed().minus(since).compareTo(CLOSED_LIMIT) < 0) {
-      return Poll.notYet(port.toString());
-    }
-    return Poll.never(
-        Code.ETCD_UNREACHABLE,
-        "The new member runs, but %s.".formatted(port),
-        "Check the peer URL, --listen-peer-urls of etcd on %s, and the firewall between the hosts. Then run the step again."
-            .formatted(growth.add().host().name()));
+  private Poll<String> retryOrFail(Code code, String found, String next) {
+    Duration since = unprovenSince == null ? clock.elapsed() : unprovenSince;
+    unprovenSince = since;
+    return clock.elapsed().minus(since).compareTo(PROOF_LIMIT) < 0
+        ? Poll.notYet(found)
+        : Poll.never(code, found, next);
   }
 }

@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -35,9 +36,19 @@ record PeerProbe(GrowthSettings settings) {
   /**
    * What the hosts have found.
    *
-   * @param failures why hosts could not try
+   * @param failures why hosts could not try, by their names
+   * @param asked the names of all hosts
    */
-  record Result(List<Closed> closed, List<String> failures) {}
+  record Result(List<Closed> closed, Map<String, RecoveryException> failures, List<String> asked) {
+    /** {@return a failure, if other hosts than this one were asked and none of them could try} */
+    Optional<RecoveryException> failureOfAllBut(String host) {
+      List<String> others = asked.stream().filter(name -> !name.equals(host)).toList();
+      return others.stream()
+          .findFirst()
+          .filter(any -> failures.keySet().containsAll(others))
+          .map(failures::get);
+    }
+  }
 
   /**
    * Tries the ports of some members, from each known host of a member.
@@ -46,9 +57,12 @@ record PeerProbe(GrowthSettings settings) {
    */
   Result probe(List<EtcdMember> tried, List<EtcdMember> members) {
     List<Result> results = Concurrently.map(hosts(members), host -> probeFrom(host, tried));
+    Map<String, RecoveryException> failures = new TreeMap<>();
+    results.forEach(result -> failures.putAll(result.failures()));
     return new Result(
         results.stream().flatMap(result -> result.closed().stream()).toList(),
-        results.stream().flatMap(result -> result.failures().stream()).toList());
+        failures,
+        results.stream().flatMap(result -> result.asked().stream()).toList());
   }
 
   private List<RemoteHost> hosts(List<EtcdMember> members) {
@@ -66,13 +80,13 @@ record PeerProbe(GrowthSettings settings) {
     try {
       ports = ReadOnlyWork.run(() -> PeerPorts.ask(host, tried));
     } catch (RecoveryException e) {
-      return new Result(List.of(), List.of(e.found()));
+      return new Result(List.of(), Map.of(host.name(), e), List.of(host.name()));
     }
     List<Closed> closed =
         tried.stream()
             .filter(member -> PeerPorts.of(member, ports) != PeerPort.OPEN)
             .map(m -> new Closed(m, host.name(), PeerPorts.of(m, ports) != PeerPort.UNRESOLVED))
             .toList();
-    return new Result(closed, List.of());
+    return new Result(closed, Map.of(), List.of(host.name()));
   }
 }

@@ -138,6 +138,27 @@ class GrowthGoalTest {
   }
 
   @Test
+  void expand_noOtherHostCanTryThePeerPort_removesTheLearnerUntilOneCan() {
+    one.prints("/dev/tcp", "");
+
+    assertUndone(Code.TOOL_MISSING, "host-one cannot check the peer ports");
+
+    one.prints("/dev/tcp", OPEN);
+    assertThat(run().carryOut(adding().build()).remaining()).isEmpty();
+  }
+
+  @Test
+  void expand_oneOfTwoOtherHostsCannotTryThePeerPort_promotesAndLeavesATask() {
+    MemberExpander expander = adding().probeFrom(new RecordingHost("host-mute")).build();
+
+    assertThat(run().carryOut(expander).remaining())
+        .singleElement()
+        .asString()
+        .contains("host-mute");
+    assertThat(etcd.events).contains("promoted");
+  }
+
+  @Test
   void expand_clientUrlUnreachableFromHere_doesNotPromoteOrSpeakOfQuorum() {
     atStart = () -> etcd.silence("two");
 
