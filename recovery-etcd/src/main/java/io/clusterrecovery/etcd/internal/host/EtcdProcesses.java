@@ -5,6 +5,7 @@ import static io.clusterrecovery.etcd.internal.host.HostAnswers.after;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
@@ -98,6 +99,17 @@ public record EtcdProcesses(
     return mayHaveDataOpen()
         || logs.stream().anyMatch(log -> log.memberId().equals(member.id()))
         || member.peerUrls().stream().anyMatch(this::mayUse);
+  }
+
+  /** {@return the refusal of a decision that needs this search, if the search has failed} */
+  public Optional<Refusal> refusalIfFailed(String host) {
+    return failure.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.COMMAND_FAILED,
+                "On %s, %s.".formatted(host, failure),
+                "Check the host's memory and load, then try again."));
   }
 
   /** Whether an etcd of any cluster runs in the host's own network. */

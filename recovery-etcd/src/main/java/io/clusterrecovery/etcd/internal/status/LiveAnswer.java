@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -22,8 +23,8 @@ import java.util.stream.Stream;
  * @param missing the installer's keys that the cluster lacks
  * @param bare whether it has Kubernetes' first objects, and none of the installer's
  * @param quorum whether a linearizable read has succeeded
- * @param unanswered the first call that was denied, or was late twice; the other values may then
- *     lack something
+ * @param unanswered the first call that was denied, was late twice, or did not list the alarms; the
+ *     other values may then lack something
  */
 public record LiveAnswer(
     EndpointStatus status,
@@ -57,7 +58,8 @@ public record LiveAnswer(
             .filter(key -> calls.ask(() -> client.value(key).isEmpty()).orElse(false))
             .toList();
     List<EtcdMember> members = calls.ask(client::members).orElse(List.of());
-    List<String> alarms = current.flatMap(any -> calls.ask(client::alarms)).orElse(List.of());
+    List<String> alarms =
+        current.flatMap(any -> calls.ask(client::alarms, refusal -> true)).orElse(List.of());
     return new LiveAnswer(
         current.orElse(first),
         members,
@@ -118,6 +120,11 @@ public record LiveAnswer(
     private Optional<EtcdCallException> unanswered = Optional.empty();
 
     <T> Optional<T> ask(Supplier<T> call) {
+      return ask(call, refusal -> refusal.kind() == EtcdCallException.Kind.ACCESS_DENIED);
+    }
+
+    /** Takes a test for the refusals that leave the question open. Any other refusal is a no. */
+    <T> Optional<T> ask(Supplier<T> call, Predicate<EtcdCallException> leavesOpen) {
       for (int tries = unanswered.isEmpty() ? 2 : 1; ; tries--) {
         try {
           return Optional.of(call.get());
@@ -125,7 +132,7 @@ public record LiveAnswer(
           if (e.isTransient() && tries > 1) {
             continue;
           }
-          if (e.isTransient() || e.kind() == EtcdCallException.Kind.ACCESS_DENIED) {
+          if (e.isTransient() || leavesOpen.test(e)) {
             unanswered = unanswered.or(() -> Optional.of(e));
           }
           return Optional.empty();

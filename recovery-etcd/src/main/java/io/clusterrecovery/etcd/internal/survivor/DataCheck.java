@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
-import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth.Data;
@@ -17,7 +17,6 @@ import io.clusterrecovery.etcd.internal.storage.WalCheck;
 import io.clusterrecovery.etcd.internal.storage.WalCommit;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.Refusals;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -147,10 +146,7 @@ public record DataCheck(
             .takeWhile(EtcdProcesses::mayHaveDataOpen)
             .toList();
     if (looks.size() == LOOKS && looks.stream().noneMatch(look -> look.failure().isEmpty())) {
-      throw Refusals.refused(
-          Code.COMMAND_FAILED,
-          "On %s, %s.".formatted(host.name(), looks.get(0).failure()),
-          "Check the host's memory and load, then try again.");
+      throw new RefusedException(List.of(looks.get(0).refusalIfFailed(host.name()).orElseThrow()));
     }
     return looks.size() == LOOKS;
   }

@@ -66,6 +66,16 @@ class LiveAnswerTest {
     assertThat(ask()).returns(false, LiveAnswer::quorum).returns(complete, LiveAnswer::complete);
   }
 
+  @Test
+  void of_etcdRefusesToListAlarms_isIncomplete() {
+    when(etcd.alarms())
+        .thenThrow(
+            EtcdCallException.refused(
+                URI.create("https://a.test:2379"), "alarms", "etcdserver: no leader"));
+
+    assertThat(ask()).returns(true, LiveAnswer::quorum).returns(false, LiveAnswer::complete);
+  }
+
   private LiveAnswer ask() {
     return LiveAnswer.of(etcd, List.of(), List.of("/map", "/role"));
   }

@@ -7,9 +7,14 @@ shift
 [ ! -e "$data/member" ] || echo "data=$data/member"
 for folder in "$data" /var/lib/cluster-recovery; do
   while [ ! -e "$folder" ]; do folder=$(dirname "$folder"); done
-  df -Pk -- "$folder" | awk 'NR == 2 { print "free=" $4 }'
+  room=$(df -Pk -- "$folder") || exit
+  echo "$room" | awk 'NR == 2 { print "free=" $4 }'
 done
-ip -o addr 2> /dev/null | awk '{ sub("/.*", "", $4); print "address=" $4 }'
+addresses=$(ip -o addr)
+status=$?
+# A host need not have ip.
+case $status in 0 | 127) ;; *) exit "$status" ;; esac
+printf '%s' "$addresses" | awk '{ sub("/.*", "", $4); print "address=" $4 }'
 for question in "$@"; do
   value=${question#*:}
   case $question in

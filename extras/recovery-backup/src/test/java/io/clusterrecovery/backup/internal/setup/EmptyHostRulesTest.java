@@ -8,11 +8,15 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.backup.TestSite;
 import io.clusterrecovery.backup.internal.archive.Manifest;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -121,5 +125,21 @@ class EmptyHostRulesTest {
 
   private static HostLook look(String answers) {
     return HostLook.of(answers.replace(' ', '\n'));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"df, 137, 137", "ip, 137, 137", "ip, 127, 0"})
+  void look_aProgramFails_failsUnlessAnOptionalOneIsMissing(
+      String program, int status, int expected, @TempDir Path data) throws Exception {
+    String script =
+        "%s() { return %s; }\n".formatted(program, status)
+            + HostScripts.load(EmptyHost.class, "look.sh");
+
+    Process look =
+        new ProcessBuilder("sh", "-c", script, "sh", data.toString())
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start();
+
+    assertThat(look.onExit().get(30, TimeUnit.SECONDS).exitValue()).isEqualTo(expected);
   }
 }

@@ -128,12 +128,14 @@ record KubeadmHost(
    * (cmd/kubeadm/app/phases/etcd/local.go).
    */
   static Optional<Refusal> takenClientPort(RemoteHost host, List<String> addresses) {
-    return TakenPort.ofUrls(
-        host.name(),
+    List<URI> urls =
         addresses.stream()
             .map(address -> URI.create("https://" + IpAddresses.bracketed(address) + ":2379"))
-            .toList(),
-        EtcdProcesses.at(host, Optional.empty()).ports());
+            .toList();
+    EtcdProcesses processes = EtcdProcesses.at(host, Optional.empty());
+    return processes
+        .refusalIfFailed(host.name())
+        .or(() -> TakenPort.ofUrls(host.name(), urls, processes.ports()));
   }
 
   static Optional<Refusal> noKubeadm(String host, List<String> seen) {

@@ -50,12 +50,16 @@ record OpenShift4Facts(
             -printf 'litter=%f\\n'
           [ -z "$(ls -A /var/lib/etcd-backup 2> /dev/null)" ] || echo "earlier=yes"
           echo "raft=$(sed -n 's/.*"maxRaftIndex": *\\([0-9]*\\).*/\\1/p' "$data/revision.json" 2> /dev/null)"
-          ! pgrep -f '^[^ ]*bash /usr/local/bin/(cluster|quorum)-restore[.]sh' > /dev/null \\
-            || echo "running=yes"
+          pgrep -f '^[^ ]*bash /usr/local/bin/(cluster|quorum)-restore[.]sh' > /dev/null
+          # Only status 1 means that no process matches: see pgrep(1).
+          case $? in 0) echo "running=yes" ;; 1) ;; *) echo "failed=pgrep" ;; esac
           name=io.kubernetes.container.name=etcd space=io.kubernetes.pod.namespace=openshift-etcd
           own() { crictl ps --label "$name" --label "$space" -q 2> /dev/null; }
-          before=$(own) all=$(crictl ps --label "$name" -q 2> /dev/null) after=$(own)
-          echo "$all" | grep -vxF -e "$before" -e "$after" -e '' > /dev/null && echo "other=yes"
+          if before=$(own) && all=$(crictl ps --label "$name" -q 2> /dev/null) && after=$(own); then
+            echo "$all" | grep -vxF -e "$before" -e "$after" -e '' > /dev/null && echo "other=yes"
+          else
+            echo "failed=crictl"
+          fi
           for old in "$run"/etcd-data-1/member "$run"/etcd-data-1/none; do
             [ ! -e "$old" ] || echo "moved=yes"
           done
@@ -93,6 +97,11 @@ record OpenShift4Facts(
   /** Programs and files that the scripts need and that are not there. */
   List<String> missing() {
     return answers.all("missing");
+  }
+
+  /** Whether a program has failed to answer, and is not among the {@link #missing} ones. */
+  boolean hasFailed(String program) {
+    return answers.all("failed").contains(program) && !missing().contains(program);
   }
 
   boolean hasScript(String name) {

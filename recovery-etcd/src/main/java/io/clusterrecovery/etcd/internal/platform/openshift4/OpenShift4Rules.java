@@ -61,6 +61,22 @@ record OpenShift4Rules(String host, OpenShift4Facts facts) {
                   .formatted(host, source.script(), String.join(", ", missing)),
               "Copy the missing files from another master."));
     }
+    if (facts.hasFailed("pgrep")) {
+      refusals.add(
+          new Refusal(
+              Code.COMMAND_FAILED,
+              "pgrep fails on %s, so the SDK cannot tell whether a recovery script runs there."
+                  .formatted(host),
+              "Make sure that pgrep works there, then plan again."));
+    }
+    if (facts.hasFailed("crictl")) {
+      refusals.add(
+          new Refusal(
+              Code.COMMAND_FAILED,
+              "crictl fails on %s, so the SDK cannot tell which containers of etcd run there."
+                  .formatted(host),
+              "Make sure that CRI-O runs and 'crictl ps' works there, then plan again."));
+    }
     if (facts.scriptRuns()) {
       refusals.add(
           new Refusal(

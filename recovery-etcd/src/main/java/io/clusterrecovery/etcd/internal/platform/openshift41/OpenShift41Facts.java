@@ -83,7 +83,9 @@ public record OpenShift41Facts(HostAnswers answers, String kubelet, Optional<Str
             [ -e "$pod" ] && pod=${pod##*/} && pod=${pod#*_} && echo "podname=${pod%_*}"
           done
           for script in etcd-snapshot-restore.sh etcd-member-recover.sh; do
-            pgrep -f "^[^ ]*bash /usr/local/bin/$script" >/dev/null && echo "running=$script"
+            pgrep -f "^[^ ]*bash /usr/local/bin/$script" >/dev/null
+            # Only status 1 means that no process matches: see pgrep(1).
+            case $? in 0) echo "running=$script" ;; 1) ;; *) echo "pgrep has failed" >&2; exit 1 ;; esac
           done
           [ -e "$data/member" ] && echo "member=yes" && echo "used=$(du -s -B1 "$data" | cut -f1)"
           [ -d /home/core ] && echo "home=yes" && room homeroom /home/core

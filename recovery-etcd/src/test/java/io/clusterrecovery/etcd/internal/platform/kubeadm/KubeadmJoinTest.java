@@ -75,6 +75,19 @@ class KubeadmJoinTest {
     assertThat(KubeadmHost.check("m", host)).singleElement().asString().contains("its port 2379");
   }
 
+  @Test
+  void check_searchForPortsIsKilled_isRefused() {
+    RemoteHost host = mock(RemoteHost.class);
+    when(host.run(any()))
+        .thenReturn(new CommandResult(0, "kubeadm\n", "", Duration.ZERO))
+        .thenReturn(new CommandResult(137, "", "Killed", Duration.ZERO));
+
+    assertThat(KubeadmHost.check("m", host))
+        .singleElement()
+        .asString()
+        .contains("COMMAND_FAILED", "Killed");
+  }
+
   @ParameterizedTest
   @CsvSource({
     // stage, data, kubeadm there, joined, etcd runs, job there: refused with, or left over

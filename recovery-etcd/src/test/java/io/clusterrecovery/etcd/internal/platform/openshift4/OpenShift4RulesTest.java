@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.RunHere;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -101,6 +105,23 @@ class OpenShift4RulesTest {
               assertThat(refusal.code()).isEqualTo(code);
               assertThat(refusal.found()).contains(found);
             });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, ''", "3, 0, pgrep", "137, 0, pgrep", "1, 1, crictl"})
+  void scriptRefusals_aLookFails_nameItsProgram(
+      int pgrep, int crictl, String failed, @TempDir Path run) {
+    String programs =
+        "pgrep() { return %s; }; crictl() { return %s; }; podman() { :; }\n"
+            .formatted(pgrep, crictl);
+    String printed =
+        RunHere.run(HostScripts.sh(programs + OpenShift4Facts.SCRIPT, run.toString())).out();
+
+    assertThat(printed).contains("looked=yes");
+    assertThat(scriptRefusals(GOOD + printed, "m0", PEER))
+        .filteredOn(refusal -> refusal.code() == Code.COMMAND_FAILED)
+        .hasSize(failed.isEmpty() ? 0 : 1)
+        .allMatch(refusal -> refusal.found().startsWith(failed));
   }
 
   @Test
