@@ -39,19 +39,37 @@ final class LostObjects {
 
     OutageLab.Typed extracted = lab.type(find(held, "(?m)^ +(recover extract .*)"));
     OutageLab.require(extracted);
-    // kubectl ends with 1 if the file also has a changed object, so the objects are the proof.
-    lab.type(
-        "KUBECONFIG=%s %s/%s"
-            .formatted(
-                lab.lab().kubeconfig(lab.lab().host(MASTER)),
-                lab.lab().bin(),
-                find(extracted.screen(), "(kubectl create -f .*)")));
+    OutageLab.Typed created =
+        lab.type(
+            "KUBECONFIG=%s %s/%s"
+                .formatted(
+                    lab.lab().kubeconfig(lab.lab().host(MASTER)),
+                    lab.lab().bin(),
+                    find(extracted.screen(), "(kubectl create -f .*)")));
+    if (!hasOnlyMetExistingObjects(created)) {
+      OutageLab.require(created);
+    }
     lab.recover(find(held, "recover (resume [-\\w]+)"));
     // The check of tasks knows a rewind only by its first command.
     lab.takeTasks();
     if (!read(lab).equals(written)) {
       throw new IllegalStateException("the %s objects are not back as they were".formatted(COUNT));
     }
+  }
+
+  /** The file also has the changed objects. kubectl does not create those, and ends with 1. */
+  static boolean hasOnlyMetExistingObjects(OutageLab.Typed kubectl) {
+    List<String> errors =
+        kubectl
+            .screen()
+            .lines()
+            .filter(
+                line ->
+                    !line.isBlank() && !line.endsWith(" created") && !line.startsWith("Warning:"))
+            .toList();
+    return kubectl.status() == 1
+        && !errors.isEmpty()
+        && errors.stream().allMatch(line -> line.contains("(AlreadyExists)"));
   }
 
   private static List<String> read(OutageLab lab) {

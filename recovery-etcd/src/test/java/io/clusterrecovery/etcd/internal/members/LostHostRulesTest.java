@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.members.EtcdOnHost.Etcd;
 import io.clusterrecovery.etcd.internal.members.LostHostRules.Owner;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +67,38 @@ class LostHostRulesTest {
 
     assertThat(shown.etcd()).isEqualTo(expected);
     assertThat(shown.failure()).hasValue(failure);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // failure, its reach, SSH port open
+    "HOST_UNREACHABLE,      SILENT,        false, UNKNOWN",
+    "HOST_UNREACHABLE,      SILENT,        true,  NO_LOGIN",
+    "JUMP_HOST_UNREACHABLE, NOT_ASKED,     false, UNKNOWN",
+    "INTERRUPTED,           NOT_ASKED,     false, UNKNOWN",
+    "HOST_KEY_CHANGED,      OTHER_MACHINE, true,  UNKNOWN",
+    "HOST_KEY_UNKNOWN,      ANSWERED,      false, NO_LOGIN",
+    "HOST_ACCESS_DENIED,    ANSWERED,      false, NO_LOGIN",
+    "CONNECTION_LOST,       ANSWERED,      false, NO_LOGIN"
+  })
+  void withoutLogin_failureHasNoMark_goesByItsCode(
+      Code code, Reach reach, boolean open, Etcd expected) {
+    FailedLook failure = FailedLook.of(Refusals.refused(code, "No.", "Mend it."));
+
+    assertThat(failure.reach()).isEqualTo(reach);
+    assertThat(LostHostRules.withoutLogin(failure, false, () -> open).etcd()).isEqualTo(expected);
+  }
+
+  /** This machine may lack a key, and then has not asked the host. */
+  @ParameterizedTest
+  @CsvSource({"true, NO_LOGIN", "false, UNKNOWN"})
+  void withoutLogin_deniedBeforeAnyConnection_goesByTheSshPort(boolean open, Etcd expected) {
+    FailedLook failure =
+        FailedLook.of(
+            Reach.NOT_ASKED.mark(
+                Refusals.refused(Code.HOST_ACCESS_DENIED, "No key.", "Give one.")));
+
+    assertThat(LostHostRules.withoutLogin(failure, false, () -> open).etcd()).isEqualTo(expected);
   }
 
   @ParameterizedTest
