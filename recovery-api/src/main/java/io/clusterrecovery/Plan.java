@@ -120,7 +120,7 @@ public record Plan(
             refusals,
             forced,
             notes,
-            PlanVersion.own(),
+            PlanVersion.OWN,
             remaining()));
   }
 

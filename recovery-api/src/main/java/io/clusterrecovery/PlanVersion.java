@@ -18,7 +18,7 @@ final class PlanVersion {
    * The version of what plans say; the first release wrote none. Raise this number in the first
    * change of a plan's words after each release.
    */
-  private static final String OWN = "6";
+  static final String OWN = "6";
 
   private static final String OTHER =
       "made by another version of the SDK: you can read this plan, but make a new plan to run";
@@ -26,10 +26,6 @@ final class PlanVersion {
       "Make a new plan and read it. Accept the new plan if it is correct.";
 
   private PlanVersion() {}
-
-  static String own() {
-    return OWN;
-  }
 
   /** {@return the version that the JSON of a plan names, if it does} */
   static @Nullable String in(String json) {

@@ -156,7 +156,7 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
 
   /** {@return this plan as JSON} */
   public String toJson() {
-    return Json.write(new Stored(runbook, steps, PlanVersion.own(), fingerprint(), remaining()));
+    return Json.write(new Stored(runbook, steps, PlanVersion.OWN, fingerprint(), remaining()));
   }
 
   /**

@@ -8,18 +8,15 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.HostLogin;
 import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.internal.shared.PortProbe;
 import io.clusterrecovery.site.ClusterHost.Role;
+import io.clusterrecovery.site.OtherHosts.Other;
+import io.clusterrecovery.site.OtherHosts.Reply;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +32,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,35 +40,17 @@ import java.util.stream.Stream;
 final class ClusterDiscovery {
   private static final String NODE = HostScripts.load(ClusterDiscovery.class, "node-name.sh");
 
-  /** Other hosts only add to what the first one says, so only one that is on gets more time. */
-  private static final Duration OTHERS_LIMIT = Duration.ofSeconds(4);
-
   private final String target;
   private final String user;
   private final RemoteHost seed;
   private final HostAccess access;
+  private final OtherHosts otherHosts;
   private final List<PlatformType> platforms;
   private final Optional<Path> snapshot;
 
   /** What a host with etcd says. */
   private record Told(
       PlatformType platform, EtcdSetup setup, List<EtcdMember> members, List<String> unitLines) {}
-
-  /**
-   * Another host.
-   *
-   * @param target what SSH calls it
-   * @param address its address in the cluster's network; empty if that is unknown
-   */
-  private record Other(String target, String address) {}
-
-  /**
-   * What has come of a question to another host.
-   *
-   * @param missed whether the host is on, and could not be asked
-   */
-  private record Reply<T>(
-      Other from, Optional<T> answer, Optional<FailedLook> failure, boolean missed) {}
 
   /** Takes the first host; {@code target} is what SSH calls it, with or without a user. */
   ClusterDiscovery(
@@ -86,6 +64,7 @@ final class ClusterDiscovery {
     this.user = target.substring(0, at + 1);
     this.seed = seed;
     this.access = access;
+    this.otherHosts = new OtherHosts(seed, this.target, user, access);
     this.platforms = platforms;
     this.snapshot = snapshot;
   }
@@ -147,7 +126,7 @@ final class ClusterDiscovery {
             .map(url -> other(url.getHost(), address(url).orElse(url.getHost())))
             .toList();
     List<Reply<Told>> replies =
-        askOthers(others, host -> platform(host).map(platform -> told(host, platform)));
+        otherHosts.askAll(others, host -> platform(host).map(platform -> told(host, platform)));
     Told etcd =
         replies.stream()
             .flatMap(reply -> reply.answer().stream())
@@ -275,7 +254,7 @@ final class ClusterDiscovery {
                             others.putIfAbsent(
                                 other(own.platform().masterName(member.name()), address), member)));
     List<Reply<List<EtcdMember>>> replies =
-        askOthers(
+        otherHosts.askAll(
             List.copyOf(others.keySet()),
             host -> Optional.of(told(host, own.platform()).members()));
     Optional<List<EtcdMember>> theirs =
@@ -397,7 +376,8 @@ final class ClusterDiscovery {
             .filter(other -> !other.target().isEmpty())
             .toList();
     Map<String, List<String>> names = new HashMap<>();
-    askOthers(
+    otherHosts
+        .askAll(
             unnamed,
             host ->
                 Optional.of(
@@ -479,32 +459,5 @@ final class ClusterDiscovery {
   private List<String> lookUp(String database, String key) {
     String printed = seed.run(Command.of("timeout", "2", "getent", database, "--", key)).text();
     return printed.lines().limit(1).flatMap(line -> Stream.of(line.split("\\s+", -1))).toList();
-  }
-
-  private <T> List<Reply<T>> askOthers(
-      List<Other> others, Function<RemoteHost, Optional<T>> question) {
-    return Concurrently.map(others, other -> ask(other, question));
-  }
-
-  private <T> Reply<T> ask(Other other, Function<RemoteHost, Optional<T>> question) {
-    RemoteHost host =
-        other.target().equals(target) ? seed : access.open(user + other.target(), true);
-    CompletableFuture<Boolean> on =
-        start(
-            () ->
-                !other.address().isEmpty()
-                    && PortProbe.findsSsh(seed, host, List.of(other.address())));
-    try {
-      Optional<FailedLook> failure = HostLogin.attempt(host, OTHERS_LIMIT, () -> join(on));
-      return failure.isEmpty()
-          ? new Reply<>(other, question.apply(host), failure, false)
-          : new Reply<>(other, Optional.empty(), failure, failure.get().isOn(() -> join(on)));
-    } catch (RecoveryException e) {
-      return new Reply<>(other, Optional.empty(), Optional.of(FailedLook.of(e)), true);
-    } finally {
-      if (!host.equals(seed) && !host.equals(access.own().apply(user + other.target()))) {
-        host.close();
-      }
-    }
   }
 }

@@ -159,10 +159,9 @@ record CureRules(ClusterLook seen, Roster roster) {
     return causes;
   }
 
-  /** Damage of the database would be named first. So a database that lists nobody was not read. */
   private boolean hasUnreadSource(MemberLook look) {
     return look.data() == Data.LOG_DAMAGED
-        && look.members().isEmpty()
+        && look.progress().unread()
         && roster.votes(look)
         && roster.hasOwnData(look)
         && seen.operator().isEmpty();

@@ -48,9 +48,11 @@ public record MemberLook(
    *
    * @param applied the raft index of the database alone; {@code index} includes the log
    * @param complete whether each call to its etcd got an answer
+   * @param unread whether the read of its database has failed, without a sign of damage
    */
-  public record Progress(long index, long applied, List<String> alarms, boolean complete) {
-    static final Progress NONE = new Progress(0, 0, List.of(), true);
+  public record Progress(
+      long index, long applied, List<String> alarms, boolean complete, boolean unread) {
+    static final Progress NONE = new Progress(0, 0, List.of(), true, false);
 
     static Progress of(StatusObservation seen) {
       Optional<HostDatabase> database = seen.files().database();
@@ -62,7 +64,8 @@ public record MemberLook(
               .map(read -> read.serving().alarms())
               .or(() -> live.map(LiveAnswer::alarms))
               .orElse(List.of()),
-          live.map(LiveAnswer::complete).orElse(true));
+          live.map(LiveAnswer::complete).orElse(true),
+          seen.files().unread().isPresent());
     }
   }
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,15 +54,11 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
     List<MemberLook> hosts = bestFirst(usable);
     Optional<Snapshot> snapshot = seen.snapshot().filter(this::isOfThisCluster);
     Optional<MemberLook> listed =
-        hosts.stream()
-            .filter(
-                look ->
-                    snapshot
-                        .filter(
-                            file ->
-                                file.members().stream().anyMatch(entry -> isHostOf(entry, look)))
-                        .isPresent())
-            .min(Comparator.comparing(RestoreAdviceRules::isFenced));
+        snapshot.flatMap(
+            file ->
+                chooseHost(
+                    hosts,
+                    look -> file.members().stream().anyMatch(entry -> isHostOf(entry, look))));
     Advice fromSnapshot =
         fromSnapshot(listed.orElse(hosts.get(0)), listed.flatMap(any -> snapshot));
 
@@ -74,11 +71,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
     snapshot
         .filter(file -> listed.isPresent() && isComparable(file))
         .ifPresent(file -> ways.put(DataSource.of(file), fromSnapshot));
-    Optional<Advice> fromBackup =
-        hosts.stream()
-            .filter(seen.backup()::mayList)
-            .min(Comparator.comparing(RestoreAdviceRules::isFenced))
-            .map(this::fromBackup);
+    Optional<Advice> fromBackup = chooseHost(hosts, seen.backup()::mayList).map(this::fromBackup);
     fromBackup
         .filter(any -> isBackupComparable())
         .ifPresent(
@@ -107,6 +100,12 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
             uncompared)
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** {@return the best host that a snapshot or backup lists, if possible one without a fence} */
+  private static Optional<MemberLook> chooseHost(
+      List<MemberLook> hosts, Predicate<MemberLook> listed) {
+    return hosts.stream().filter(listed).min(Comparator.comparing(RestoreAdviceRules::isFenced));
   }
 
   /** {@return the hosts by the ranking of their data; those without any come last} */

@@ -635,7 +635,7 @@ class DiagnosisRulesTest {
         view.map(
                 seen ->
                     new MemberLook.Progress(
-                        seen.revision(), seen.revision(), List.of(), seen.complete()))
+                        seen.revision(), seen.revision(), List.of(), seen.complete(), false))
             .orElse(MemberLook.Progress.NONE),
         view.map(seen -> new EtcdClient.KeyHash(0, seen.hash())),
         service,

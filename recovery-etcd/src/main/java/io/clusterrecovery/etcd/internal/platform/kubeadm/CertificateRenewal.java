@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -199,15 +200,7 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
 
   /** A member that served must be back before the next one is stopped. */
   private boolean mayServe() {
-    if (etcd.isEmpty()) {
-      return false;
-    }
-    EtcdEndpoints endpoints = EtcdEndpoints.of(etcd.get());
-    try (EtcdClient client = endpoints.connect(endpoints.first())) {
-      return mayServe(client);
-    } catch (EtcdCallException e) {
-      return false;
-    }
+    return ask(CertificateRenewal::mayServe);
   }
 
   /** A read is lost in an election, which the restart of the master before can have caused. */
@@ -221,13 +214,21 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
   }
 
   private boolean serves() {
+    return ask(
+        client -> {
+          client.linearizableRead();
+          return true;
+        });
+  }
+
+  /** {@return the answer of this master's etcd; false if it has none, or the call fails} */
+  private boolean ask(Predicate<EtcdClient> question) {
     if (etcd.isEmpty()) {
       return false;
     }
     EtcdEndpoints endpoints = EtcdEndpoints.of(etcd.get());
     try (EtcdClient client = endpoints.connect(endpoints.first())) {
-      client.linearizableRead();
-      return true;
+      return question.test(client);
     } catch (EtcdCallException e) {
       return false;
     }
