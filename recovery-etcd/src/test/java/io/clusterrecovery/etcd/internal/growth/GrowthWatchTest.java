@@ -234,7 +234,10 @@ class GrowthWatchTest {
 
   private static MemberExpander growing(FakeEtcd fake) {
     return MemberExpander.on(fake.cluster())
-        .add("two", FakeEtcd.peer("two"), new RecordingHost("host-two"))
+        .add(
+            "two",
+            FakeEtcd.peer("two"),
+            new RecordingHost("host-two").prints("/dev/tcp", "0 open\n1 open\n2 open\nasked\n"))
         .add("three", FakeEtcd.peer("three"), new RecordingHost("host-three"))
         .starter((member, run, plan) -> cluster -> fake.started(member.name()))
         .build();
