@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import io.clusterrecovery.PrintedLine.Stream;
 import io.clusterrecovery.internal.shared.PortProbe;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -37,6 +38,14 @@ public interface RemoteHost extends AutoCloseable {
    */
   default int sshPort() {
     return PortProbe.SSH_PORT;
+  }
+
+  /**
+   * {@return how long a connection to the host may take to open} A diagnosis or plan waits that
+   * long for a host that is on.
+   */
+  default Duration connectLimit() {
+    return Duration.ofSeconds(15);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.clusterrecovery.ssh;
 
+import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Tunnel;
@@ -8,24 +9,22 @@ import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Reconnecting;
 import io.clusterrecovery.ssh.internal.config.ConfiguredHost;
 import io.clusterrecovery.ssh.internal.config.SshConfig;
-import io.clusterrecovery.ssh.internal.connection.Connection;
-import io.clusterrecovery.ssh.internal.connection.SshOptions;
-import io.clusterrecovery.ssh.internal.connection.SshSettings;
-import io.clusterrecovery.ssh.internal.connection.SshShell;
+import io.clusterrecovery.ssh.internal.transport.SshOptions;
+import io.clusterrecovery.ssh.internal.transport.Transport;
 import io.clusterrecovery.ssh.internal.tunnel.PortTunnel;
-import io.clusterrecovery.ssh.internal.tunnel.SshWay;
-import io.clusterrecovery.ssh.internal.tunnel.TunnelSessions;
 import io.clusterrecovery.ssh.internal.tunnel.TunnelWay;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A host that is reached over SSH with a private key, and whose host key is known.
+ * A host that is reached over SSH, and whose host key is known. The client is JSch, which logs in
+ * with a private key, or {@linkplain SshHostBuilder#systemSsh the system's ssh}.
  *
- * <p>The first call opens one connection, which stays open. A silent peer is noticed within 10
+ * <p>The first call opens one connection, which stays open. JSch notices a silent peer within 10
  * seconds, even during a transfer. If the connection is lost, the host connects again, with growing
  * pauses, within {@link SshHostBuilder#reconnectLimit}. Calls that are safe to repeat then
  * continue: following and checking detached commands, reading files, and starting a detached
@@ -52,29 +51,33 @@ public final class SshHost extends ShellHost {
   /** The default port: {@value}. */
   public static final int DEFAULT_PORT = Defaults.PORT;
 
-  private final SshSettings settings;
+  private final Transport transport;
   private final Failures failures;
-  private final Connection connection;
+  private final boolean forwards;
   private final Set<PortTunnel> tunnels = ConcurrentHashMap.newKeySet();
 
-  SshHost(SshSettings settings) {
-    this(settings, new Failures(settings.address()));
+  SshHost(SshOptions options) {
+    this(options, options.transport());
   }
 
-  private SshHost(SshSettings settings, Failures failures) {
-    this(settings, failures, new Connection(settings, failures));
+  private SshHost(SshOptions options, Transport transport) {
+    this(options, transport, options.clock.or(Clock.system()), new Failures(transport.address()));
   }
 
-  private SshHost(SshSettings settings, Failures failures, Connection connection) {
+  private SshHost(SshOptions options, Transport transport, Clock clock, Failures failures) {
     super(
-        new SshShell(settings.user(), connection),
-        settings.sudoPassword(),
-        settings.clock(),
-        new Reconnecting(connection::isLost, settings.clock(), settings.reconnectLimit(), failures),
+        transport.shell(),
+        options.sudoPassword.orNull(),
+        clock,
+        new Reconnecting(
+            transport::isLost,
+            clock,
+            options.reconnectLimit.or(Duration.ofSeconds(DEFAULT_RECONNECT_SECONDS)),
+            failures),
         failures);
-    this.settings = settings;
+    this.transport = transport;
     this.failures = failures;
-    this.connection = connection;
+    this.forwards = !options.withoutForwarding.isSet();
   }
 
   /** {@return a builder for the host at an address or name} */
@@ -87,12 +90,13 @@ public final class SshHost extends ShellHost {
    * describe} Reads these files at once. Settings of the builder take precedence over the files,
    * for this host but not for its jump hosts. The name may have {@code USER@} before it.
    *
-   * <p>Supported keywords: HostName, Port, User, IdentityFile, CertificateFile, IdentitiesOnly,
-   * IdentityAgent, ProxyJump, ProxyCommand, HostKeyAlias, UserKnownHostsFile, GlobalKnownHostsFile
-   * and Tag, with OpenSSH's defaults, and Include. The commands of Match exec and ProxyCommand run
-   * in the user's shell on this machine. Match blocks with the conditions localnetwork, command,
-   * sessiontype or version are ignored, and the log says so. Other keywords have no effect, not
-   * even StrictHostKeyChecking.
+   * <p>JSch honours these keywords: ConnectTimeout, RevokedHostKeys, HostName, Port, User,
+   * IdentityFile, CertificateFile, IdentitiesOnly, IdentityAgent, ProxyJump, ProxyCommand,
+   * HostKeyAlias, UserKnownHostsFile, GlobalKnownHostsFile and Tag, with OpenSSH's defaults, and
+   * Include. The commands of Match exec and ProxyCommand run in the user's shell on this machine.
+   * Match blocks with the conditions localnetwork, command, sessiontype or version are ignored, and
+   * the log says so. Other keywords have no effect, not even StrictHostKeyChecking; a refusal or
+   * the log names those that matter. For them, use {@link SshHostBuilder#systemSsh}.
    *
    * @throws RefusedException if a file cannot be read or understood
    */
@@ -119,21 +123,26 @@ public final class SshHost extends ShellHost {
 
   @Override
   public String name() {
-    return settings.address();
+    return transport.address();
   }
 
   @Override
   public int sshPort() {
-    return settings.port();
+    return transport.port();
   }
 
-  SshSettings settings() {
-    return settings;
+  @Override
+  public Duration connectLimit() {
+    return transport.connectLimit();
+  }
+
+  Transport transport() {
+    return transport;
   }
 
   @Override
   public List<String> forced() {
-    return settings.forced();
+    return transport.forced();
   }
 
   /**
@@ -143,15 +152,13 @@ public final class SshHost extends ShellHost {
    * @throws RefusedException if the host cannot be reached or trusted, or does not accept the login
    */
   public SshHost connect() {
-    connection.connect();
+    transport.connect();
     return this;
   }
 
   @Override
   public Tunnel tunnel(String host, int port) {
-    TunnelSessions sessions = new TunnelSessions(() -> new Connection(settings, failures));
-    sessions.connect();
-    TunnelWay way = new SshWay(sessions, host, port, failures);
+    TunnelWay way = forwards ? transport.forwardTo(host, port) : transport.relayTo(host, port);
     PortTunnel tunnel = PortTunnel.open(way, failures, tunnels::remove);
     tunnels.add(tunnel);
     return tunnel;
@@ -160,15 +167,15 @@ public final class SshHost extends ShellHost {
   @Override
   public void close() {
     tunnels.forEach(PortTunnel::close);
-    connection.close();
+    transport.close();
   }
 
   @Override
   public String toString() {
     return "%s@%s over SSH, %s"
         .formatted(
-            settings.user(),
-            settings.address(),
-            connection.isConnected() ? "connected" : "not connected");
+            transport.shell().login(),
+            transport.address(),
+            transport.isConnected() ? "connected" : "not connected");
   }
 }

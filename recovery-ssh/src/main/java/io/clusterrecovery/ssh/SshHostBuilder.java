@@ -3,11 +3,12 @@ package io.clusterrecovery.ssh;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.ssh.internal.SshName;
-import io.clusterrecovery.ssh.internal.connection.SshOptions;
 import io.clusterrecovery.ssh.internal.login.KeyFile;
 import io.clusterrecovery.ssh.internal.login.Login;
+import io.clusterrecovery.ssh.internal.transport.SshOptions;
 import io.clusterrecovery.ssh.internal.trust.ConsoleText;
 import io.clusterrecovery.ssh.internal.trust.Pin;
 import java.nio.file.Path;
@@ -22,6 +23,30 @@ public final class SshHostBuilder {
 
   SshHostBuilder(SshOptions options) {
     this.options = options;
+  }
+
+  /**
+   * Connects with the {@code ssh} in PATH in place of JSch. That program reads its own
+   * configuration, also for {@link SshHost#at}, and asks its own questions at the terminal, for one
+   * host at a time. The SDK uses your shared connection (ControlPath) if it is open. Otherwise it
+   * opens a private one, which ends with the last host object that uses it. An unknown host key is
+   * refused, whatever StrictHostKeyChecking says.
+   *
+   * <p>Does not go with {@link #hostKey}, {@link #consoleHostKeys}, {@link #rebuilt} or a
+   * passphrase.
+   */
+  public SshHostBuilder systemSsh() {
+    options.systemSsh.set(true);
+    return this;
+  }
+
+  /**
+   * Leads tunnels through a command on the host, for an SSH server that forbids forwarding. The
+   * command runs as the login user, and needs bash.
+   */
+  public SshHostBuilder withoutForwarding() {
+    options.withoutForwarding.set(true);
+    return this;
   }
 
   /** Sets the port, 1 to 65535; {@value SshHost#DEFAULT_PORT} if not set. */
@@ -119,13 +144,14 @@ public final class SshHostBuilder {
    * shared, so you may close the given object.
    */
   public SshHostBuilder via(SshHost jump) {
-    options.via.set(jump.settings());
+    options.via.set(jump.transport());
     return this;
   }
 
   /**
-   * Sets how long opening a connection may take, 100 ms to 10 minutes; {@value
-   * SshHost#DEFAULT_CONNECT_SECONDS} seconds if not set.
+   * Sets how long opening a connection may take, 100 ms to 10 minutes. If not set, the
+   * configuration's ConnectTimeout counts, or else {@value SshHost#DEFAULT_CONNECT_SECONDS}
+   * seconds.
    */
   public SshHostBuilder connectLimit(Duration limit) {
     options.connectLimit.set(requireConnectLimit(limit));
@@ -185,21 +211,23 @@ public final class SshHostBuilder {
   }
 
   /**
-   * {@return what the OpenSSH configuration says of this host, by the supported keywords in lower
-   * case} Defaults and the settings of this builder are left out. Tokens such as {@code %h} are
-   * expanded only in {@code hostname}.
+   * {@return what the OpenSSH configuration says of this host, by its keywords for trust, route and
+   * login in lower case} Defaults and the settings of this builder are left out. Tokens such as
+   * {@code %h} are expanded only in {@code hostname}.
    */
   public Map<String, List<String>> configuration() {
     return options.configuration();
   }
 
   /**
-   * Checks the settings and returns the host. Reads no file and opens no connection yet.
+   * Checks the settings and returns the host. Opens no connection yet. With {@link #systemSsh},
+   * asks ssh for its settings.
    *
    * @throws IllegalStateException if a required setting is missing; the message names it
+   * @throws RefusedException if the system's ssh is missing, or rejects its configuration
    */
   public SshHost build() {
-    return new SshHost(options.settings());
+    return new SshHost(options);
   }
 
   @Override

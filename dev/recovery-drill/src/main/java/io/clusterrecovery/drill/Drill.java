@@ -9,6 +9,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.drill.RecoveryRunner.Survived;
+import io.clusterrecovery.drill.outages.HardenedDrill;
 import io.clusterrecovery.drill.outages.OutageDrill;
 import io.clusterrecovery.drill.processes.ProcessDrill;
 import io.clusterrecovery.examples.LibraryLogs;
@@ -84,6 +85,12 @@ public final class Drill {
     }
     if (typed.totalLoss().isPresent()) {
       return typed.totalLoss().get().run(typed, out).status();
+    }
+    if (typed.hardened) {
+      return (HardenedDrill.run(typed.objects, typed.reportFolder(), out)
+              ? Exit.HELD
+              : Exit.CHECK_FAILED)
+          .status();
     }
     String stop = options.stop();
     return (stop == null ? new Drill(options, out).wanted() : stop(stop, out)).status();

@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
       "       bin/drill [--platform NAME] --lose all [--kill-at POINT|all]",
       "       bin/drill [--platform NAME] --faults N [--seed S] [--except DIR]...",
       "       bin/drill [--platform NAME] --fault ID,...",
+      "       bin/drill --hardened [--objects N] [--report DIR]",
       "       bin/drill --stop ID|all",
       "       bin/drill --processes [--etcd VERSION] [--report DIR] [--quiet]",
       "       bin/drill --clusters N [--labs M] [--kills K] [--seed S]",
@@ -64,7 +65,8 @@ public final class DrillArguments {
           "--outage",
           "--faults",
           "--fault",
-          "--lose");
+          "--lose",
+          "--hardened");
   private static final List<String> OF_FAULTS = List.of("--faults", "--fault", "--except");
   private static final List<String> OF_MANY =
       List.of("--clusters", "--labs", "--kills", "--seed", "--simulated");
@@ -170,6 +172,12 @@ public final class DrillArguments {
   @Nullable String lose;
 
   @Option(
+      names = "--hardened",
+      description =
+          "recover behind a jump host, with a second factor, no forwarding, MaxSessions 2 and a password for sudo; kill and resume once")
+  boolean hardened;
+
+  @Option(
       names = "--faults",
       paramLabel = "N",
       description =
@@ -273,6 +281,12 @@ public final class DrillArguments {
     if (!arguments.outages.isEmpty()
         && !List.of("--outage", "--report", "--download").containsAll(arguments.given)) {
       throw new IllegalArgumentException("--outage takes only --report and --download");
+    }
+    if (arguments.hardened
+        && !List.of("--hardened", "--objects", "--report", "--download")
+            .containsAll(arguments.given)) {
+      throw new IllegalArgumentException(
+          "--hardened takes only --objects, --report and --download");
     }
     if (arguments.lose != null) {
       TotalLossOptions.of(arguments, arguments.given);

@@ -20,8 +20,7 @@ public record SiteArgument(String typed, Path path) {
    * {@return the cluster of a site file or a master, reached as the user's SSH configuration says}
    */
   public static ClusterDescription open(String typed) {
-    return new SiteArgument(typed, OptionValues.path(typed))
-        .open(new SshOptions().reader(), Optional.empty());
+    return new PromptAccess().open(typed);
   }
 
   /** A file that does not exist is still a file if its name says so. */

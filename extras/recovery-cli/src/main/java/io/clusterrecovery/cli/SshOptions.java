@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 
 /** How hosts are reached. A password is never an argument. */
 final class SshOptions {
+  private static final String SUDO_PASSWORD = "RECOVER_SUDO_PASSWORD";
   private static final String KEY_PASSWORD = "RECOVER_ETCD_KEY_PASSWORD";
   private static final String USER_PASSWORD = "RECOVER_ETCD_PASSWORD";
 
@@ -23,8 +24,22 @@ final class SshOptions {
   @Nullable Path config;
 
   @Option(
+      names = "--system-ssh",
+      description = "Connect with your own ssh program, as for a second factor.")
+  boolean system;
+
+  @Option(
+      names = "--no-forwarding",
+      description =
+          "Reach etcd and the API through a command on the host, where sshd forbids forwarding.")
+  boolean noForwarding;
+
+  @Option(
       names = "--ask-sudo-password",
-      description = "Ask for the password that sudo wants on the hosts.")
+      description =
+          "Ask for the password that sudo wants on the hosts. A script sets "
+              + SUDO_PASSWORD
+              + " instead.")
   boolean askSudo;
 
   @Option(
@@ -54,6 +69,12 @@ final class SshOptions {
     sudo().ifPresent(reader::sudoPassword);
     keyPassword().ifPresent(reader::etcdKeyPassword);
     userPassword().ifPresent(reader::etcdPassword);
+    if (system) {
+      reader.systemSsh();
+    }
+    if (noForwarding) {
+      reader.withoutForwarding();
+    }
     return reader;
   }
 
@@ -62,20 +83,42 @@ final class SshOptions {
     SshHostBuilder host =
         config == null ? SshHost.fromConfig(target) : SshHost.fromConfig(target, config);
     sudo().ifPresent(host::sudoPassword);
+    if (system) {
+      host.systemSsh();
+    }
+    if (noForwarding) {
+      host.withoutForwarding();
+    }
     return host.build();
   }
 
+  /** Adds the options with which a run has begun. */
+  void inherit(SshOptions begun) {
+    askSudo |= begun.askSudo;
+    askKey |= begun.askKey;
+    askUser |= begun.askUser;
+    system |= begun.system;
+    noForwarding |= begun.noForwarding;
+    config = config == null ? begun.config : config;
+  }
+
+  /** Asks now, also if a password is known. */
+  void askSudoPassword(String wanted) {
+    sudo = ask(wanted, SUDO_PASSWORD, "Password for sudo on the hosts: ");
+  }
+
   private Optional<Secret> sudo() {
-    if (askSudo && sudo == null) {
-      sudo = ask("--ask-sudo-password", "Password for sudo on the hosts: ");
+    Optional<Secret> set = variable(SUDO_PASSWORD);
+    if (set.isEmpty() && askSudo && sudo == null) {
+      askSudoPassword("--ask-sudo-password");
     }
-    return Optional.ofNullable(sudo);
+    return Optional.ofNullable(sudo).or(() -> set);
   }
 
   private Optional<Secret> keyPassword() {
     Optional<Secret> set = variable(KEY_PASSWORD);
     if (set.isEmpty() && askKey && key == null) {
-      key = ask("--ask-key-password", "Password of etcd's client key: ");
+      key = ask("--ask-key-password", KEY_PASSWORD, "Password of etcd's client key: ");
     }
     return set.or(() -> Optional.ofNullable(key));
   }
@@ -83,7 +126,7 @@ final class SshOptions {
   private Optional<Secret> userPassword() {
     Optional<Secret> set = variable(USER_PASSWORD);
     if (set.isEmpty() && askUser && user == null) {
-      user = ask("--ask-etcd-password", "Password of etcd's user: ");
+      user = ask("--ask-etcd-password", USER_PASSWORD, "Password of etcd's user: ");
     }
     return set.or(() -> Optional.ofNullable(user));
   }
@@ -92,9 +135,9 @@ final class SshOptions {
     return Optional.ofNullable(System.getenv(name)).filter(text -> !text.isEmpty()).map(Secret::of);
   }
 
-  private static Secret ask(String option, String question) {
+  private static Secret ask(String option, String variable, String question) {
     if (!Terminal.isThere()) {
-      throw new IllegalArgumentException(option + " needs a terminal");
+      throw new IllegalArgumentException(option + " needs a terminal. A script sets " + variable);
     }
     char[] typed = Terminal.secret(question);
     Secret secret = Secret.of(String.valueOf(typed));

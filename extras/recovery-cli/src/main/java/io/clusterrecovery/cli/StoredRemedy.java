@@ -121,9 +121,7 @@ final class StoredRemedy implements AutoCloseable {
   /** Also adds the run's options for SSH to those of now. */
   private static RemedyCommand asked(StoredRun run, SshOptions ssh) throws IOException {
     RemedyCommand command = asked(run);
-    ssh.askSudo |= command.ssh.askSudo;
-    ssh.askKey |= command.ssh.askKey;
-    ssh.config = ssh.config == null ? command.ssh.config : ssh.config;
+    ssh.inherit(command.ssh);
     command.resumeAs(run);
     return command;
   }

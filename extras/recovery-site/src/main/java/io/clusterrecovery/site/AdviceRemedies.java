@@ -210,13 +210,7 @@ record AdviceRemedies(
   }
 
   private List<List<String>> recover(String command, List<String> first, List<String> more) {
-    List<String> config =
-        cluster
-            .connections()
-            .access()
-            .config()
-            .map(file -> List.of("--ssh-config", file.toString()))
-            .orElse(List.of());
+    List<String> config = cluster.connections().access().options();
     return List.of(
         Stream.of(List.of("recover", command, cluster.source()), first, more, config)
             .flatMap(List::stream)

@@ -317,5 +317,6 @@ final class ClusterConnections implements AutoCloseable {
       closing.get(i).run();
     }
     closing.clear();
+    access.closeIdle();
   }
 }

@@ -90,7 +90,7 @@ final class ClusterDiscovery {
             hosts,
             own.setup(),
             MasterLook.at(seed, platform.get(), own.setup()))
-        .text();
+        .text(access.choices());
   }
 
   /**
@@ -164,7 +164,7 @@ final class ClusterDiscovery {
             hosts,
             etcd.setup(),
             MasterLook.at(seed, etcd.platform(), api))
-        .text();
+        .text(access.choices());
   }
 
   private static String reasons(List<Reply<Told>> replies) {

@@ -15,11 +15,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ import org.slf4j.LoggerFactory;
 /** Makes a {@link ClusterDescription} from a site file or from a host. Not thread-safe. */
 public final class ClusterReader {
   private final List<PlatformType> own = new ArrayList<>();
+  private final Set<SshChoice> choices = EnumSet.noneOf(SshChoice.class);
   private @Nullable Path config;
   private @Nullable Secret sudo;
   private @Nullable Path snapshot;
@@ -43,6 +46,23 @@ public final class ClusterReader {
   /** Sets the SSH configuration, in place of the user's and of the site file's. */
   public ClusterReader sshConfig(Path file) {
     config = SetOnce.value("sshConfig", config, file);
+    return this;
+  }
+
+  /**
+   * Connects with the system's ssh, as {@link io.clusterrecovery.ssh.SshHostBuilder#systemSsh}
+   * does.
+   */
+  public ClusterReader systemSsh() {
+    choices.add(SshChoice.SYSTEM_SSH);
+    return this;
+  }
+
+  /**
+   * Reaches etcd and the API through a command on the host, for SSH servers that forbid forwarding.
+   */
+  public ClusterReader withoutForwarding() {
+    choices.add(SshChoice.NO_FORWARDING);
     return this;
   }
 
@@ -169,12 +189,7 @@ public final class ClusterReader {
   public ClusterDescription discover(RemoteHost host) {
     Function<String, @Nullable RemoteHost> others = hosts;
     return discover(
-        host.name(),
-        new HostAccess(
-            Optional.ofNullable(config),
-            Optional.ofNullable(sudo),
-            Optional.empty(),
-            target -> target.equals(host.name()) ? host : others.apply(target)));
+        host.name(), access(target -> target.equals(host.name()) ? host : others.apply(target)));
   }
 
   /**
@@ -182,9 +197,12 @@ public final class ClusterReader {
    * value that is not found is left empty, with a comment.
    */
   public String siteFile(String host) {
-    try (RemoteHost seed = access().open(host, false)) {
-      return new ClusterDiscovery(host, seed, access(), platforms(), Optional.ofNullable(snapshot))
+    HostAccess access = access();
+    try (RemoteHost seed = access.open(host, false)) {
+      return new ClusterDiscovery(host, seed, access, platforms(), Optional.ofNullable(snapshot))
           .text();
+    } finally {
+      access.closeIdle();
     }
   }
 
@@ -203,6 +221,7 @@ public final class ClusterReader {
       if (!seed.equals(access.own().apply(target))) {
         seed.close();
       }
+      access.closeIdle();
       throw e;
     }
   }
@@ -220,8 +239,11 @@ public final class ClusterReader {
   }
 
   private HostAccess access() {
-    return new HostAccess(
-        Optional.ofNullable(config), Optional.ofNullable(sudo), Optional.empty(), hosts);
+    return access(hosts);
+  }
+
+  private HostAccess access(Function<String, @Nullable RemoteHost> given) {
+    return HostAccess.of(Optional.ofNullable(config), Optional.ofNullable(sudo), choices, given);
   }
 
   private ClusterDescription described(

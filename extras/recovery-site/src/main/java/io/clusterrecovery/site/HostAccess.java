@@ -19,6 +19,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -30,12 +34,16 @@ import org.jspecify.annotations.Nullable;
  * @param config the SSH configuration in place of the user's
  * @param settings the section {@code ssh} of a site file, which comes before the configuration
  * @param own the caller's own way to a host; it may return null
+ * @param choices those of the caller, besides those of the site file
+ * @param idle hosts that stay open until {@link #closeIdle}
  */
 record HostAccess(
     Optional<Path> config,
     Optional<Secret> sudo,
     Optional<SiteSection> settings,
-    Function<String, @Nullable RemoteHost> own) {
+    Function<String, @Nullable RemoteHost> own,
+    Set<SshChoice> choices,
+    Queue<RemoteHost> idle) {
 
   private static final String ALIAS = "[A-Za-z0-9][A-Za-z0-9._-]*";
   private static final Duration BRIEF_LIMIT = Duration.ofSeconds(5);
@@ -55,8 +63,17 @@ record HostAccess(
           "knownHosts",
           "userknownhostsfile");
 
+  static HostAccess of(
+      Optional<Path> config,
+      Optional<Secret> sudo,
+      Set<SshChoice> choices,
+      Function<String, @Nullable RemoteHost> own) {
+    return new HostAccess(
+        config, sudo, Optional.empty(), own, new TreeSet<>(choices), new ConcurrentLinkedQueue<>());
+  }
+
   HostAccess with(SiteSection section) {
-    return new HostAccess(config, sudo, Optional.of(section), own);
+    return new HostAccess(config, sudo, Optional.of(section), own, choices, idle);
   }
 
   /**
@@ -71,7 +88,43 @@ record HostAccess(
     }
     SshHostBuilder host = builder(target);
     sudo.ifPresent(host::sudoPassword);
+    if (has(SshChoice.SYSTEM_SSH)) {
+      host.systemSsh();
+    }
+    if (has(SshChoice.NO_FORWARDING)) {
+      host.withoutForwarding();
+    }
     return (brief ? host.answerLimit(BRIEF_LIMIT).reconnectLimit(BRIEF_LIMIT) : host).build();
+  }
+
+  private boolean has(SshChoice choice) {
+    return choices.contains(choice) || settings.filter(choice::isIn).isPresent();
+  }
+
+  /**
+   * Closes a host that may be opened again. The system's ssh stays connected, so that it asks only
+   * once.
+   */
+  void release(RemoteHost host) {
+    if (has(SshChoice.SYSTEM_SSH)) {
+      idle.add(host);
+    } else {
+      host.close();
+    }
+  }
+
+  void closeIdle() {
+    idle.forEach(RemoteHost::close);
+    idle.clear();
+  }
+
+  /** {@return the options with which {@code recover} reaches the hosts in the same way} */
+  List<String> options() {
+    List<String> words = new ArrayList<>();
+    config.ifPresent(file -> words.addAll(List.of("--ssh-config", file.toString())));
+    choices.forEach(choice -> words.add(choice.option()));
+    sudo.ifPresent(any -> words.add("--ask-sudo-password"));
+    return words;
   }
 
   private SshHostBuilder builder(String target) {
@@ -205,6 +258,8 @@ record HostAccess(
           section.path("identity").ifPresent(key -> words.addAll(List.of("-i", key.toString())));
           section.path("knownHosts").ifPresent(file -> words.add("-oUserKnownHostsFile=" + file));
         });
+    // sudo asks only at a terminal.
+    sudo.ifPresent(any -> words.add("-t"));
     words.add(target);
     return words;
   }

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The text of a site file, from what one master shows. */
 final class NewSiteFile {
@@ -74,7 +76,7 @@ final class NewSiteFile {
     }
   }
 
-  String text() {
+  String text(Set<SshChoice> choices) {
     lines.add("");
     lines.add("# Each master with its IP address.");
     if (hosts.stream().anyMatch(host -> host.roles().size() == 1)) {
@@ -92,13 +94,17 @@ final class NewSiteFile {
     return HEAD.formatted(platform.name())
         + String.join(nl, lines)
         + nl
-        + TAIL.formatted(sshUser());
+        + TAIL.formatted(sshSection(choices));
   }
 
-  private String sshUser() {
-    return user.isEmpty()
-        ? "#ssh:\n#  user: core"
-        : "ssh:\n  user: " + quoted(user.substring(0, user.length() - 1));
+  private String sshSection(Set<SshChoice> choices) {
+    return (user.isEmpty() && choices.isEmpty() ? "#ssh:\n" : "ssh:\n")
+        + choices.stream()
+            .map(choice -> "  " + choice.siteLine() + "\n")
+            .collect(Collectors.joining())
+        + (user.isEmpty()
+            ? "#  user: core"
+            : "  user: " + quoted(user.substring(0, user.length() - 1)));
   }
 
   private boolean isPlain() {

@@ -63,7 +63,7 @@ record OtherHosts(RemoteHost seed, String target, String user, HostAccess access
       return new Reply<>(other, Optional.empty(), Optional.of(FailedLook.of(e)), true);
     } finally {
       if (!host.equals(seed) && !host.equals(access.own().apply(user + other.target()))) {
-        host.close();
+        access.release(host);
       }
     }
   }

@@ -49,7 +49,9 @@ final class SiteKeys {
           entry("port", PORT),
           entry("identity", KEY_FILE),
           entry("knownHosts", PATH),
-          entry("config", FILE));
+          entry("config", FILE),
+          entry("system", FLAG),
+          entry("forwarding", FLAG));
 
   static final Map<String, SiteValue> ETCD =
       Map.ofEntries(

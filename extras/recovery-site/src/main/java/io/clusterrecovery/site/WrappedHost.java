@@ -10,6 +10,7 @@ import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.Upload;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -26,6 +27,11 @@ interface WrappedHost extends RemoteHost {
   @Override
   default List<String> forced() {
     return host().forced();
+  }
+
+  @Override
+  default Duration connectLimit() {
+    return host().connectLimit();
   }
 
   @Override

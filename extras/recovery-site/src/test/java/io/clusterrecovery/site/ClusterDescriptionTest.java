@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,7 +126,7 @@ class ClusterDescriptionTest {
             folder.resolve("config"),
             "Host cp10\n  HostName 10.0.0.10\nhost cp1 first\r\n  HostName 10.0.0.1\r\nHost b\n  HostName b.example.com\nHost *\n  Port 2222\n");
     HostAccess access =
-        new HostAccess(Optional.of(config), Optional.empty(), Optional.empty(), target -> null);
+        HostAccess.of(Optional.of(config), Optional.empty(), Set.of(), target -> null);
 
     assertThat(access.target("a", "10.0.0.1")).isEqualTo("cp1");
     assertThat(access.target("b", "10.0.0.2")).isEqualTo("b");

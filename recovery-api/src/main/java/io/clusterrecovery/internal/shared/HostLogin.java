@@ -7,15 +7,18 @@ import io.clusterrecovery.RemoteHost;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Tries whether a command can be run on a host as root. */
 public final class HostLogin {
-  /** For a host that is known to be on; above the 15 s that a connection gets by default. */
-  public static final Duration SLOW_LIMIT = Duration.ofSeconds(20);
+  private static final Duration FIRST_COMMAND = Duration.ofSeconds(5);
 
   private HostLogin() {}
+
+  /** {@return how long the login may take at a host that is known to be on} */
+  public static Duration slowLimit(RemoteHost host) {
+    return host.connectLimit().plus(FIRST_COMMAND);
+  }
 
   /** {@return the failure; empty if the login works} Has only the limits of the host. */
   public static Optional<FailedLook> attempt(RemoteHost host) {
@@ -33,21 +36,18 @@ public final class HostLogin {
   /**
    * Likewise, for a host that may well be off.
    *
-   * @param isOn called at the limit; a host that is on gets {@link #SLOW_LIMIT} more
+   * @param isOn called at the limit; a host that is on gets {@link #slowLimit} more
    */
   public static Optional<FailedLook> attempt(
       RemoteHost host, Duration limit, BooleanSupplier isOn) {
     CompletableFuture<Optional<FailedLook>> login = Concurrently.start(() -> attempt(host));
     Optional<FailedLook> first = await(login, limit);
-    return login.isDone() || isOn.getAsBoolean() ? await(login, SLOW_LIMIT) : first;
+    return login.isDone() || isOn.getAsBoolean() ? await(login, slowLimit(host)) : first;
   }
 
   private static Optional<FailedLook> await(
       CompletableFuture<Optional<FailedLook>> login, Duration limit) {
-    return Concurrently.join(
-        login
-            .copy()
-            .completeOnTimeout(
-                Optional.of(FailedLook.underWay()), limit.toMillis(), TimeUnit.MILLISECONDS));
+    Questions.await(login, limit);
+    return login.isDone() ? Concurrently.join(login) : Optional.of(FailedLook.underWay());
   }
 }

@@ -5,6 +5,13 @@ import io.clusterrecovery.RecoveryException;
 
 /** Tells failures that pass when a host, or the one through which it is reached, is back. */
 public final class ConnectionFailures {
+  /** The advice for a silent host. */
+  public static final String CHECK_HOST =
+      "Check that the host is running, that the address is correct, and that no firewall blocks the port.";
+
+  /** The advice wherever JSch differs from ssh. */
+  public static final String USE_SYSTEM_SSH = "Connect with the system's ssh: use systemSsh().";
+
   private ConnectionFailures() {}
 
   /** {@return whether there was no way to the host} */

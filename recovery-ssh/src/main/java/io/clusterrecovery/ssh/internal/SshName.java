@@ -43,4 +43,9 @@ public final class SshName {
     }
     return port;
   }
+
+  /** {@return the name of a host in messages and plans} */
+  public static String address(String host, int port) {
+    return port == Defaults.PORT ? host : host + ":" + port;
+  }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.drill.outages;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.clusterrecovery.testkit.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,15 @@ final class BackupSite {
   private static final String SECTION =
       "\nbackup:\n  store: backups\n  recipients: [%s]\n  signingKey: signing.pem\n  signers: [%s]\n  clusterUid: %s\n";
 
+  private static final String AWS =
+      "aws:\n  endpoint: %s\n  region: us-east-1\n  targetGroups: ['%s', '%s']\n";
+
   private BackupSite() {}
+
+  /** {@return the section for a lab's target groups} */
+  static String aws(Lab lab) {
+    return AWS.formatted(lab.awsEndpoint(), lab.internalTargetGroup(), lab.externalTargetGroup());
+  }
 
   /**
    * Writes the site file, {@code key.txt} and {@code signing.pem}. The store is the folder {@code
@@ -23,6 +32,11 @@ final class BackupSite {
    */
   static void write(OutageLab lab, String clusterUid, String moreLines) throws IOException {
     lab.recover("init master-0 -o site.yaml");
+    append(lab, clusterUid, moreLines);
+  }
+
+  /** Likewise, for a site file that exists. */
+  static void append(OutageLab lab, String clusterUid, String moreLines) throws IOException {
     String recipient = typed(lab, "age-keygen -o key.txt 2> /dev/null && age-keygen -y key.txt");
     String signer =
         typed(

@@ -3,10 +3,12 @@ package io.clusterrecovery.drill.outages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.EventListener;
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.LabTools;
 import io.clusterrecovery.drill.OperatorShell;
 import io.clusterrecovery.drill.Tool;
@@ -25,11 +27,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A lab of outages, and a shell on the operator's machine in which {@code recover} is found. */
 public final class OutageLab implements AutoCloseable {
   static final String SNAPSHOT = "snapshot.db";
+
+  /** The status of a shell whose command was killed by SIGKILL. */
+  private static final int KILLED = 128 + 9;
 
   private static final Duration COMMAND_LIMIT = Duration.ofMinutes(15);
   private static final Duration PACE = Duration.ofMillis(100);
@@ -50,6 +57,8 @@ public final class OutageLab implements AutoCloseable {
 
   private final Map<String, List<String>> tasks = new LinkedHashMap<>();
 
+  private final Map<String, String> environment = new LinkedHashMap<>();
+
   /** What a command has printed. */
   record Typed(int status, String screen) {
     /** {@return the tasks with which the screen ends} */
@@ -68,6 +77,50 @@ public final class OutageLab implements AutoCloseable {
     if (kind.hasKubernetes() && !kind.hasPods()) {
       byte[] kubeconfig = Files.readAllBytes(lab.kubeconfig());
       lab.hosts().forEach(host -> host.write("/etc/kubernetes/admin.conf", kubeconfig, "0600"));
+    }
+  }
+
+  /** The work of a drill. */
+  interface Checked {
+    List<Check> run(OutageLab lab) throws IOException;
+  }
+
+  /** Runs a drill in a new lab, prints its checks, and tells whether all have held. */
+  static boolean drill(Outage.Kind kind, Path reports, PrintStream out, Checked work) {
+    try (OutageLab lab = new OutageLab(kind, reports, out)) {
+      List<Check> checks = work.run(lab);
+      checks.forEach(
+          check ->
+              out.printf(
+                  "%-6s %-18s %s%n", check.ok() ? "held" : "FAILED", check.id(), check.found()));
+      out.println("files: " + lab.folder());
+      return checks.stream().allMatch(Check::ok);
+    } catch (IOException | RuntimeException e) {
+      out.println("drill: " + FailureText.of(e));
+      return false;
+    }
+  }
+
+  /** Sets a variable for all later commands. */
+  void export(String name, String value) {
+    environment.put(name, value);
+  }
+
+  /**
+   * Types a command, kills it at the change that begins with these words, and returns the command
+   * that resumes it.
+   */
+  String killAt(String point, String command) throws IOException {
+    if (type(
+                command + " --details",
+                Pattern.compile("(?m)[0-9] (s|min) +" + Pattern.quote(point)).asPredicate())
+            .status()
+        != KILLED) {
+      throw new IllegalStateException(
+          "the recovery has ended before the point '%s'".formatted(point));
+    }
+    try (Stream<Path> runs = Files.list(OperatorShell.runs(folder))) {
+      return "recover resume " + runs.findFirst().orElseThrow().getFileName();
     }
   }
 
@@ -195,15 +248,18 @@ public final class OutageLab implements AutoCloseable {
     ProcessBuilder shell =
         OperatorShell.of("yes yes | " + line, folder, "-Djava.io.tmpdir=" + temporary())
             .redirectOutput(screen.toFile());
+    shell.environment().putAll(environment);
     try {
       Process process = shell.start();
       Instant end = Instant.now().plus(COMMAND_LIMIT);
       while (!process.waitFor(PACE.toMillis(), TimeUnit.MILLISECONDS)) {
         boolean late = Instant.now().isAfter(end);
-        if (late || killAt.test(printed(screen))) {
-          process.descendants().forEach(ProcessHandle::destroyForcibly);
+        if (killAt.test(printed(screen))) {
+          // Only the JVM: its own children have to end by themselves.
+          process.children().forEach(ProcessHandle::destroyForcibly);
         }
         if (late) {
+          process.descendants().forEach(ProcessHandle::destroyForcibly);
           throw new IllegalStateException("the command did not end within " + COMMAND_LIMIT);
         }
       }

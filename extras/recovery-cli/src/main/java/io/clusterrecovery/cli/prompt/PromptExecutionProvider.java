@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli.prompt;
 
+import io.clusterrecovery.internal.shared.Questions;
 import java.util.Map;
 import jdk.jshell.spi.ExecutionControl;
 import jdk.jshell.spi.ExecutionControlProvider;
@@ -20,6 +21,9 @@ public final class PromptExecutionProvider implements ExecutionControlProvider {
   public ExecutionControl generate(ExecutionEnv environment, Map<String, String> parameters) {
     System.out.println("Control-plane recovery: help() lists what you can do here.");
     ScriptFailures.watch(environment);
+    if (Boolean.getBoolean("recover.terminal")) {
+      Questions.setOwner(new PromptTerminal(environment));
+    }
     return new PromptExecution();
   }
 }

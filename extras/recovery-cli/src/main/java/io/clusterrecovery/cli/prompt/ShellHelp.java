@@ -4,7 +4,7 @@ import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.backup.ObjectExtractor;
 import io.clusterrecovery.cli.OptionValues;
-import io.clusterrecovery.cli.SiteArgument;
+import io.clusterrecovery.cli.PromptAccess;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.k8s.KubeAccess;
 import io.clusterrecovery.site.ClusterOperations;
@@ -33,9 +33,12 @@ public final class ShellHelp {
       Each of the five has build(), then plan(), which changes nothing, then its
       verb, such as restore(plan). docs/jshell.md walks through a recovery.
       host("10.0.1.5"), kube() and aws() give connections without a site.
+      Before open or host: systemSsh(), withoutForwarding(), askSudoPassword().
       Ctrl-C ends a run after its current change. Tab completes, and twice Tab shows
       documentation. /exit ends. help() shows this again.
       """;
+
+  private static final PromptAccess ACCESS = new PromptAccess();
 
   private ShellHelp() {}
 
@@ -52,7 +55,33 @@ public final class ShellHelp {
    * @param site a site file, or a master as {@code ssh} calls it
    */
   public static ClusterOperations open(String site) {
-    return ClusterOperations.of(SiteArgument.open(site));
+    return ClusterOperations.of(ACCESS.open(site));
+  }
+
+  /** Lets the next {@link #open} and {@link #host} connect with your own {@code ssh} program. */
+  public static void systemSsh() {
+    ACCESS.useSystemSsh();
+    remindToOpen();
+  }
+
+  /** Lets the next {@link #open} and {@link #host} work where sshd forbids forwarding. */
+  public static void withoutForwarding() {
+    ACCESS.avoidForwarding();
+    remindToOpen();
+  }
+
+  /**
+   * Asks for the password of sudo, for the next {@link #open} and {@link #host}. It is not shown,
+   * and stays out of the history.
+   */
+  public static void askSudoPassword() throws InterruptedException {
+    ACCESS.askSudoPassword();
+    remindToOpen();
+  }
+
+  @SuppressWarnings("SystemOut") // a prompt is read where it is printed
+  private static void remindToOpen() {
+    System.out.println("This counts from the next open(...) or host(...) on.");
   }
 
   /** {@return the backups in the store that the cluster's site file names} */
@@ -67,7 +96,7 @@ public final class ShellHelp {
 
   /** {@return the host of that name, as OpenSSH's configuration describes it} */
   public static SshHost host(String name) {
-    return SshHost.fromConfig(name).build();
+    return ACCESS.host(name);
   }
 
   /** {@return the Kubernetes API that kubectl would use, or of the pod this runs in} */

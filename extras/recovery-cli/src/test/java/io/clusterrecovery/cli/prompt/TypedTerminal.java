@@ -35,15 +35,24 @@ final class TypedTerminal implements AutoCloseable {
 
   /** {@return what the screen shows up to the next prompt} */
   String awaitPrompt() throws IOException {
+    return await(PROMPT);
+  }
+
+  private String await(Pattern end) throws IOException {
+    int answered = 0;
     ByteArrayOutputStream shown = new ByteArrayOutputStream();
     byte[] buffer = new byte[8192];
     String text = "";
-    while (!PROMPT.matcher(text).find()) {
+    while (!end.matcher(text).find()) {
       int count = process.getInputStream().read(buffer);
       if (count < 0) {
         throw new IllegalStateException("the program has ended without a prompt:\n" + text);
       }
       shown.write(buffer, 0, count);
+      // A terminal answers each request for its status.
+      for (; answered < shown.toString(UTF_8).split("\u001b\\[5n", -1).length - 1; answered++) {
+        send("\u001b[0n");
+      }
       text = CONTROL.matcher(shown.toString(UTF_8)).replaceAll("");
     }
     return text;
@@ -51,9 +60,18 @@ final class TypedTerminal implements AutoCloseable {
 
   /** {@return what the screen shows after this line, up to the next prompt} */
   String type(String line) throws IOException {
-    process.getOutputStream().write((line + "\r").getBytes(UTF_8));
+    return type(line, PROMPT);
+  }
+
+  /** Likewise, up to other words. */
+  String type(String line, Pattern end) throws IOException {
+    send(line + "\r");
+    return await(end);
+  }
+
+  private void send(String keys) throws IOException {
+    process.getOutputStream().write(keys.getBytes(UTF_8));
     process.getOutputStream().flush();
-    return awaitPrompt();
   }
 
   @Override

@@ -20,15 +20,16 @@ import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.HostLogin;
+import io.clusterrecovery.internal.shared.Questions;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -110,24 +111,27 @@ public record ClusterObserver(
 
   private static HostReports awaitReports(List<Visit> visits) {
     awaitLogins(visits, LOGIN_LIMIT);
+    Duration slow =
+        visits.stream()
+            .map(visit -> HostLogin.slowLimit(visit.host().host()))
+            .max(Comparator.naturalOrder())
+            .orElse(LOGIN_LIMIT);
     // Without a host that tries the others' ports, only the end of a login tells why it fails.
-    for (long round = HostLogin.SLOW_LIMIT.dividedBy(LOGIN_LIMIT);
+    for (long round = slow.dividedBy(LOGIN_LIMIT);
         round > 0 && visits.stream().noneMatch(Visit::hasLoggedIn);
         round--) {
       awaitLogins(visits, LOGIN_LIMIT);
     }
     HostReports early = reports(visits);
-    awaitLogins(
-        visits.stream().filter(visit -> early.isOn(visit.host())).toList(), HostLogin.SLOW_LIMIT);
+    awaitLogins(visits.stream().filter(visit -> early.isOn(visit.host())).toList(), slow);
     return reports(visits);
   }
 
   private static void awaitLogins(List<Visit> visits, Duration limit) {
-    Concurrently.join(
+    Questions.await(
         CompletableFuture.allOf(
-                visits.stream().map(Visit::login).toArray(CompletableFuture<?>[]::new))
-            .thenApply(done -> true)
-            .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS));
+            visits.stream().map(Visit::login).toArray(CompletableFuture<?>[]::new)),
+        limit);
   }
 
   private static HostReports reports(List<Visit> visits) {

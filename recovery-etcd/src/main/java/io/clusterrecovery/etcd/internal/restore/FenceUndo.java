@@ -70,7 +70,7 @@ final class FenceUndo {
             host ->
                 host.equals(settings.survivor())
                     ? Optional.empty()
-                    : HostLogin.attempt(host, HostLogin.SLOW_LIMIT, () -> false));
+                    : HostLogin.attempt(host, HostLogin.slowLimit(host), () -> false));
     for (int i = 0; i < hosts.size(); i++) {
       RemoteHost host = hosts.get(i);
       logins.get(i).ifPresentOrElse(why -> leaveOut(host, why), () -> answering.add(host));

@@ -72,7 +72,7 @@ record ConfigTokens(
   }
 
   private static RuntimeException noValue(String token, String text) {
-    return SshConfig.unreadable("the token " + token + " in " + text + " has no value here.", null);
+    return SshConfig.unsupported("the token " + token + " in " + text + " has no value here.");
   }
 
   private static String literal(String value) {

@@ -1,13 +1,16 @@
 package io.clusterrecovery.ssh.internal.config;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.ssh.internal.ConnectLimits;
 import io.clusterrecovery.ssh.internal.Defaults;
 import io.clusterrecovery.ssh.internal.SshName;
 import io.clusterrecovery.ssh.internal.login.KeyFile;
 import io.clusterrecovery.ssh.internal.login.Login;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,6 +34,8 @@ public final class ConfiguredHost {
           "identityagent",
           "proxyjump",
           "proxycommand",
+          "controlpath",
+          "revokedhostkeys",
           "hostkeyalias",
           "userknownhostsfile",
           "globalknownhostsfile");
@@ -66,9 +71,42 @@ public final class ConfiguredHost {
     Map<String, List<String>> values = new HashMap<>();
     OF_ALL_LINES.forEach(keyword -> values.put(keyword, config.all(keyword)));
     OF_FIRST_LINE.forEach(keyword -> values.put(keyword, config.firstList(keyword)));
+    IgnoredKeywords.all()
+        .map(keyword -> keyword.toLowerCase(Locale.ROOT))
+        .forEach(keyword -> values.put(keyword, config.firstList(keyword)));
     values.values().removeIf(List::isEmpty);
     values.replace("hostname", List.of(host()));
     return Map.copyOf(values);
+  }
+
+  public IgnoredKeywords ignored() {
+    return IgnoredKeywords.of(config);
+  }
+
+  /** Throws if only the system's ssh can tell which blocks apply. */
+  public void requireUnderstood() {
+    config.requireUnderstood();
+  }
+
+  /** {@return the file, if one stands in place of the user's and the system's} */
+  public Optional<Path> onlyFile() {
+    return files.size() == 1 ? Optional.of(files.get(0)) : Optional.empty();
+  }
+
+  /** {@return the user before the {@code @}} */
+  public Optional<String> givenUser() {
+    return Optional.ofNullable(user);
+  }
+
+  public Optional<Duration> connectTimeout() {
+    return config.first("connecttimeout").flatMap(ConnectLimits::parse);
+  }
+
+  public List<Path> revokedKeys(String user, int port) {
+    return config.firstList("revokedhostkeys").stream()
+        .filter(file -> !"none".equalsIgnoreCase(file))
+        .map(tokens(user, port)::path)
+        .toList();
   }
 
   public String alias() {
@@ -133,7 +171,7 @@ public final class ConfiguredHost {
     Optional<String> command =
         config.first("proxycommand").filter(c -> !"none".equalsIgnoreCase(c));
     if (command.isPresent() && config.isYes("proxyusefdpass")) {
-      throw SshConfig.unreadable("ProxyUseFdpass is not supported.", null);
+      throw SshConfig.unsupported("ProxyUseFdpass is not supported.");
     }
     return command
         .map(c -> UserShell.running("exec " + tokens(user, port).command(c), environment))

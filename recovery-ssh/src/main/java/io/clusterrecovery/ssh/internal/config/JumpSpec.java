@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One jump of a {@code ProxyJump}: what it says, and what it leaves to the rest of the file. */
 public record JumpSpec(String host, @Nullable String user, @Nullable Integer port) {
+  private static final int MOST = 8;
   private static final Pattern JUMP =
       Pattern.compile("(?:ssh://)?(?:(.+)@)?(\\[[^\\]@]+]|[^:/\\[@]+)(?::(\\d{1,5}))?/?");
 
@@ -17,7 +18,7 @@ public record JumpSpec(String host, @Nullable String user, @Nullable Integer por
    *
    * @throws IllegalArgumentException if it cannot be read
    */
-  static List<JumpSpec> parse(String text) {
+  public static List<JumpSpec> parse(String text) {
     return "none".equalsIgnoreCase(text)
         ? List.of()
         : Arrays.stream(text.split(",", -1)).map(String::strip).map(JumpSpec::one).toList();
@@ -33,5 +34,12 @@ public record JumpSpec(String host, @Nullable String user, @Nullable Integer por
         jump.group(2).replaceAll("[\\[\\]]", ""),
         jump.group(1),
         port == null ? null : SshName.port(Integer.parseInt(port)));
+  }
+
+  /** Throws if a host lies behind more jump hosts than any real route has. */
+  public static void requireNoCircle(String alias, int jumps) {
+    if (jumps > MOST) {
+      throw new IllegalStateException("the jump hosts of '" + alias + "' form a circle");
+    }
   }
 }

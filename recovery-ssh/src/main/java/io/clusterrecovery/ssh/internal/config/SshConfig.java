@@ -5,8 +5,8 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
-import io.clusterrecovery.Printable;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Defaults;
 import io.clusterrecovery.ssh.internal.NamePatterns;
 import java.io.IOException;
@@ -19,15 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What OpenSSH configurations say of one host: of each keyword the first value, as ssh_config(5)
- * has it. A {@code Match} with a condition that is not known here is left out, and the log says so.
+ * has it. A {@code Match} with a condition that is not known here is left out.
  */
 public final class SshConfig {
-  private static final Logger LOG = LoggerFactory.getLogger(SshConfig.class);
+
   private static final int DEEPEST = 16;
 
   /** Of these two, only the one that comes first counts. */
@@ -40,6 +38,8 @@ public final class SshConfig {
   private final Map<String, List<List<String>>> values = new HashMap<>();
   private boolean readAgain;
   private boolean last;
+  private final List<String> ignoredBlocks = new ArrayList<>();
+  private @Nullable RefusedException notUnderstood;
 
   private SshConfig(String alias, Path home, Map<String, String> environment) {
     this.alias = alias;
@@ -68,6 +68,18 @@ public final class SshConfig {
       if (!Files.notExists(file)) {
         read(file, true, 0);
       }
+    }
+  }
+
+  /** {@return the conditions, such as {@code Match localnetwork}, whose blocks were left out} */
+  List<String> ignoredBlocks() {
+    return List.copyOf(ignoredBlocks);
+  }
+
+  /** Throws for a token without a value. The system's ssh may know it, so reading goes on. */
+  void requireUnderstood() {
+    if (notUnderstood != null) {
+      throw notUnderstood;
     }
   }
 
@@ -134,7 +146,13 @@ public final class SshConfig {
 
   private void include(List<String> patterns, Path file, boolean active, int depth) {
     for (String pattern : patterns) {
-      Path path = ConfigTokens.of(home, environment, Map.of()).path(pattern);
+      Path path;
+      try {
+        path = ConfigTokens.of(home, environment, Map.of()).path(pattern);
+      } catch (RefusedException e) {
+        notUnderstood = e;
+        continue;
+      }
       for (Path included : IncludedFiles.of(path, file, home)) {
         read(included, active, depth + 1);
       }
@@ -158,17 +176,19 @@ public final class SshConfig {
     } catch (IllegalArgumentException e) {
       throw broken(file, number, e);
     } catch (MatchLine.Unsupported e) {
-      LOG.warn(
-          "{}: a block 'Match {}' is ignored: the condition is not supported",
-          Printable.line(file.toString()),
-          FailureText.of(e));
+      ignoredBlocks.add("Match " + FailureText.of(e));
       return false;
     }
   }
 
   private boolean succeeds(String text, String user) {
-    String command =
-        tokens(hostName(), user, first("port").orElse("" + Defaults.PORT)).command(text);
+    String command;
+    try {
+      command = tokens(hostName(), user, first("port").orElse("" + Defaults.PORT)).command(text);
+    } catch (RefusedException e) {
+      notUnderstood = e;
+      return false;
+    }
     return ConfigCommand.succeeds(UserShell.running(command, environment), text);
   }
 
@@ -201,6 +221,13 @@ public final class SshConfig {
 
   private static RefusedException broken(Path file, int number, IllegalArgumentException e) {
     return unreadable("%s, line %s: %s.".formatted(file, number, FailureText.of(e)), e);
+  }
+
+  static RefusedException unsupported(String found) {
+    return refused(
+        Code.FILE_UNREADABLE,
+        "The built-in SSH client cannot use the OpenSSH configuration: " + found,
+        ConnectionFailures.USE_SYSTEM_SSH);
   }
 
   public static RefusedException unreadable(String found, @Nullable Exception e) {

@@ -37,7 +37,7 @@ final class BadHostKey {
       String key, SshSettings settings, Failures failures, @Nullable Throwable cause) {
     return failures.refused(
         Code.HOST_KEY_REVOKED,
-        "%s is marked as revoked in %s.".formatted(key, settings.trust().places()),
+        "%s is marked as revoked in %s.".formatted(key, settings.trust().placesOfRevoked()),
         FIND_OUT,
         cause);
   }

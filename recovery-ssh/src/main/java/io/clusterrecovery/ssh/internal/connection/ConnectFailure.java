@@ -9,12 +9,18 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.Causes;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.TurnedAway;
+import io.clusterrecovery.ssh.internal.config.IgnoredKeywords;
+import io.clusterrecovery.ssh.internal.config.IgnoredKeywords.Topic;
 import java.io.EOFException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Why a connection was not made. */
@@ -27,7 +33,40 @@ final class ConnectFailure {
   /** How the library begins to say what is wrong with a host's certificate. */
   private static final String CERTIFICATE_REFUSED = "rejected HostKey";
 
+  /** The methods that the server still offers; see Session.connect in JSch. */
+  private static final Pattern METHODS = Pattern.compile("for methods '(.+)'");
+
   private ConnectFailure() {}
+
+  /** {@return the refusal, with the ignored keywords that can be its cause} */
+  static RefusedException withIgnored(RefusedException e, SshSettings settings) {
+    IgnoredKeywords all = settings.ignored();
+    Reach reach = FailedLook.of(e).reach();
+    List<String> keywords =
+        switch (e.code()) {
+          case HOST_KEY_UNKNOWN, HOST_KEY_CHANGED, HOST_CERTIFICATE_REJECTED ->
+              all.about(Topic.TRUST, Topic.ROUTE);
+          case HOST_ACCESS_DENIED -> all.about(Topic.LOGIN, Topic.ROUTE);
+          case HOST_UNREACHABLE ->
+              e.getCause() instanceof JSchAlgoNegoFailException
+                  ? all.about(Topic.ALGORITHMS)
+                  : all.about(Topic.ROUTE);
+          default -> List.of();
+        };
+    if (keywords.isEmpty() || ConnectionFailures.isTurnedAway(e)) {
+      return e;
+    }
+    // ssh may reach the host, or know its key, so neither silence nor another key proves anything.
+    return (reach == Reach.ANSWERED ? reach : Reach.NOT_ASKED)
+        .mark(
+            Refusals.refused(
+                e.code(),
+                e.found() + " " + IgnoredKeywords.describe(keywords),
+                e.next().contains(ConnectionFailures.USE_SYSTEM_SSH)
+                    ? e.next()
+                    : ConnectionFailures.USE_SYSTEM_SSH + " If ssh fails too: " + e.next(),
+                e));
+  }
 
   /** {@return whether the connection failed because of the key that the host has shown} */
   static boolean isOfKey(@Nullable Throwable cause, ConnectionCredentials proof) {
@@ -68,6 +107,20 @@ final class ConnectFailure {
               + " OpenSSH configuration.",
           cause);
     }
+    List<String> methods =
+        METHODS
+            .matcher(said)
+            .results()
+            .flatMap(found -> Stream.of(found.group(1).split(",", -1)))
+            .toList();
+    if (!methods.isEmpty() && !methods.contains("publickey")) {
+      return failures.refused(
+          Code.HOST_ACCESS_DENIED,
+          "it wants a login of user %s by %s. The built-in SSH client logs in only with a key."
+              .formatted(settings.user(), String.join(" or ", methods)),
+          ConnectionFailures.USE_SYSTEM_SSH,
+          cause);
+    }
     if (DENIED.stream().anyMatch(said.toLowerCase(Locale.ROOT)::contains)) {
       return failures.refused(
           Code.HOST_ACCESS_DENIED,
@@ -79,7 +132,8 @@ final class ConnectFailure {
                   proof.login().notTried(),
                   message.isEmpty() ? "" : " The server says: " + message),
           "Add the public key to the authorized_keys file of that user, or use another user or"
-              + " key.",
+              + " key."
+              + (methods.size() > 1 ? " For the server's other methods, use systemSsh()." : ""),
           cause);
     }
     if (cause != null && Causes.root(cause) instanceof UnknownHostException) {
@@ -88,8 +142,8 @@ final class ConnectFailure {
     if (cause instanceof JSchAlgoNegoFailException) {
       return failures.refused(
           Code.HOST_UNREACHABLE,
-          "it supports no SSH algorithm that this client accepts (" + said + ").",
-          "Update the SSH server on the host, or enable a current algorithm there.",
+          "it supports no SSH algorithm that the built-in SSH client accepts (" + said + ").",
+          ConnectionFailures.USE_SYSTEM_SSH,
           cause);
     }
     return unreachable(
@@ -129,7 +183,9 @@ final class ConnectFailure {
             "no SSH connection at port %s%s within %.1f s",
             settings.port(),
             way(settings),
-            settings.connectLimit().toMillis() / 1_000.0);
+            (reach == Reach.ANSWERED ? settings.connectLimit() : settings.limits().greeting())
+                    .toMillis()
+                / 1_000.0);
     return reach == Reach.ANSWERED
         ? failures.refused(
             Code.HOST_UNREACHABLE,
@@ -147,11 +203,7 @@ final class ConnectFailure {
   private static RefusedException unreachable(
       String found, Failures failures, @Nullable Throwable cause) {
     return failures.refused(
-        Code.HOST_UNREACHABLE,
-        found + ".",
-        "Check that the host is running, that the address is correct, and that no firewall blocks"
-            + " the port.",
-        cause);
+        Code.HOST_UNREACHABLE, found + ".", ConnectionFailures.CHECK_HOST, cause);
   }
 
   private static String said(@Nullable Throwable failure) {

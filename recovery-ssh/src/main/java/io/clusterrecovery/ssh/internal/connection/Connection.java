@@ -9,42 +9,33 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.ssh.internal.Blocking;
 import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.ssh.internal.SessionSlots;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The one session of a host: made when first needed, made again when it was lost. */
 public final class Connection implements AutoCloseable {
-  /**
-   * OpenSSH's server refuses the eleventh session of a connection, and counts one that has just
-   * ended until its next look around.
-   */
-  private static final int MOST_AT_A_TIME = 5;
 
   /** What the library says when the server refuses a channel, or does not answer in time. */
   private static final String NOT_OPENED = "channel is not opened.";
-
-  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(50);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
-
-  private static final Duration TURN_LIMIT = Duration.ofMinutes(5);
 
   private final SshSettings settings;
   private final Failures failures;
   private final Connector connector;
   private final ReentrantLock connecting = new ReentrantLock();
-  private final Semaphore turns = new Semaphore(MOST_AT_A_TIME, true);
+  private final SessionSlots slots;
   private volatile @Nullable Session session;
   private volatile boolean closed;
 
   public Connection(SshSettings settings, Failures failures) {
     this.settings = settings;
     this.failures = failures;
+    this.slots = new SessionSlots(failures);
     this.connector = new Connector(settings, failures);
   }
 
@@ -55,73 +46,32 @@ public final class Connection implements AutoCloseable {
 
   /** Opens a channel; a request in it goes out last, so a failure means nothing was started. */
   <C extends Channel> C open(String kind, Class<C> type, Preparation<C> preparation) {
+    return tryOpen(kind, type, preparation).orElseThrow(this::notOpened);
+  }
+
+  /** Likewise; empty if the server refuses. */
+  <C extends Channel> Optional<C> tryOpen(String kind, Class<C> type, Preparation<C> preparation) {
     Session first = session();
-    Duration begun = settings.clock().elapsed();
-    while (true) {
-      try {
-        return open(first, kind, type, preparation);
-      } catch (JSchException e) {
-        if (!first.isConnected() || !NOT_OPENED.equals(e.getMessage())) {
-          // It is broken, though it may not have noticed yet.
-          first.disconnect();
-          break;
-        }
-        waitForPlace(kind, begun, e);
+    try {
+      return Optional.of(open(first, kind, type, preparation));
+    } catch (JSchException e) {
+      if (first.isConnected() && NOT_OPENED.equals(e.getMessage())) {
+        return Optional.empty();
       }
+      // It is broken, though it may not have noticed yet.
+      first.disconnect();
     }
     try {
-      return open(session(), kind, type, preparation);
+      return Optional.of(open(session(), kind, type, preparation));
     } catch (JSchException e) {
       throw notOpened(e);
     }
   }
 
-  /**
-   * Waits for a moment if the server may have a place for a command soon: {@code MaxSessions} of
-   * its sshd_config can be lower than what we run at a time, and it counts a command for a moment
-   * longer than we do.
-   */
-  private void waitForPlace(String kind, Duration begun, JSchException refused) {
-    Duration waited = settings.clock().elapsed().minus(begun);
-    boolean othersRun = turns.availablePermits() < MOST_AT_A_TIME - 1;
-    Duration limit = othersRun ? TURN_LIMIT : settings.connectLimit();
-    if (!kind.equals("exec") || waited.compareTo(limit) >= 0) {
-      throw notOpened(refused);
-    }
-    Duration longer = waited.compareTo(LONGEST_PAUSE) < 0 ? waited : LONGEST_PAUSE;
-    try {
-      settings.clock().pause(longer.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : longer);
-    } catch (InterruptedException e) {
-      throw failures.interrupted("opening a channel", "nothing", e);
-    }
-  }
-
-  /**
-   * Waits for one of the places for commands.
-   *
-   * @return what gives the place back; calling it again does nothing
-   */
-  Runnable turn() {
-    try {
-      if (!turns.tryAcquire(TURN_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-        throw Reach.NOT_ASKED.mark(
-            failures.refused(
-                Code.HOST_UNREACHABLE,
-                MOST_AT_A_TIME
-                    + " other commands were still running after "
-                    + TURN_LIMIT.toMinutes()
-                    + " min.",
-                "Wait until other commands have ended, or use another SshHost for the same host."));
-      }
-    } catch (InterruptedException e) {
-      throw failures.interrupted("waiting for other commands", "nothing", e);
-    }
-    AtomicBoolean given = new AtomicBoolean();
-    return () -> {
-      if (given.compareAndSet(false, true)) {
-        turns.release();
-      }
-    };
+  /** Opens a session for a command, as {@link SessionSlots#open} does. */
+  <T> T openSession(Function<Runnable, Optional<T>> attempt) {
+    connect();
+    return slots.open(settings.connectLimit(), attempt).orElseThrow(this::notOpened);
   }
 
   /** Connects, unless it is connected. */
@@ -183,6 +133,10 @@ public final class Connection implements AutoCloseable {
         channel.disconnect();
       }
     }
+  }
+
+  private RecoveryException notOpened() {
+    return notOpened(new JSchException("the server refuses it, or does not answer"));
   }
 
   /** The host may have gone since the connection was made, so this does not show that it is on. */

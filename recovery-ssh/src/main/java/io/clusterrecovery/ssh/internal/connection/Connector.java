@@ -10,6 +10,8 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.ssh.internal.Blocking;
 import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.ssh.internal.Warnings;
+import io.clusterrecovery.ssh.internal.config.IgnoredKeywords;
 import io.clusterrecovery.ssh.internal.login.LoginKeys;
 import io.clusterrecovery.ssh.internal.trust.HostTrust;
 import io.clusterrecovery.ssh.internal.trust.TrustedKeys;
@@ -33,12 +35,27 @@ final class Connector {
   }
 
   Session connect() {
+    try {
+      return connectWithAnyKeyType();
+    } catch (RefusedException e) {
+      throw ConnectFailure.withIgnored(e, settings);
+    }
+  }
+
+  private Session connectWithAnyKeyType() {
     ConnectionCredentials proof = loadCredentials();
     HostKeyTypes types = new HostKeyTypes(proof.host().trust());
     while (true) {
       ServerOffer offer = new ServerOffer();
       try {
-        return connect(proof, offer, types.algorithms());
+        Session session = connect(proof, offer, types.algorithms());
+        List<String> ignored = settings.ignored().despiteSuccess(offer.chosen());
+        if (!ignored.isEmpty()) {
+          Warnings.logOnce(
+              IgnoredKeywords.describe(ignored)
+                  + " The system's ssh does: use --system-ssh, or systemSsh() in Java.");
+        }
+        return session;
       } catch (RefusedException e) {
         HostKeyTypes left = types.without(proof.host().rejectedTypes(), offer.hostKeys());
         boolean another = !left.isEmpty() && !left.algorithms().equals(types.algorithms());
@@ -75,16 +92,17 @@ final class Connector {
     if (!settings.command().isEmpty()) {
       return new CommandRoute(settings.command());
     }
-    return new Sockets(settings.answerLimit(), via == null ? null : Jump.to(via, failures));
+    return new Sockets(settings.limits().answer(), via == null ? null : Jump.to(via, failures));
   }
 
   private Session connect(Session session, Route route, ConnectionCredentials proof) {
     boolean connected = false;
+    long greetingEnd = System.nanoTime() + settings.limits().greeting().toNanos();
     try {
       Blocking.call(
           "ssh-connect-" + settings.host(),
           settings.connectLimit(),
-          () -> true,
+          () -> route.reach() == Reach.ANSWERED || System.nanoTime() - greetingEnd < 0,
           () -> open(session, route));
       connected = true;
       return session;

@@ -7,8 +7,8 @@ import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.ssh.internal.Blocking;
-import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.ssh.internal.JumpFailures;
 import io.clusterrecovery.ssh.internal.Quietly;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,20 +53,8 @@ final class Jump implements AutoCloseable {
       connection.connect();
       return new Jump(connection, failures);
     } catch (RefusedException e) {
-      boolean away = e.code() == Code.HOST_UNREACHABLE || ConnectionFailures.isTurnedAway(e);
-      Code code = away ? Code.JUMP_HOST_UNREACHABLE : e.code();
-      throw unusable(code, e, behind);
+      throw JumpFailures.unusable(e, behind);
     }
-  }
-
-  /** Whatever the code is, the failure of a jump host shows nothing of the host behind it. */
-  static RefusedException unusable(Code code, RecoveryException why, Failures behind) {
-    return Reach.NOT_ASKED.mark(
-        behind.refused(
-            code,
-            "its jump host cannot be used: " + why.found(),
-            "For the jump host: " + why.next(),
-            why));
   }
 
   /** {@return the jump host's refusal to try the port, if there was one} */

@@ -4,6 +4,8 @@ import com.jcraft.jsch.JSch;
 import com.jcraft.jsch.Logger;
 import com.jcraft.jsch.Session;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,19 @@ final class ServerOffer implements Logger {
       Pattern.compile("server proposal: host key algorithms: (.*)");
   private static final Pattern SIGNATURES = Pattern.compile("server-sig-algs=<(.*)>");
 
+  /** The lines of KeyExchange.guess, by the keywords of ssh_config(5). */
+  private static final Map<String, Pattern> CHOICES =
+      Map.of(
+          "KexAlgorithms",
+          Pattern.compile("kex: algorithm: (\\S+)"),
+          "HostKeyAlgorithms",
+          Pattern.compile("kex: host key algorithm: (\\S+)"),
+          "Ciphers",
+          Pattern.compile("kex: client->server cipher: (\\S+) .*"),
+          "MACs",
+          Pattern.compile("kex: client->server .* MAC: (hmac\\S+) .*"));
+
+  private final Map<String, String> chosen = new ConcurrentHashMap<>();
   private final Logger log = JSch.getLogger();
   private @Nullable Session session;
   private volatile List<String> hostKeys = List.of();
@@ -32,6 +47,11 @@ final class ServerOffer implements Logger {
     return hostKeys;
   }
 
+  /** {@return the algorithms on which both sides have agreed, by their keywords} */
+  Map<String, String> chosen() {
+    return chosen;
+  }
+
   @Override
   public boolean isEnabled(int level) {
     return level == INFO || log.isEnabled(level);
@@ -39,6 +59,9 @@ final class ServerOffer implements Logger {
 
   @Override
   public void log(int level, String message) {
+    CHOICES.forEach(
+        (keyword, line) ->
+            line.matcher(message).results().forEach(found -> chosen.put(keyword, found.group(1))));
     Matcher keys = HOST_KEYS.matcher(message);
     if (keys.matches()) {
       hostKeys = List.of(keys.group(1).split(",", -1));

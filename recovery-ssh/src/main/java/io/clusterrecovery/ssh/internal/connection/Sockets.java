@@ -2,10 +2,10 @@ package io.clusterrecovery.ssh.internal.connection;
 
 import com.jcraft.jsch.Session;
 import com.jcraft.jsch.SocketFactory;
-import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.ssh.internal.JumpFailures;
 import io.clusterrecovery.ssh.internal.Quietly;
 import java.io.IOException;
 import java.io.InputStream;
@@ -103,7 +103,7 @@ final class Sockets implements SocketFactory, Route {
     return made == null || !made.greeting().isRefusal()
         ? Optional.ofNullable(jump)
             .flatMap(Jump::prohibition)
-            .map(why -> Jump.unusable(Code.HOST_UNREACHABLE, why, failures))
+            .map(why -> JumpFailures.forbidden(why, failures))
         : Optional.of(ConnectFailure.turnedAway(made.greeting().text(), failures, cause));
   }
 

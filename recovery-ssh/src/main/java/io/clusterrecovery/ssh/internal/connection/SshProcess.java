@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -29,24 +30,14 @@ final class SshProcess implements ShellProcess {
   }
 
   static SshProcess start(Connection connection, String line, OutputStream out, OutputStream err) {
-    Runnable release = connection.turn();
-    boolean started = false;
-    try {
-      SshProcess process = open(connection, line, out, err, release);
-      started = true;
-      return process;
-    } finally {
-      if (!started) {
-        release.run();
-      }
-    }
+    return connection.openSession(release -> open(connection, line, out, err, release));
   }
 
-  private static SshProcess open(
+  private static Optional<SshProcess> open(
       Connection connection, String line, OutputStream out, OutputStream err, Runnable release) {
     CountDownLatch closed = new CountDownLatch(1);
-    ChannelExec channel =
-        connection.open(
+    Optional<ChannelExec> channel =
+        connection.tryOpen(
             "exec",
             ChannelExec.class,
             c -> {
@@ -55,7 +46,10 @@ final class SshProcess implements ShellProcess {
               c.setErrStream(new Closing(err, closed));
             });
     try {
-      return new SshProcess(channel, channel.getOutputStream(), closed, release);
+      return channel.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              new SshProcess(channel.get(), channel.get().getOutputStream(), closed, release));
     } catch (IOException e) {
       throw new UncheckedIOException("the library always gives this stream", e);
     }

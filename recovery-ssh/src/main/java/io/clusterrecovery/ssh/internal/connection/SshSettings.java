@@ -1,8 +1,9 @@
 package io.clusterrecovery.ssh.internal.connection;
 
 import io.clusterrecovery.Clock;
-import io.clusterrecovery.Secret;
-import io.clusterrecovery.ssh.internal.Defaults;
+import io.clusterrecovery.ssh.internal.ConnectLimits;
+import io.clusterrecovery.ssh.internal.SshName;
+import io.clusterrecovery.ssh.internal.config.IgnoredKeywords;
 import io.clusterrecovery.ssh.internal.login.Login;
 import io.clusterrecovery.ssh.internal.trust.TrustSettings;
 import java.time.Duration;
@@ -24,15 +25,17 @@ public record SshSettings(
     TrustSettings trust,
     @Nullable SshSettings via,
     List<String> command,
-    Duration connectLimit,
-    Duration answerLimit,
-    Duration reconnectLimit,
+    ConnectLimits limits,
     Duration silence,
     Clock clock,
-    @Nullable Secret sudoPassword) {
+    IgnoredKeywords ignored) {
+
+  public Duration connectLimit() {
+    return limits.login();
+  }
 
   public String address() {
-    return port == Defaults.PORT ? host : host + ":" + port;
+    return SshName.address(host, port);
   }
 
   /** {@return what was forced for it, and for those through which it is reached} */

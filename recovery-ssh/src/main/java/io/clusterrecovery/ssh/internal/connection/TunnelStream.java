@@ -3,18 +3,16 @@ package io.clusterrecovery.ssh.internal.connection;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import com.jcraft.jsch.ChannelDirectTCPIP;
-import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.ssh.internal.TunnelFailures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One connection through a tunnel. Each direction ends by itself; when the session breaks the local
@@ -36,20 +34,14 @@ public final class TunnelStream {
   private final Socket socket;
   private final ChannelDirectTCPIP channel;
   private final TunnelSink sink;
-  private final Failures failures;
-  private final String target;
+  private final TunnelFailures failures;
 
   private TunnelStream(
-      Socket socket,
-      ChannelDirectTCPIP channel,
-      TunnelSink sink,
-      Failures failures,
-      String target) {
+      Socket socket, ChannelDirectTCPIP channel, TunnelSink sink, TunnelFailures failures) {
     this.socket = socket;
     this.channel = channel;
     this.sink = sink;
     this.failures = failures;
-    this.target = target;
   }
 
   /**
@@ -60,7 +52,7 @@ public final class TunnelStream {
   public static TunnelStream open(
       Connection session, Socket socket, String host, int port, Failures failures)
       throws IOException {
-    String target = host + ":" + port;
+    TunnelFailures target = new TunnelFailures(failures, host + ":" + port);
     // The last one is that of the channel that was opened, or refused.
     Deque<TunnelSink> sinks = new ConcurrentLinkedDeque<>();
     try {
@@ -78,9 +70,9 @@ public final class TunnelStream {
               });
       TunnelSink sink = sinks.getLast();
       sink.opened();
-      return new TunnelStream(socket, channel, sink, failures, target);
+      return new TunnelStream(socket, channel, sink, target);
     } catch (RefusedException e) {
-      throw sinks.isEmpty() ? e : refused(e, sinks.getLast().refusal(), target, failures);
+      throw sinks.isEmpty() ? e : refused(e, sinks.getLast().refusal(), target);
     }
   }
 
@@ -96,11 +88,11 @@ public final class TunnelStream {
       // The other side may still have something to say.
       sink.awaitEnd();
       if (sink.isBroken()) {
-        throw lost(null);
+        throw failures.lost(null);
       }
     } catch (IOException e) {
       if (sink.isBroken()) {
-        throw lost(e);
+        throw failures.lost(e);
       }
       throw e;
     } finally {
@@ -118,35 +110,10 @@ public final class TunnelStream {
     }
   }
 
-  private RecoveryException lost(@Nullable IOException cause) {
-    return failures.failed(
-        Code.CONNECTION_LOST,
-        "the connection broke during a transfer through the tunnel to " + target + ".",
-        "how much of the data arrived",
-        "Connect to the tunnel again. The tunnel then connects to the host again.",
-        cause);
-  }
-
-  /** The marks are about the target, which may be a host behind this one. */
-  private static RefusedException refused(
-      RefusedException e, int reason, String target, Failures failures) {
+  private static RefusedException refused(RefusedException e, int reason, TunnelFailures failures) {
     return switch (reason) {
-      case PROHIBITED ->
-          Reach.NOT_ASKED.mark(
-              failures.refused(
-                  Code.TUNNEL_REFUSED,
-                  "its SSH server forbids a tunnel to " + target + ".",
-                  "Allow the tunnel on the SSH server (AllowTcpForwarding, PermitOpen), or use another"
-                      + " route.",
-                  e));
-      case CONNECT_FAILED ->
-          Reach.SILENT.mark(
-              failures.refused(
-                  Code.TUNNEL_REFUSED,
-                  "it cannot connect to " + target + ".",
-                  "Check on that host that the name resolves and that a server listens at this"
-                      + " address.",
-                  e));
+      case PROHIBITED -> failures.forbidden(e);
+      case CONNECT_FAILED -> failures.unanswered(e);
       default -> e;
     };
   }

@@ -40,10 +40,15 @@ public record CommandLine(String login, boolean password) {
    * @param reads whether it reads the standard input of the shell
    */
   String text(Command command, boolean reads) {
+    return text(command, reads, "");
+  }
+
+  /** Likewise, with lines that run first under sudo. */
+  String text(Command command, boolean reads, String underSudo) {
     requirePassable(command);
     String setting = setting(command);
     return command.user() == Command.RunAs.ROOT && !login.equals("root")
-        ? asRoot(setting, command.arguments(), reads)
+        ? asRoot(setting, command.arguments(), reads, underSudo)
         : MARKS + setting + "exec " + Quoting.line(command.arguments()) + input(reads);
   }
 
@@ -58,10 +63,10 @@ public record CommandLine(String login, boolean password) {
     return all;
   }
 
-  private String asRoot(String setting, List<String> arguments, boolean reads) {
+  private String asRoot(String setting, List<String> arguments, boolean reads, String first) {
     // With -k it asks even if it was answered a moment ago, and does not remember the answer.
     String options = password ? "-k -S -p " + PROMPT : "-n";
-    String inner = MARKS + UNSET + setting + "exec \"$@\"" + input(reads);
+    String inner = first + MARKS + UNSET + setting + "exec \"$@\"" + input(reads);
     return SUDO.formatted(options, Quoting.quoted(inner)) + Quoting.line(arguments);
   }
 

@@ -85,6 +85,11 @@ public final class Exec {
     return new String(bytes, UTF_8).strip();
   }
 
+  /** {@return the standard output before the command} */
+  String preamble() {
+    return out.before();
+  }
+
   /** {@return how often sudo has asked for a password} */
   int questions() {
     return err.before().split(CommandLine.PROMPT, -1).length - 1;

@@ -13,13 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A shell of this machine; it is read to its end, even when nobody waits for it any more. */
-final class LocalProcess implements ShellProcess {
+public final class LocalProcess implements ShellProcess {
   private static final Logger LOG = LoggerFactory.getLogger(LocalProcess.class);
 
   private final Process process;
   private final CountDownLatch ended = new CountDownLatch(1);
 
-  LocalProcess(Process process, OutputStream out, OutputStream err) {
+  public LocalProcess(Process process, OutputStream out, OutputStream err) {
     this.process = process;
     Thread first = DaemonThreads.start("command-output", () -> pump(process.getInputStream(), out));
     DaemonThreads.start(
@@ -60,6 +60,11 @@ final class LocalProcess implements ShellProcess {
     } else {
       closing.run();
     }
+  }
+
+  /** Waits for the end, in a thread that has no other work. */
+  public void awaitEnd() throws InterruptedException {
+    ended.await();
   }
 
   private void awaitEnd(Thread first) {

@@ -14,7 +14,7 @@ public interface Shell {
   /**
    * Gives it a line.
    *
-   * @param line means the same to every kind of shell
+   * @param line one simple command that means the same to every kind of shell
    * @param out is written to by the reader of all output, so it must not block for long
    * @param err likewise; it is closed when all has ended
    */

@@ -18,11 +18,18 @@ public final class Starter {
   private static final Duration SUDO_LIMIT = Duration.ofSeconds(30);
   private static final Duration END_LIMIT = Duration.ofSeconds(5);
 
+  private static final String CHECK_PASSWORD =
+      "Check the password for sudo. The SDK cannot answer a second question of sudo.";
+
   private final Shell shell;
   private final @Nullable Secret password;
   private final Clock clock;
   private final Failures failures;
   private final CommandLine lines;
+  private volatile boolean sudoHasWorked;
+
+  /** A wrong password is not sent again: a few failures lock the account (pam_faillock). */
+  private volatile @Nullable Exec passwordRejected;
 
   public Starter(Shell shell, @Nullable Secret sudoPassword, Clock clock, Failures failures) {
     this.shell = shell;
@@ -42,7 +49,13 @@ public final class Starter {
 
   /** Starts a command; if it reads its standard input, the caller has to close that. */
   Exec start(Task task, OutputStream out, Tail err) {
-    byte[] text = Bootstrap.text(lines.text(task.command(), task.reads()));
+    Exec rejected = passwordRejected;
+    if (rejected != null && bySudo(task.command())) {
+      throw notBegun(rejected);
+    }
+    byte[] text =
+        Bootstrap.text(
+            lines.text(task.command(), task.reads(), sudoHasWorked ? "" : SudoRecording.PROBE));
     Exec exec = new Exec(shell, task, Bootstrap.line(text.length), out, err);
     boolean ready = false;
     try {
@@ -85,6 +98,10 @@ public final class Starter {
     }
     if (!exec.begun()) {
       throw notBegun(exec);
+    }
+    if (bySudo(exec.task().command())) {
+      sudoHasWorked = true;
+      SudoRecording.warnIfSeen(exec.preamble(), failures.host(), login());
     }
   }
 
@@ -146,16 +163,31 @@ public final class Starter {
           "Find the command in the shell's start-up files that reads standard input, and remove"
               + " it.");
     }
+    if (exec.questions() > 1) {
+      // A password that has worked may have met a passing fault of the directory service.
+      passwordRejected = sudoHasWorked ? null : exec;
+    }
     if (bySudo(exec.task().command())) {
       return failures.refused(
           Code.HOST_ACCESS_DENIED,
           "user %s could not become root with sudo: %s.".formatted(login(), end),
-          "Allow this user in sudoers, without a password or with the given password. Or use"
-              + " another user who may run sudo.");
+          exec.questions() > 1 ? CHECK_PASSWORD : sudoAdvice(exec.said()));
     }
     return failures.refused(
         Code.HOST_ACCESS_DENIED,
         "the login shell of user %s cannot run commands: %s.".formatted(login(), end),
         "Give that user a shell that can start sh, or use another user.");
+  }
+
+  /** sudo runs in the C locale; the words are from its sudoers.c and logging.c. */
+  private String sudoAdvice(String said) {
+    if (said.contains("you must have a tty")) {
+      return "The SDK runs sudo without a terminal. Add this line to sudoers: Defaults:%s !requiretty"
+          .formatted(SudoRecording.inSudoers(login()));
+    }
+    if (said.contains("a password is required") && password == null) {
+      return "Give the password with sudoPassword(secret); the prompt has askSudoPassword.";
+    }
+    return "Allow this user in sudoers to run all commands as root. Or use another user who may.";
   }
 }

@@ -10,15 +10,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * By what a host's key is trusted.
  *
  * @param alias the name that known_hosts has for the host, or null if it is its own
+ * @param revokedKeys the files of RevokedHostKeys
  */
 public record TrustSettings(
-    List<Path> knownHosts, List<Pin> pinned, List<Pin> rebuilt, @Nullable String alias) {
+    List<Path> knownHosts,
+    List<Pin> pinned,
+    List<Pin> rebuilt,
+    @Nullable String alias,
+    List<Path> revokedKeys) {
 
   /**
    * {@return what is known of a host's keys now} A file that is not there holds none.
@@ -35,7 +42,10 @@ public record TrustSettings(
         all.keys(Marker.NONE, name),
         otherPort ? all.keys(Marker.NONE, bare) : List.of(),
         either(all, Marker.CERT_AUTHORITY, name, bare),
-        either(all, Marker.REVOKED, name, bare),
+        Stream.concat(
+                either(all, Marker.REVOKED, name, bare).stream(),
+                revokedKeys.stream().map(RevokedKeys::read).flatMap(List::stream))
+            .toList(),
         pinned,
         rebuilt);
   }
@@ -45,6 +55,14 @@ public record TrustSettings(
     return knownHosts.isEmpty()
         ? "the given keys"
         : String.join(", ", knownHosts.stream().map(Path::toString).toList());
+  }
+
+  /** {@return where a key can be revoked, for a message} */
+  public String placesOfRevoked() {
+    return Stream.concat(revokedKeys.stream(), knownHosts.stream())
+        .filter(Files::exists)
+        .map(Path::toString)
+        .collect(Collectors.joining(" or "));
   }
 
   private static List<PublicKey> either(KnownHosts all, Marker marker, String name, String bare) {

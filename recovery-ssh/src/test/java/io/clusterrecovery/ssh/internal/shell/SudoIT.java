@@ -13,6 +13,7 @@ import io.clusterrecovery.Upload;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.SshHostBuilder;
+import io.clusterrecovery.ssh.internal.Warnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Users who become root by sudo, or do not. */
 @ExtendWith(OneHost.class)
@@ -96,6 +99,8 @@ class SudoIT {
     try (SshHost host = asked("wrong")) {
       Command touch = TOUCH.stdin(Secret.of(PASSWORD + "\n" + PASSWORD + "\n"));
       assertRefused(host, touch, "1 incorrect password attempt");
+      // sudo would let a second attempt through.
+      user("NOPASSWD: ALL");
       assertRefused(host, TOUCH, "1 incorrect password attempt");
       assertThat(host.run(Command.of("id", "-un")).text()).isEqualTo("asked");
       assertThatThrownBy(() -> host.start("never", TOUCH)).isInstanceOf(RefusedException.class);
@@ -126,6 +131,7 @@ class SudoIT {
   void run_passwordWantedAndNoneGiven_isRefusedAndRunsNothing() {
     try (SshHost host = user("ALL").build()) {
       assertRefused(host, TOUCH, "a password is required");
+      assertRefused(host, TOUCH, "sudoPassword(secret)");
     }
   }
 
@@ -142,6 +148,9 @@ class SudoIT {
     target.inside("echo 'Defaults requiretty' >/etc/sudoers.d/zz-tty");
     try (SshHost host = asked(PASSWORD)) {
       assertRefused(host, TOUCH, "must have a tty");
+      assertRefused(host, TOUCH, "Defaults:asked !requiretty");
+      target.inside("echo 'Defaults:asked !requiretty' >>/etc/sudoers.d/zz-tty");
+      assertThat(host.run(Command.of("id", "-un").asRoot()).text()).isEqualTo("root");
     }
   }
 
@@ -173,6 +182,26 @@ class SudoIT {
           .isEqualTo("HOME LOGNAME PATH PROBE PWD SHELL USER ");
     }
     target.inside("rm ~asked/.bashrc");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "rec1|log_input|true",
+        "rec2|log_output|true",
+        "rec3|use_pty|false",
+        "rec4|log_input,log_output\\nDefaults:rec4 !log_input, !log_output|false"
+      })
+  void run_bySudo_warnsIfSudoRecords(String name, String defaults, boolean warns) {
+    target.inside("printf 'Defaults " + defaults + "\\n' >/etc/sudoers.d/zz-log");
+    try (SshHost host = target.user(name, "/bin/sh", "NOPASSWD: ALL").build()) {
+      assertThat(host.run(Command.of("id", "-un").asRoot()).out()).isEqualTo("root\n");
+    }
+    assertThat(
+            Warnings.given().stream()
+                .anyMatch(text -> text.endsWith("Defaults:" + name + " !log_input, !log_output")))
+        .isEqualTo(warns);
   }
 
   private void assertRefused(SshHost host, Command command, String found) {

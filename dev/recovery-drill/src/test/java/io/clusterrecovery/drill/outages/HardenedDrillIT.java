@@ -1,0 +1,16 @@
+package io.clusterrecovery.drill.outages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+// Takes about 250 s: six hosts boot, and the command runs nine times.
+class HardenedDrillIT {
+  @Test
+  @SuppressWarnings("SystemOut") // the screens explain a failure
+  void run_behindEachObstacle_recoversAndLeavesNothing(@TempDir Path reports) {
+    assertThat(HardenedDrill.run(100, reports, System.out)).isTrue();
+  }
+}

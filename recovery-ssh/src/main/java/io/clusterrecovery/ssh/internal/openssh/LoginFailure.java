@@ -1,0 +1,90 @@
+package io.clusterrecovery.ssh.internal.openssh;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.ssh.internal.ConnectionFailures;
+import io.clusterrecovery.ssh.internal.Failures;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A failed login of the system's ssh. The patterns are messages of OpenSSH's sshconnect.c,
+ * sshconnect2.c and packet.c. Words that no pattern knows show nothing of the host.
+ *
+ * @param said the standard error of ssh and its ProxyCommand
+ * @param late the limit, if the SDK has ended ssh
+ */
+record LoginFailure(SshTarget target, String said, Optional<Duration> late) {
+
+  /** {@return whether the server is trusted and wants more for the login} */
+  boolean isDenied() {
+    return has("Permission denied \\(|Too many authentication failures");
+  }
+
+  RefusedException refusal(boolean hasTerminal) {
+    String byHand = "'ssh %s'".formatted(target.name());
+    if (has("revoked by file|is marked as revoked")) {
+      return refuse(
+          Code.HOST_KEY_REVOKED,
+          Reach.ANSWERED,
+          "its host key is revoked",
+          "Find out which machine answers at this address. Do not continue before you know.");
+    }
+    if (has("has changed and you have requested strict checking")) {
+      return refuse(
+          Code.HOST_KEY_CHANGED,
+          Reach.OTHER_MACHINE,
+          "its host key has changed",
+          "Find out which machine answers at this address. If the host was rebuilt, remove the old key with 'ssh-keygen -R', log in once with %s, and compare the fingerprint with the host's console."
+              .formatted(byHand));
+    }
+    if (has("Host key verification failed")) {
+      return refuse(
+          Code.HOST_KEY_UNKNOWN,
+          Reach.ANSWERED,
+          "its host key is not known",
+          "Log in once with %s, and compare the fingerprint with the host's console. The key must stay in a known hosts file."
+              .formatted(byHand));
+    }
+    if (isDenied()) {
+      return refuse(
+          Code.HOST_ACCESS_DENIED,
+          Reach.ANSWERED,
+          "it does not accept user " + target.user(),
+          "Check the login with %s.".formatted(byHand)
+              + (hasTerminal
+                  ? ""
+                  : " If ssh asks a question, run this at a terminal, or open a shared connection first (ControlMaster and ControlPath)."));
+    }
+    if (has(
+            "^ssh: connect to host .*: (Connection refused|\\w+ timed out|No route to host|Host is down)")
+        && !target.hasProxyCommand()) {
+      return refuse(
+          Code.HOST_UNREACHABLE,
+          Reach.SILENT,
+          "cannot be reached at port " + target.port(),
+          ConnectionFailures.CHECK_HOST);
+    }
+    return refuse(
+        Code.HOST_UNREACHABLE,
+        Reach.NOT_ASKED,
+        "ssh has not logged in"
+            + (target.hasProxyCommand() ? " through its ProxyCommand" : "")
+            + late.map(limit -> " within %s s".formatted(limit.toSeconds())).orElse(""),
+        "Try %s, and correct what it reports. If it is only slow, raise ConnectTimeout."
+            .formatted(byHand));
+  }
+
+  private boolean has(String pattern) {
+    return Pattern.compile(pattern, Pattern.MULTILINE).matcher(said).find();
+  }
+
+  /** The words can be those of another ssh in the ProxyCommand, about another host. */
+  private RefusedException refuse(Code code, Reach reach, String found, String next) {
+    return (target.hasProxyCommand() ? Reach.NOT_ASKED : reach)
+        .mark(
+            new Failures(target.address()).refused(code, found + ". " + SshLog.quote(said), next));
+  }
+}

@@ -1,0 +1,98 @@
+package io.clusterrecovery.ssh.internal.transport;
+
+import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.ssh.internal.connection.Connection;
+import io.clusterrecovery.ssh.internal.connection.SshSettings;
+import io.clusterrecovery.ssh.internal.connection.SshShell;
+import io.clusterrecovery.ssh.internal.shell.Shell;
+import io.clusterrecovery.ssh.internal.tunnel.CommandRelay;
+import io.clusterrecovery.ssh.internal.tunnel.SshWay;
+import io.clusterrecovery.ssh.internal.tunnel.TunnelSessions;
+import io.clusterrecovery.ssh.internal.tunnel.TunnelWay;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Reaches a host with JSch. Tunnels have connections of their own, because a slow reader holds up a
+ * whole connection.
+ */
+final class JschTransport implements Transport {
+  private final SshSettings settings;
+  private final Failures failures;
+  private final Connection connection;
+  private final Connection ofRelay;
+  private final CommandRelay relay;
+
+  JschTransport(SshSettings settings) {
+    this.settings = settings;
+    this.failures = new Failures(settings.address());
+    this.connection = new Connection(settings, failures);
+    this.ofRelay = new Connection(settings, failures);
+    this.relay =
+        new CommandRelay(new SshShell(settings.user(), ofRelay), settings.clock(), failures);
+  }
+
+  SshSettings settings() {
+    return settings;
+  }
+
+  @Override
+  public String address() {
+    return settings.address();
+  }
+
+  @Override
+  public int port() {
+    return settings.port();
+  }
+
+  @Override
+  public Duration connectLimit() {
+    return settings.connectLimit();
+  }
+
+  @Override
+  public List<String> forced() {
+    return settings.forced();
+  }
+
+  @Override
+  public Shell shell() {
+    return new SshShell(settings.user(), connection);
+  }
+
+  @Override
+  public void connect() {
+    connection.connect();
+  }
+
+  @Override
+  public boolean isConnected() {
+    return connection.isConnected();
+  }
+
+  @Override
+  public boolean isLost() {
+    return connection.isLost();
+  }
+
+  @Override
+  public TunnelWay forwardTo(String host, int port) {
+    TunnelSessions sessions = new TunnelSessions(() -> new Connection(settings, failures));
+    sessions.connect();
+    return new SshWay(sessions, host, port, failures);
+  }
+
+  @Override
+  public TunnelWay relayTo(String host, int port) {
+    ofRelay.connect();
+    return relay.wayTo(host, port);
+  }
+
+  @Override
+  public void close() {
+    relay.close();
+    ofRelay.close();
+    connection.close();
+  }
+}
