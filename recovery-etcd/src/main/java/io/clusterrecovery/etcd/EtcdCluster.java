@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -237,7 +238,8 @@ public final class EtcdCluster {
                           ? null
                           : new PasswordLogin(as, withTls, urls, url -> route(url, from)),
                       limit),
-              as == null ? certified : as::name));
+              as == null ? certified : as::name,
+              Optional.ofNullable(from).filter(any -> !(from instanceof EtcdConnector))));
     }
 
     private void requireVerifiable(URI endpoint) {

@@ -4,6 +4,8 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.host.FileContent;
+import io.clusterrecovery.etcd.internal.host.HostAddresses;
+import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.etcd.internal.setup.Startup;
@@ -49,8 +51,7 @@ public record EtcdSetup(
   /** {@return the set-up of a host} Changes nothing. Of other methods' etcd, nothing is known. */
   public static EtcdSetup on(RemoteHost host, RestoreMethod method) {
     CompletableFuture<ApiServers> api = Concurrently.start(() -> ApiServers.on(host));
-    Map<String, String> settings =
-        SupervisedEtcd.serviceOf(method).map(service -> service.settings(host)).orElse(Map.of());
+    Map<String, String> settings = readSettings(host, method);
     LocalClient client = new LocalClient(settings);
     Optional<Map<String, String>> flags =
         Concurrently.join(api).effective().stream().findFirst().map(Invocation::flags);
@@ -72,6 +73,23 @@ public record EtcdSetup(
         usable ? ofApi : client.tls(),
         founders(settings.getOrDefault("initial-cluster", "")),
         flags);
+  }
+
+  /**
+   * {@return the address at which a client on the host reaches its etcd} That is the given address,
+   * unless etcd listens on that port only at others, such as 127.0.0.1. Changes nothing.
+   */
+  public static String findListenAddress(
+      RemoteHost host, RestoreMethod method, String address, int port) {
+    return new LocalClient(readSettings(host, method))
+        .listenAddress(
+            address,
+            port,
+            other -> HostAddresses.contain(HostIdentity.of(host, List.of()).addresses(), other));
+  }
+
+  private static Map<String, String> readSettings(RemoteHost host, RestoreMethod method) {
+    return SupervisedEtcd.serviceOf(method).map(service -> service.settings(host)).orElse(Map.of());
   }
 
   /**

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -97,6 +98,16 @@ public final class MemberExpander implements RecoveryStep<Membership> {
   public Plan planAfter(MemberRetirer removal, RunContext run) {
     return new GrowthPlanner(settings, operation(), run)
         .afterRemovalOf(removal::removes, removal.hosts());
+  }
+
+  /**
+   * {@return a refusal for each new member that this growth could not ask, because the host of
+   * {@link EtcdCluster.Builder#through} forbids the tunnel} Needs no running etcd, so ask before a
+   * restore or a removal. The growth's own plan includes this.
+   */
+  public List<Refusal> probeTunnels() {
+    return new GrowthPlanner(settings, operation(), RunContext.standalone())
+        .probeTunnels(settings.adds());
   }
 
   @Override

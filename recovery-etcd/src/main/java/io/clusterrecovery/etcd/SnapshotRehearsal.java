@@ -19,6 +19,7 @@ import io.clusterrecovery.etcd.internal.serving.ServingRules;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotFacts;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.HostPrograms;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.PrivateFolder;
@@ -108,6 +109,8 @@ public final class SnapshotRehearsal implements RecoveryStep<RehearsalResult> {
     if (lacking.isPresent()) {
       throw new RefusedException(List.of(lacking.get()));
     }
+    // The run chooses a free port, so the host has to allow a tunnel to any.
+    ForbiddenTunnels.probe(host, "127.0.0.1", 1).ifPresent(plan::refuse);
     RehearsalLook look = RehearsalLook.at(host);
     RehearsalChanges changes = new RehearsalChanges(host.name());
     SnapshotFacts.tell(inspected, plan);

@@ -3,10 +3,12 @@ package io.clusterrecovery.k8s;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Tunnel;
-import io.clusterrecovery.k8s.internal.access.TunnelSockets;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.k8s.internal.api.TunnelSockets;
 import io.kubernetes.client.openapi.ApiClient;
 import java.net.InetAddress;
 import java.net.Proxy;
@@ -58,7 +60,7 @@ public final class ApiTunnel implements AutoCloseable {
    *
    * @param host the host that can reach the server; it stays open when the tunnel is closed
    * @param address the server's address, as the host reaches it
-   * @throws RefusedException if the host cannot be reached or does not allow tunnels
+   * @throws RefusedException if the host cannot be reached
    */
   public static ApiTunnel open(RemoteHost host, ApiClient client, String address, int port) {
     OkHttpClient before = requireNonNull(client, "client").getHttpClient();
@@ -68,11 +70,19 @@ public final class ApiTunnel implements AutoCloseable {
         before
             .newBuilder()
             .dns(name -> List.of(InetAddress.getLoopbackAddress()))
-            .socketFactory(new TunnelSockets(tunnel.localPort()))
+            .socketFactory(new TunnelSockets(tunnel))
             .proxy(Proxy.NO_PROXY)
             .build();
     client.setHttpClient(through);
     return new ApiTunnel(client, before, through, tunnel);
+  }
+
+  /**
+   * {@return the refusal, if the client's calls go through a tunnel that its host forbids} Makes
+   * one connection. The API server need not run, so ask before a restore.
+   */
+  public static Optional<Refusal> probe(ApiClient client) {
+    return TunnelSockets.tunnelOf(client.getHttpClient()).flatMap(ForbiddenTunnels::probe);
   }
 
   /** {@return why the last connection through the tunnel failed, if the reason is known} */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A script has no terminal, and reads only JSON and exit statuses. */
-// Takes about 70 s: a control plane of two under systemd comes up, and is restored.
+// Takes about 90 s: a control plane of two under systemd comes up, and is restored.
 class ScriptedRecoverIT {
   @RegisterExtension
   static final LabExtension LAB =
@@ -56,6 +56,7 @@ class ScriptedRecoverIT {
         "--accept-dns-alias=etcd-1",
         "--deadline=20m"
       };
+      assertForbiddenTunnelsAreNamed(lab, typed, options);
       JsonNode plan = json(typed, 0, with(options, "plan"));
       assertThat(plan.toString()).contains("acceptPublicZone", "acceptAlias(etcd-1)");
       // EC2 is the only witness of this site.
@@ -82,6 +83,29 @@ class ScriptedRecoverIT {
                           == 7);
       assertThat(done.at("/steps/0/limitMillis").asLong()).isBetween(1_100_000L, 1_200_000L);
     }
+  }
+
+  private static void assertForbiddenTunnelsAreNamed(Lab lab, TypedCommands typed, String[] options)
+      throws IOException {
+    permitTunnels(lab, "none");
+    assertThat(json(typed, 1, "diagnose", "site.yaml").toString())
+        .contains("NO_ACCESS", "AllowTcpForwarding")
+        .doesNotContain("a minute");
+    assertThat(json(typed, 4, "rehearse", "master-0", "s.db").toString())
+        .contains("TUNNEL_REFUSED");
+    permitTunnels(lab, "*:6443");
+    assertThat(json(typed, 4, with(options, "plan")).toString())
+        .containsPattern("forbids a tunnel to [0-9.]+:2379");
+    permitTunnels(lab, "*:2379");
+    assertThat(json(typed, 4, with(options, "plan")).toString())
+        .containsPattern("forbids a tunnel to [0-9.]+:6443");
+    permitTunnels(lab, "any");
+  }
+
+  private static void permitTunnels(Lab lab, String targets) {
+    String script =
+        "sed -i -e \"1i PermitOpen $1\" -e /^PermitOpen/d /etc/ssh/sshd_config && systemctl restart ssh";
+    assertThat(lab.host("master-0").run("sh", "-c", script, "sh", targets).ok()).isTrue();
   }
 
   private static String controllers(Lab lab) {

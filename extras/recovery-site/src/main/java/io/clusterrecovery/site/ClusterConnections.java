@@ -4,6 +4,7 @@ import static io.clusterrecovery.internal.shared.IpAddresses.bracketed;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdCluster;
@@ -17,6 +18,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -40,6 +42,7 @@ final class ClusterConnections implements AutoCloseable {
   private final Map<String, RemoteHost> briefHosts = new ConcurrentHashMap<>();
   private final Map<Master, String> targets = new ConcurrentHashMap<>();
   private final Map<RemoteHost, EtcdSetup> setups = new ConcurrentHashMap<>();
+  private final Map<Master, String> etcdAddresses = new ConcurrentHashMap<>();
   private final Map<Master, RemoteHost> lent = new ConcurrentHashMap<>();
   private final List<Runnable> closing = new CopyOnWriteArrayList<>();
 
@@ -202,9 +205,11 @@ final class ClusterConnections implements AutoCloseable {
   EtcdCluster.Builder etcd(Master master) {
     SiteSection settings = site.top().section("etcd");
     RemoteHost host = host(master);
-    String authority = bracketed(master.address()) + ":" + settings.port("port", ETCD_PORT);
+
     Optional<List<String>> files =
         site.tls().orElse(true) ? tls(master, settings) : Optional.empty();
+    int port = settings.port("port", ETCD_PORT);
+    String authority = bracketed(etcdAddress(master, port)) + ":" + port;
     EtcdCluster.Builder etcd =
         EtcdCluster.at(URI.create((files.isPresent() ? "https://" : "http://") + authority))
             .through(host);
@@ -212,6 +217,41 @@ final class ClusterConnections implements AutoCloseable {
     files.flatMap(tls -> caller.keyPassword()).ifPresent(etcd::keyPassword);
     settings.optional("user").ifPresent(user -> etcd.user(user, passwordOf(user)));
     return etcd;
+  }
+
+  /**
+   * The host is not asked again if its set-up has shown that etcd advertises the master's address.
+   */
+  private String etcdAddress(Master master, int port) {
+    RemoteHost host = host(master);
+    EtcdSetup setup = setups.get(host);
+    Optional<String> advertised =
+        Optional.ofNullable(setup).flatMap(EtcdSetup::clientUrl).map(URI::getHost);
+    if (lent.containsKey(master)) {
+      // An empty host gets the old master's settings, with its own address in place of the old one.
+      return advertised.filter(Set.of("127.0.0.1", "localhost")::contains).orElse(master.address());
+    }
+    if (setup != null && advertised.stream().allMatch(bracketed(master.address())::equals)) {
+      return master.address();
+    }
+    String address = etcdAddresses.get(master);
+    if (address == null) {
+      try {
+        address =
+            EtcdSetup.findListenAddress(
+                host, site.platform().method(site.platformSettings()), master.address(), port);
+      } catch (RecoveryException e) {
+        if (e.code() == Code.INTERRUPTED) {
+          throw e;
+        }
+        // A call to etcd needs only a tunnel, and tells by itself if the host is away.
+        LoggerFactory.getLogger(ClusterConnections.class)
+            .debug("etcd's settings were not read on " + master, e);
+        return master.address();
+      }
+      etcdAddresses.put(master, address);
+    }
+    return address;
   }
 
   private Secret passwordOf(String user) {

@@ -10,12 +10,14 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.HostLogin;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.k8s.ApiProofs;
@@ -23,6 +25,7 @@ import io.clusterrecovery.k8s.CsrReport;
 import io.clusterrecovery.k8s.NodeSurvey;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +57,7 @@ record KubeletRenewal(
   /** {@return the renewal through the first master whose API server is ready} */
   static KubeletRenewal connect(ClusterDescription cluster, List<String> only) {
     StringBuilder found = new StringBuilder("No master's API server is ready for the SDK.");
+    List<Refusal> forbidden = new ArrayList<>();
     for (ClusterHost host : cluster.hosts()) {
       try {
         ApiClient client = cluster.connections().kubernetes(host.master());
@@ -69,8 +73,12 @@ record KubeletRenewal(
         if (e.code() == Code.INTERRUPTED) {
           throw e;
         }
+        ForbiddenTunnels.find(e).ifPresent(forbidden::add);
         found.append(" %s: %s".formatted(host.name(), e.found()));
       }
+    }
+    if (!forbidden.isEmpty()) {
+      throw new RefusedException(forbidden);
     }
     throw refused(
         Code.API_UNREACHABLE,
@@ -132,6 +140,7 @@ record KubeletRenewal(
               try {
                 return Poll.done(take.get());
               } catch (RefusedException e) {
+                ForbiddenTunnels.rethrow(e);
                 return Poll.notYet(e.found());
               }
             });

@@ -7,6 +7,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.k8s.ApiHealth;
 import io.clusterrecovery.k8s.ApiProofs;
@@ -53,7 +54,8 @@ final class KubernetesLook {
               name, server.evidence().get(0) + " It has asked with %s.".formatted(kubeconfig()))
           : links;
     } catch (RecoveryException e) {
-      return unknown(name, "The SDK cannot ask kube-apiserver. " + e.found());
+      String cure = ForbiddenTunnels.is(e) ? " " + e.next() : "";
+      return unknown(name, "The SDK cannot ask kube-apiserver. " + e.found() + cure);
     } catch (InvalidSiteException e) {
       return unknown(name, "The SDK cannot ask kube-apiserver. " + e.getMessage());
     }

@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -321,17 +323,19 @@ public final class MasterChange {
   /** {@return a master of the cluster that is kept, whose etcd answers} */
   private Working working(List<ClusterHost> staying, HistoryCheck histories) {
     List<ClusterHost> usable = histories.check().stream().map(cluster::hostOrMember).toList();
-    List<String> failures = new ArrayList<>();
+    List<RefusedException> failures = new ArrayList<>();
     for (ClusterHost host : usable.isEmpty() ? staying : usable) {
       try {
         return new Working(host, EtcdMember.listedBy(cluster.etcd(host.name())));
       } catch (RefusedException e) {
-        failures.add(" " + e.found());
+        failures.add(e);
       }
     }
+    failures.forEach(ForbiddenTunnels::rethrow);
     throw refused(
         Code.ETCD_UNREACHABLE,
-        "The etcd of no master that stays answers." + String.join("", failures),
+        "The etcd of no master that stays answers."
+            + failures.stream().map(e -> " " + e.found()).collect(Collectors.joining()),
         "A change of masters needs quorum. 'recover diagnose' shows how to get it back.");
   }
 

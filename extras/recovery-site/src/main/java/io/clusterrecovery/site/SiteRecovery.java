@@ -21,6 +21,7 @@ import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.SettlingStep;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.k8s.ApiTunnel;
 import io.clusterrecovery.k8s.CleanReport;
 import io.clusterrecovery.k8s.ClusterCleaner;
 import io.clusterrecovery.k8s.ControlPlane;
@@ -30,6 +31,7 @@ import io.clusterrecovery.k8s.ReleaseCheck;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -235,8 +237,29 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                       .check(settings.memberName(master), site.host(master))
                       .forEach(plan::refuse));
     }
+    probeTunnels(plan);
     if (layout().stacked()) {
       layout().retired().forEach(master -> plan.remains(retirementTask(master)));
+    }
+  }
+
+  /** The steps that need these tunnels are planned only after the first changes. */
+  private void probeTunnels(Plan.Builder plan) {
+    probeGrowth(layout().rejoining(), settings.platform()::rejoining, plan);
+    probeGrowth(settings.masters().there(), this::newStarter, plan);
+    if (layout().hasKubernetes()) {
+      ApiTunnel.probe(settings.kubernetes()).ifPresent(plan::refuse);
+    }
+  }
+
+  private void probeGrowth(
+      List<Master> masters, Supplier<Optional<MemberStarter>> starter, Plan.Builder plan) {
+    if (!masters.isEmpty()) {
+      starter
+          .get()
+          .ifPresent(
+              how ->
+                  site.expander(masters).starter(how).build().probeTunnels().forEach(plan::refuse));
     }
   }
 

@@ -2,11 +2,10 @@ package io.clusterrecovery.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.mockito.Mockito.mock;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.testkit.FakeHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,7 @@ class EtcdUserTest {
       "platform: systemd\nmasters: {a: 192.0.2.1}\netcd: {tls: false, user: root%s}\n";
 
   private final ClusterReader reader =
-      ClusterDescription.reader().hosts(Map.of("192.0.2.1", mock(RemoteHost.class)));
+      ClusterDescription.reader().hosts(Map.of("192.0.2.1", FakeHost.named("a").unreachable(true)));
 
   @Test
   void etcd_siteNamesAUser_isRefusedUntilThePasswordIsGiven(@TempDir Path folder)

@@ -94,6 +94,15 @@ public final class FakeHost implements RemoteHost {
   }
 
   /**
+   * Forbids tunnels to a port, as sshd does with {@code PermitOpen} or {@code DisableForwarding}.
+   *
+   * @return this host
+   */
+  public FakeHost forbidsTunnel(String host, int port) {
+    return listens(host, port, FakeTunnel.FORBIDDEN);
+  }
+
+  /**
    * Adds a forcing, as of a setter that the caller wrote for this host.
    *
    * @return this host

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.chain;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.client.PeerConnection;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
@@ -222,6 +223,14 @@ public final class HostWalk {
             "https://%s:%s/healthz"
                 .formatted(IpAddresses.bracketed(address), AddressRules.port(component, settings)));
     PeerConnection answer = PeerConnection.open(host, url, any -> true);
+    if (answer.forbidden().isPresent()) {
+      Refusal why = answer.forbidden().get();
+      return Link.of(
+          name,
+          component.part,
+          State.UNKNOWN,
+          "The SDK cannot ask %s. %s %s".formatted(component.program(), why.found(), why.next()));
+    }
     return answer.status() == 200
         ? link(component.part, State.PROVEN)
         : Link.of(

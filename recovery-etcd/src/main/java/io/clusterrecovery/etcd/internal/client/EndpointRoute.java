@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.client;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,13 @@ public final class EndpointRoute implements AutoCloseable {
   /** {@return whom the server must prove to be, whatever is connected to} */
   String authority() {
     return endpoint.getAuthority();
+  }
+
+  /** Throws if the host has forbidden the last connection: etcd was not asked then. */
+  void requireAllowed() {
+    if (tunnel != null) {
+      tunnel.lastFailure().ifPresent(ForbiddenTunnels::rethrow);
+    }
   }
 
   /** {@return what the tunnel knows of a failure, in brackets, or an empty text} */

@@ -48,9 +48,11 @@ final class EtcdAnswers {
     try {
       return answer.get(millis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
+      way.requireAllowed();
       String why = "no answer within " + millis + " ms";
       throw new EtcdCallException(EtcdCallException.Kind.NO_ANSWER, way.endpoint(), name, why, e);
     } catch (ExecutionException e) {
+      way.requireAllowed();
       throw failure(way.endpoint(), name + way.remark(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

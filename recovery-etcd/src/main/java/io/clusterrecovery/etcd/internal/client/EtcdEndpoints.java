@@ -2,11 +2,16 @@ package io.clusterrecovery.etcd.internal.client;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import java.lang.invoke.MethodHandles;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,9 +24,13 @@ import java.util.stream.Stream;
  * @param connector connects to one of them
  * @param user gives etcd's user: the named one, or the common name in the client's certificate;
  *     empty without both
+ * @param through the host whose tunnels the connector uses
  */
 public record EtcdEndpoints(
-    List<URI> urls, Function<URI, EtcdClient> connector, Supplier<String> user) {
+    List<URI> urls,
+    Function<URI, EtcdClient> connector,
+    Supplier<String> user,
+    Optional<RemoteHost> through) {
   private static final AtomicReference<Function<EtcdCluster, EtcdEndpoints>> OPENER =
       new AtomicReference<>();
   private static final AtomicReference<Function<EtcdEndpoints, EtcdCluster>> MAKER =
@@ -33,7 +42,7 @@ public record EtcdEndpoints(
 
   /** Endpoints without a certificate. */
   public EtcdEndpoints(List<URI> urls, Function<URI, EtcdClient> connector) {
-    this(urls, connector, () -> "");
+    this(urls, connector, () -> "", Optional.empty());
   }
 
   /** Called once, by the class whose inner part this is. */
@@ -65,12 +74,21 @@ public record EtcdEndpoints(
   /** {@return the same with those before all others} */
   public EtcdEndpoints preferring(List<URI> preferred) {
     return new EtcdEndpoints(
-        Stream.concat(preferred.stream(), urls.stream()).distinct().toList(), connector, user);
+        Stream.concat(preferred.stream(), urls.stream()).distinct().toList(),
+        connector,
+        user,
+        through);
   }
 
   /** {@return the same, where a call may take at least so long} */
   public EtcdEndpoints withLimit(Duration least) {
-    return new EtcdEndpoints(urls, url -> connect(url).withLimit(least), user);
+    return new EtcdEndpoints(urls, url -> connect(url).withLimit(least), user, through);
+  }
+
+  /** {@return the refusal, if the tunnel to a client URL is forbidden} etcd need not run there. */
+  public Optional<Refusal> probeTunnel(URI endpoint) {
+    return through.flatMap(
+        host -> ForbiddenTunnels.probe(host, Urls.host(endpoint), Urls.port(endpoint)));
   }
 
   public EtcdClient connect(URI endpoint) {

@@ -162,7 +162,12 @@ public final class JetcdClient implements EtcdClient {
         () -> {
           SnapshotDownload download = new SnapshotDownload(endpoint, stalled);
           client.getMaintenanceClient().snapshot(download);
-          return download.begun();
+          try {
+            return download.begun();
+          } catch (EtcdCallException e) {
+            way.requireAllowed();
+            throw e;
+          }
         });
   }
 

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,9 +35,14 @@ import javax.net.ssl.X509TrustManager;
  * @param failure the failure on the connection itself
  * @param status that of the answer in HTTP; 0 without one
  * @param why any failure in words, also that of the tunnel
+ * @param forbidden the refusal of the tunnel, if the host has not let the SDK try
  */
 public record PeerConnection(
-    List<X509Certificate> chain, Optional<IOException> failure, int status, String why) {
+    List<X509Certificate> chain,
+    Optional<IOException> failure,
+    int status,
+    String why,
+    Optional<Refusal> forbidden) {
   /** The alerts by which Go's TLS rejects a client (crypto/tls/handshake_server.go). */
   private static final Pattern ALERT =
       Pattern.compile("fatal alert: (\\w*certificate\\w*|unknown_ca|decrypt_error)");
@@ -55,16 +62,19 @@ public record PeerConnection(
       try {
         String path = url.getRawPath().length() > 1 ? url.getRawPath() : USUAL_PATH;
         int status = request(tunnel, path, shown, keys);
-        return new PeerConnection(shown.chain, Optional.empty(), status, "");
+        return new PeerConnection(shown.chain, Optional.empty(), status, "", Optional.empty());
       } catch (IOException e) {
         String why =
             tunnel.lastFailure().map(RecoveryException::found).orElseGet(() -> FailureText.of(e));
-        return new PeerConnection(shown.chain, Optional.of(e), 0, why);
+        return new PeerConnection(
+            shown.chain, Optional.of(e), 0, why, ForbiddenTunnels.find(tunnel));
       }
     } catch (GeneralSecurityException e) {
-      return new PeerConnection(List.of(), Optional.empty(), 0, FailureText.of(e));
+      return new PeerConnection(
+          List.of(), Optional.empty(), 0, FailureText.of(e), Optional.empty());
     } catch (RecoveryException e) {
-      return new PeerConnection(List.of(), Optional.empty(), 0, e.found());
+      return new PeerConnection(
+          List.of(), Optional.empty(), 0, e.found(), ForbiddenTunnels.find(e));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
@@ -40,6 +41,8 @@ public final class PeerHandshake {
     CLOSED,
     /** The host lacks a file that its etcd needs for the connection. */
     FILE_MISSING,
+    /** The host forbids the tunnel, so nothing was tried. */
+    NOT_ASKED,
     /** The member has not answered. */
     UNKNOWN
   }
@@ -106,6 +109,10 @@ public final class PeerHandshake {
 
   private Result connect(URI url) {
     PeerConnection shown = PeerConnection.open(host, url, this::isTrusted, key);
+    if (shown.forbidden().isPresent()) {
+      Refusal why = shown.forbidden().get();
+      return new Result(Verdict.NOT_ASKED, why.found(), why.next());
+    }
     Optional<IOException> failure = shown.failure();
     if (shown.chain().isEmpty()
         || failure.filter(SocketTimeoutException.class::isInstance).isPresent()) {

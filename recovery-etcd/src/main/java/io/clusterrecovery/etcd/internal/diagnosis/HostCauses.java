@@ -115,6 +115,7 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
         ? Optional.empty()
         : results.stream()
             .filter(result -> result.verdict() != PeerHandshake.Verdict.UNKNOWN)
+            .filter(result -> result.verdict() != PeerHandshake.Verdict.NOT_ASKED)
             .findFirst()
             .map(
                 result ->

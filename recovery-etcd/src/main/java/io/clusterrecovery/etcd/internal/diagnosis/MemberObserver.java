@@ -25,6 +25,7 @@ import io.clusterrecovery.etcd.internal.status.StatusObservation;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,10 +115,13 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
         LiveAnswer.names(client.settings(), answer));
   }
 
-  /** A refusal of the credentials, such as for a missing password, has its own advice. */
+  /**
+   * A refusal of the tunnel or of the credentials, such as for a missing password, has its own
+   * advice.
+   */
   private static Optional<Cause> denied(StatusObservation.Reply reply, HostCauses rules) {
     return reply.failure().orElse(null) instanceof RefusedException refusal
-            && refusal.code() == Code.ETCD_ACCESS_DENIED
+            && (refusal.code() == Code.ETCD_ACCESS_DENIED || ForbiddenTunnels.is(refusal))
         ? Optional.of(HostCauses.noAccess(rules.host(), refusal))
         : reply.denied().map(rules::denied);
   }
@@ -150,6 +154,11 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
         .unanswered()
         .filter(why -> data.open())
         .ifPresent(why -> evidence.add("etcd has not answered: " + why));
+    // The files of a stopped etcd tell enough, but a remedy will need the tunnel.
+    seen.reply()
+        .forbidden()
+        .filter(why -> !data.open())
+        .ifPresent(why -> evidence.add(why.found() + " " + why.next()));
     return evidence;
   }
 

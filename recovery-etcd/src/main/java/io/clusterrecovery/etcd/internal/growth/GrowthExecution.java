@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -212,6 +213,7 @@ public final class GrowthExecution {
     try {
       reports = observer().reports();
     } catch (RefusedException e) {
+      ForbiddenTunnels.rethrow(e);
       return Poll.notYet(e.found());
     }
     // A silent voter is named first, because it is the reason why others cannot read.

@@ -27,6 +27,7 @@ import io.clusterrecovery.etcd.internal.host.PeerCertificateRules;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostPrograms;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -47,6 +49,7 @@ public final class GrowthPlanner {
   private final GrowthSettings settings;
   private final RunContext run;
   private final Plan.Builder plan;
+  private final Map<String, Map<String, String>> etcdSettings = new ConcurrentHashMap<>();
   private boolean rowsAreChecked;
 
   public GrowthPlanner(GrowthSettings settings, String operation, RunContext run) {
@@ -61,9 +64,13 @@ public final class GrowthPlanner {
     List<MembershipAction> actions = reports.map(this::actions).orElse(List.of());
     List<MemberGrowth> growths = new ArrayList<>();
     List<MemberToAdd> joining = new ArrayList<>();
+    List<MemberToAdd> unfinished = new ArrayList<>();
     Map<String, String> machines = reports.isPresent() ? machines() : Map.of();
     for (MemberToAdd add : settings.adds()) {
       Stage stage = stage(reports, add);
+      if (stage != Stage.VOTER) {
+        unfinished.add(add);
+      }
       if (stage == Stage.NEW || stage == Stage.UNSTARTED) {
         look(() -> identity(add, staying(reports.orElse(List.of())), machines))
             .ifPresent(reached -> joining.add(add));
@@ -75,6 +82,7 @@ public final class GrowthPlanner {
         .guard()
         .filter(any -> !joining.isEmpty())
         .ifPresent(guard -> checkHosts(guard, joining, reports.orElse(List.of())));
+    check(() -> probeTunnels(unfinished).forEach(plan::refuse));
     plan.takes("about 20 s for each new member");
     growths.sort(Comparator.comparingInt(g -> g.firstOf(actions)));
     actions.forEach(action -> action.change().ifPresent(plan::change));
@@ -97,6 +105,22 @@ public final class GrowthPlanner {
     Plan.Builder refused = Plan.of(all.operation(), all.target());
     all.refusals().forEach(refused::refuse);
     return refused.build();
+  }
+
+  /** {@return the refusals of the tunnels by which the growth will ask these members} */
+  public List<Refusal> probeTunnels(List<MemberToAdd> adds) {
+    EtcdEndpoints cluster = EtcdEndpoints.of(settings.cluster());
+    if (cluster.through().isEmpty()) {
+      return List.of();
+    }
+    return Concurrently.map(
+            adds,
+            add ->
+                add.expectedClientUrl(etcdSettings(add), cluster.first())
+                    .flatMap(cluster::probeTunnel))
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   private void forecast(List<VoterReport> reports, List<RemoteHost> fenced) {
@@ -153,15 +177,17 @@ public final class GrowthPlanner {
     check(
         () -> {
           JoinConnection connection =
-              new JoinConnection(
-                  add.host(),
-                  add.peerUrl(),
-                  service().map(service -> service.settings(add.host())).orElse(Map.of()));
+              new JoinConnection(add.host(), add.peerUrl(), etcdSettings(add));
           (beforeRemoval
                   ? connection.beforeRemoval(reports, settings.probeHosts())
                   : connection.rejections(reports))
               .forEach(plan::refuse);
         });
+  }
+
+  private Map<String, String> etcdSettings(MemberToAdd add) {
+    return etcdSettings.computeIfAbsent(
+        add.name(), any -> service().map(service -> service.settings(add.host())).orElse(Map.of()));
   }
 
   private Optional<EtcdService> service() {

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.growth.LearnerProgress.Sight;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -112,6 +113,7 @@ final class GrowthWatch {
     try {
       reports = steps.reports();
     } catch (RefusedException e) {
+      ForbiddenTunnels.rethrow(e);
       return awaitOthers(e.found());
     }
     Optional<String> against = steps.againstPromotion(reports, wanted);

@@ -66,7 +66,8 @@ public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> s
             Set.of(
                 PeerHandshake.Verdict.REJECTED,
                 PeerHandshake.Verdict.CLOSED,
-                PeerHandshake.Verdict.FILE_MISSING))
+                PeerHandshake.Verdict.FILE_MISSING,
+                PeerHandshake.Verdict.NOT_ASKED))
         : refusals;
   }
 
@@ -107,12 +108,18 @@ public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> s
         .limit(1)
         .map(
             result ->
-                new Refusal(
-                    byName && result.verdict() == PeerHandshake.Verdict.CLOSED
-                        ? Code.NAME_RESOLUTION
-                        : Code.PEER_CONNECTION_FAILED,
-                    "%s could not join. %s".formatted(host.name(), result.found()),
-                    result.cure() + " Then plan again."))
+                result.verdict() == PeerHandshake.Verdict.NOT_ASKED
+                    ? new Refusal(
+                        Code.TUNNEL_REFUSED,
+                        "The SDK cannot try whether %s could join. %s"
+                            .formatted(host.name(), result.found()),
+                        result.cure())
+                    : new Refusal(
+                        byName && result.verdict() == PeerHandshake.Verdict.CLOSED
+                            ? Code.NAME_RESOLUTION
+                            : Code.PEER_CONNECTION_FAILED,
+                        "%s could not join. %s".formatted(host.name(), result.found()),
+                        result.cure() + " Then plan again."))
         .toList();
   }
 }

@@ -69,6 +69,9 @@ final class LearnerMonitor {
       // It is asked for again at the next look.
     } catch (ExecutionException e) {
       pending = null;
+      if (e.getCause() instanceof RecoveryException failure) {
+        throw failure;
+      }
       throw new IllegalStateException("a look at " + start + " failed", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -6,9 +6,13 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -39,6 +43,29 @@ public record MemberToAdd(
 
   boolean replacesById(EtcdMember member) {
     return replaces.filter(member.id()::equals).isPresent();
+  }
+
+  /**
+   * {@return the client URL that it will advertise, if that can be known} Without settings, as
+   * before {@code kubeadm join}, it has the address of the peer URL and the port of the other
+   * members.
+   */
+  Optional<URI> expectedClientUrl(Map<String, String> settings, URI ofOther) {
+    String address = Urls.host(peerUrl);
+    return new LocalClient(settings)
+        .urls("advertise-client-urls").stream()
+            .findFirst()
+            .or(
+                () ->
+                    IpAddresses.parseHost(address)
+                        .map(
+                            any ->
+                                URI.create(
+                                    "%s://%s:%s"
+                                        .formatted(
+                                            ofOther.getScheme(),
+                                            IpAddresses.bracketed(address),
+                                            Urls.port(ofOther)))));
   }
 
   /** {@return what its starter is told} */

@@ -3,13 +3,17 @@ package io.clusterrecovery.etcd.internal.health;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** How a client on a member's own host reaches its etcd, by etcd's settings. */
@@ -20,6 +24,44 @@ public record LocalClient(Map<String, String> settings) {
     return Stream.of("advertise-client-urls", "listen-client-urls")
         .flatMap(flag -> urls(flag).stream())
         .findFirst();
+  }
+
+  /**
+   * {@return the address at which etcd listens on a port} That is the usual one, unless the
+   * settings rule it out. They may be copied from another host, so only an address of this host
+   * takes its place.
+   */
+  public String listenAddress(String usual, int port, Predicate<String> isOwn) {
+    List<String> listed =
+        urls("listen-client-urls").stream()
+            .filter(url -> Urls.port(url) == port)
+            .map(Urls::host)
+            .toList();
+    if (listed.stream().anyMatch(address -> mayCover(address, usual))) {
+      return usual;
+    }
+    // A certificate is more likely to name the host's address than the loopback address.
+    return listed.stream()
+        .sorted(Comparator.comparing(LocalClient::isLoopback))
+        .filter(address -> isLoopback(address) || isOwn.test(address))
+        .findFirst()
+        .orElse(usual);
+  }
+
+  private static boolean mayCover(String listed, String address) {
+    Optional<InetAddress> bound = parseAddress(listed);
+    Optional<InetAddress> wanted = parseAddress(address);
+    return bound.isEmpty()
+        || bound.get().isAnyLocalAddress()
+        || (wanted.isEmpty() ? !isLoopback(listed) : bound.equals(wanted));
+  }
+
+  private static boolean isLoopback(String address) {
+    return parseAddress(address).filter(InetAddress::isLoopbackAddress).isPresent();
+  }
+
+  private static Optional<InetAddress> parseAddress(String host) {
+    return IpAddresses.parseHost(host.equals("localhost") ? "127.0.0.1" : host);
   }
 
   public List<URI> urls(String flag) {

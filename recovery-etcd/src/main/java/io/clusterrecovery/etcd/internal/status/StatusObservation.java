@@ -1,12 +1,15 @@
 package io.clusterrecovery.etcd.internal.status;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -42,6 +45,13 @@ public record StatusObservation(
     /** {@return why etcd cannot be asked, if more time would not help} */
     public Optional<String> denied() {
       return failure.filter(Reply::isDenial).map(FailureText::of);
+    }
+
+    /** {@return the refusal, if the host forbids the tunnel to etcd} */
+    public Optional<Refusal> forbidden() {
+      return failure.orElse(null) instanceof RecoveryException e
+          ? ForbiddenTunnels.find(e)
+          : Optional.empty();
     }
 
     /** {@return any other reason why an answer is missing} */

@@ -5,6 +5,8 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Link;
+import io.clusterrecovery.Tunnel;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.Pair;
@@ -21,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import okhttp3.Call;
@@ -128,7 +131,7 @@ public final class KubeApi {
     String what = "GET " + path + " (watch)";
     try {
       Call call = streams.newCall(request("GET", path, query, null));
-      Response response = InterruptibleCall.run(call, call::execute);
+      Response response = execute(call, call::execute);
       LineStream lines = new LineStream(call, response);
       if (!response.isSuccessful()) {
         try (lines) {
@@ -147,7 +150,7 @@ public final class KubeApi {
   public List<String> readServerNames() {
     try {
       Call call = http.newCall(request("GET", "/version", new String[0], null));
-      try (Response response = InterruptibleCall.run(call, call::execute)) {
+      try (Response response = execute(call, call::execute)) {
         List<String> names = new ArrayList<>(List.of(call.request().url().host()));
         Handshake tls = response.handshake();
         if (tls != null
@@ -199,7 +202,7 @@ public final class KubeApi {
 
   private Answer askHealth(OkHttpClient asking, String path) throws IOException, ApiException {
     Call call = asking.newCall(request("GET", path, new String[0], null));
-    try (Response response = InterruptibleCall.run(call, call::execute)) {
+    try (Response response = execute(call, call::execute)) {
       return new Answer(
           response.code(), response.peekBody(LONGEST_HEALTH).string(), Optional.empty());
     }
@@ -208,7 +211,7 @@ public final class KubeApi {
   private int status(OkHttpClient asking, String path) {
     Request request = new Request.Builder().url(client.getBasePath() + path).build();
     Call call = asking.newCall(request);
-    try (Response response = InterruptibleCall.run(call, call::execute)) {
+    try (Response response = execute(call, call::execute)) {
       return response.code();
     } catch (IOException e) {
       return 0;
@@ -229,11 +232,23 @@ public final class KubeApi {
     String call = method + " " + path;
     try {
       Call made = http.newCall(request(method, path, query, document));
-      return InterruptibleCall.run(made, () -> answer(call, made));
+      return execute(made, () -> answer(call, made));
     } catch (IOException e) {
       throw ApiFailure.noAnswer(call, e);
     } catch (ApiException e) {
       throw new ApiFailure(e.getCode(), call + " could not be made: " + FailureText.of(e), e);
+    }
+  }
+
+  /** A forbidden tunnel is no {@link ApiFailure}, so nothing repeats the call or blames the API. */
+  private <T> T execute(Call call, Callable<T> work) throws IOException {
+    try {
+      return InterruptibleCall.run(call, work);
+    } catch (IOException e) {
+      TunnelSockets.tunnelOf(http)
+          .flatMap(Tunnel::lastFailure)
+          .ifPresent(ForbiddenTunnels::rethrow);
+      throw e;
     }
   }
 

@@ -6,8 +6,9 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.k8s.internal.access.NamedTlsSockets;
-import io.clusterrecovery.k8s.internal.access.TunnelSockets;
+import io.clusterrecovery.k8s.internal.api.TunnelSockets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Proxy;
@@ -56,12 +57,11 @@ public record EndpointProbe(OkHttpClient own) {
       OkHttpClient.Builder http =
           client(endpoint)
               .dns(name -> List.of(InetAddress.getLoopbackAddress()))
-              .socketFactory(new TunnelSockets(tunnel.localPort()));
+              .socketFactory(new TunnelSockets(tunnel));
       Optional<String> problem = ask(http, endpoint);
       Optional<String> why = tunnel.lastFailure().map(RecoveryException::found);
-      // An SSH server that forbids tunnels has the same code as a port that nobody listens on.
-      boolean forbidden = why.filter(found -> found.contains("forbids a tunnel")).isPresent();
-      return new Answer(!forbidden, problem.map(seen -> where + why.orElse(seen)).orElse(""));
+      boolean tried = ForbiddenTunnels.find(tunnel).isEmpty();
+      return new Answer(tried, problem.map(seen -> where + why.orElse(seen)).orElse(""));
     } catch (RecoveryException e) {
       if (e.code() == Code.INTERRUPTED) {
         throw e;

@@ -10,6 +10,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.k8s.internal.api.Denials;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import java.time.Duration;
@@ -62,6 +63,7 @@ public final class GrowthRun {
     try {
       listed = members.members();
     } catch (RecoveryException e) {
+      ForbiddenTunnels.rethrow(e);
       return Poll.notYet(e.found());
     }
     GrowthView view = new GrowthView(listed, operator.orElseGet(JsonObject::new));

@@ -6,6 +6,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.FailedLook;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A tunnel to what listens on this machine in place of what a host would see. Thread-safe. */
 public final class FakeTunnel implements Tunnel {
+  /** Stands for the local port of a target to which the host allows no tunnel. */
+  public static final int FORBIDDEN = -1;
+
   private final ServerSocket server;
   private final String target;
   private final Function<String, @Nullable Integer> ports;
@@ -75,8 +79,8 @@ public final class FakeTunnel implements Tunnel {
   private void lead(Socket client) {
     Integer port = ports.apply(target);
     try (client) {
-      if (port == null) {
-        failure = Optional.of(nobodyListens());
+      if (port == null || port == FORBIDDEN) {
+        failure = Optional.of(port == null ? nobodyListens() : forbidden());
         return;
       }
       try (Socket there = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -92,6 +96,11 @@ public final class FakeTunnel implements Tunnel {
 
   private RecoveryException nobodyListens() {
     return refused(Code.TUNNEL_REFUSED, "Nobody listens at " + target + ".", "Say who does.");
+  }
+
+  private RecoveryException forbidden() {
+    return FailedLook.Reach.NOT_ASKED.mark(
+        refused(Code.TUNNEL_REFUSED, "The host forbids a tunnel to " + target + ".", "Allow it."));
   }
 
   private static void copy(Socket from, Socket to) {

@@ -89,6 +89,9 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
       return new Prepared<>(plan.build(), acting -> false);
     }
     rules.warn(plan);
+    etcd.map(EtcdEndpoints::of)
+        .flatMap(own -> own.probeTunnel(own.first()))
+        .ifPresent(plan::refuse);
     ending.forEach(span -> plan.fact("ends at " + span.until(), span.path()));
     boolean dataless = files.etcd().isPresent() && lacksData(files.etcd().get());
     if (dataless) {
@@ -178,10 +181,10 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
 
   /** {@return a warning if a restart of this master would take etcd's quorum away} */
   public Optional<String> findQuorumRisk() {
-    if (!mayServe()) {
-      return Optional.empty();
-    }
     try {
+      if (!mayServe()) {
+        return Optional.empty();
+      }
       List<VoterReport> voters =
           new MembershipObserver(EtcdEndpoints.of(etcd.orElseThrow())).reports();
       return RenewalRules.quorumRisk(

@@ -1,18 +1,28 @@
-package io.clusterrecovery.k8s.internal.access;
+package io.clusterrecovery.k8s.internal.api;
 
+import io.clusterrecovery.Tunnel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.util.Optional;
 import javax.net.SocketFactory;
+import okhttp3.OkHttpClient;
 
-/** Makes sockets that connect to one local port, whatever they are told to connect to. */
+/** Makes sockets that connect to a tunnel, whatever they are told to connect to. */
 public final class TunnelSockets extends SocketFactory {
-  private final int port;
+  private final Tunnel tunnel;
 
-  public TunnelSockets(int port) {
-    this.port = port;
+  public TunnelSockets(Tunnel tunnel) {
+    this.tunnel = tunnel;
+  }
+
+  /** {@return the tunnel that a client's calls go through} */
+  public static Optional<Tunnel> tunnelOf(OkHttpClient client) {
+    return client.socketFactory() instanceof TunnelSockets sockets
+        ? Optional.of(sockets.tunnel)
+        : Optional.empty();
   }
 
   @Override
@@ -59,6 +69,6 @@ public final class TunnelSockets extends SocketFactory {
   }
 
   private SocketAddress tunnel() {
-    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), tunnel.localPort());
   }
 }

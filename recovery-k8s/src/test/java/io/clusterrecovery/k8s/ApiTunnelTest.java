@@ -1,0 +1,48 @@
+package io.clusterrecovery.k8s;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.FakeHost;
+import io.kubernetes.client.openapi.ApiClient;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ApiTunnelTest {
+  private final ApiClient client = new ApiClient().setBasePath("http://api.test:6443");
+  private final FakeHost host = FakeHost.named("one");
+
+  @AfterEach
+  void closeHost() {
+    host.close();
+  }
+
+  @Test
+  void probe_apiIsDown_refusesOnlyAForbiddenTunnel() {
+    assertThat(ApiTunnel.probe(client)).isEmpty();
+    ApiTunnel.open(host, client);
+    assertThat(ApiTunnel.probe(client)).isEmpty();
+
+    host.forbidsTunnel("api.test", 6443);
+
+    assertThat(ApiTunnel.probe(client)).map(Refusal::code).hasValue(Code.TUNNEL_REFUSED);
+  }
+
+  @Test
+  void waitForTheApi_tunnelIsForbidden_endsAtOnce() {
+    ApiTunnel.open(host.forbidsTunnel("api.test", 6443), client);
+    FakeClock clock = new FakeClock();
+    Duration start = clock.elapsed();
+
+    assertThatThrownBy(
+            () ->
+                RunContext.builder().clock(clock).build().carryOut(ControlPlane.on(client).build()))
+        .hasMessageContaining("TUNNEL_REFUSED");
+    assertThat(clock.elapsed()).isEqualTo(start);
+  }
+}
