@@ -1,10 +1,9 @@
 package io.clusterrecovery.ssh.internal.login;
 
 import com.jcraft.jsch.AgentIdentityRepository;
-import com.jcraft.jsch.AgentProxyException;
 import com.jcraft.jsch.Identity;
+import com.jcraft.jsch.JSch;
 import com.jcraft.jsch.SSHAgentConnector;
-import com.jcraft.jsch.UnixDomainSocketFactory;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.ssh.internal.Failures;
@@ -45,6 +44,7 @@ final class KeyFinder {
 
   /** {@return the keys in the order in which they are offered, at least one} */
   List<Identity> find() {
+    requireAlgorithms();
     List<PublicKey> files = login.files().stream().flatMap(this::ofFile).toList();
     List<PublicKey> named = login.certificates().stream().flatMap(this::namedCertificate).toList();
     Path socket = login.agent();
@@ -66,6 +66,24 @@ final class KeyFinder {
         .filter(s -> s.key() == null || !signers.containsKey(s.key()))
         .map(Skipped::found)
         .toList();
+  }
+
+  /**
+   * Without its classes in META-INF/versions, JSch takes Java for version 8, and needs Bouncy
+   * Castle for X25519 and Ed25519.
+   */
+  private void requireAlgorithms() {
+    if (JSch.getConfig("xdh").endsWith(".bc.XDH")) {
+      try {
+        Class.forName(
+            "org.bouncycastle.crypto.CipherParameters", false, JSch.class.getClassLoader());
+      } catch (ClassNotFoundException e) {
+        throw refused(
+            "this program's jar hides the algorithms that the SSH library has for Java 17.",
+            "Add 'Multi-Release: true' to the manifest of the jar.",
+            e);
+      }
+    }
   }
 
   private Stream<PublicKey> ofFile(KeyFile file) {
@@ -116,20 +134,15 @@ final class KeyFinder {
   }
 
   private List<PublicKey> ofAgent(Path socket) {
-    try {
-      SSHAgentConnector agent = new SSHAgentConnector(new UnixDomainSocketFactory(), socket);
-      if (!agent.isAvailable() && login.named()) {
-        throw refused(
-            "the ssh-agent at " + socket + " does not answer.",
-            "Start the ssh-agent, or use a private key with identity(…).",
-            null);
-      }
-      return new AgentIdentityRepository(agent)
-          .getIdentities().stream().flatMap(this::ofAgent).toList();
-    } catch (AgentProxyException e) {
+    SSHAgentConnector agent = new SSHAgentConnector(new AgentSockets(), socket);
+    if (!agent.isAvailable() && login.named()) {
       throw refused(
-          "this platform does not support an ssh-agent.", "Use a private key with identity(…).", e);
+          "the ssh-agent at " + socket + " does not answer.",
+          "Start the ssh-agent, or use a private key with identity(…).",
+          null);
     }
+    return new AgentIdentityRepository(agent)
+        .getIdentities().stream().flatMap(this::ofAgent).toList();
   }
 
   private Stream<PublicKey> ofAgent(Identity identity) {

@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.ssh.Keygen;
+import io.clusterrecovery.ssh.SshAgent;
 import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.testkit.internal.machine.ChildJvm;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +38,43 @@ class LoginKeysIT {
         .withMessageContaining("is protected by a passphrase")
         .withMessageContaining("absent does not exist")
         .withMessageContaining("no ssh-agent is set");
+  }
+
+  @Test
+  void load_withoutMultiReleaseJars_usesTheAgentOrNamesTheCure() throws Exception {
+    try (SshAgent agent = SshAgent.start(dir)) {
+      agent.add(newKey("open", ""));
+      ProcessBuilder java =
+          ChildJvm.of(
+              "-Djdk.util.jar.enableMultiRelease=false",
+              AgentMain.class.getName(),
+              agent.socket().toString());
+
+      assertThat(run(java)).contains("keys: 1");
+
+      java.command().replaceAll(word -> word.replace("bcprov", "absent"));
+      assertThat(run(java)).contains("Multi-Release: true");
+    }
+  }
+
+  private String run(ProcessBuilder java) throws Exception {
+    Path output = dir.resolve("output");
+    assertThat(
+            java.redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start()
+                .waitFor(1, TimeUnit.MINUTES))
+        .isTrue();
+    return Files.readString(output);
+  }
+
+  static final class AgentMain {
+    private AgentMain() {}
+
+    public static void main(String[] socket) {
+      Login login = Login.with(Optional.empty(), Optional.of(Path.of(socket[0])));
+      System.out.println("keys: " + new KeyFinder(login, new Failures("host")).find().size());
+    }
   }
 
   private static LoginKeys load(Path... files) {
