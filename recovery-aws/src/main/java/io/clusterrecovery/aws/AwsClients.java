@@ -11,15 +11,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
-import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 import software.amazon.awssdk.services.route53.Route53Client;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
@@ -31,9 +27,10 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
  * <p>Credentials come from the given profile, or from the SDK's default chain: {@code
  * AWS_ACCESS_KEY_ID} and related variables, web identity, the profile in {@code AWS_PROFILE}
  * (including roles and single sign-on), container, instance. The region is the given one, or that
- * of the default chain. {@code AWS_ENDPOINT_URL}, {@code AWS_ENDPOINT_URL_ROUTE_53}, {@code
- * AWS_ENDPOINT_URL_ELASTIC_LOAD_BALANCING_V2} and {@code endpoint_url} in the profile are used,
- * unless {@link Builder#endpoint(URI)} is set. For a proxy or a private CA, see {@link AwsHttp}.
+ * of {@link AwsProfile#findRegion}. {@code AWS_ENDPOINT_URL}, {@code AWS_ENDPOINT_URL_ROUTE_53},
+ * {@code AWS_ENDPOINT_URL_ELASTIC_LOAD_BALANCING_V2} and {@code endpoint_url} in the profile are
+ * used, unless {@link Builder#endpoint(URI)} is set. For a proxy or a private CA, see {@link
+ * AwsHttp}.
  *
  * <p>A connection may take 2 seconds and an answer 10 seconds; after that, the operation repeats
  * the call. Thread-safe. Closing this object closes both clients.
@@ -56,7 +53,7 @@ public final class AwsClients implements AutoCloseable {
     this.profile = Optional.ofNullable(settings.profile);
     this.endpoint = Optional.ofNullable(settings.endpoint);
     this.region = region(settings);
-    this.provider = credentials(profile);
+    this.provider = AwsProfile.of(profile).openCredentials();
     this.credentials = (SdkAutoCloseable) provider;
     this.http = AwsHttp.client(profile, CONNECTION_LIMIT, SOCKET_LIMIT);
     this.route53 = set(Route53Client.builder()).build();
@@ -112,25 +109,16 @@ public final class AwsClients implements AutoCloseable {
     return builder;
   }
 
-  // As on the command line, a profile that was named outweighs keys in the environment.
-  private static AwsCredentialsProvider credentials(Optional<String> profile) {
-    return profile.isPresent()
-        ? ProfileCredentialsProvider.create(profile.get())
-        : DefaultCredentialsProvider.builder().build();
-  }
-
   private static Region region(Builder settings) {
     if (settings.region != null) {
       return Region.of(settings.region);
     }
-    DefaultAwsRegionProviderChain.Builder chain = DefaultAwsRegionProviderChain.builder();
-    Optional.ofNullable(settings.profile).ifPresent(chain::profileName);
-    try {
-      return chain.build().getRegion();
-    } catch (SdkClientException e) {
-      throw new IllegalStateException(
-          "no region is set: set AWS_REGION or the region of the profile, or call region(…)", e);
-    }
+    return AwsProfile.of(Optional.ofNullable(settings.profile))
+        .findRegion()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "no region is set: set AWS_REGION or the region of the profile, or call region(…)"));
   }
 
   /**

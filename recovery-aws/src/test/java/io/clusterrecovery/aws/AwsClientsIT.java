@@ -77,6 +77,14 @@ class AwsClientsIT {
   }
 
   @Test
+  void clients_defaultRegionInTheEnvironment_outweighsTheProfile() throws Exception {
+    files();
+    environment.put("AWS_DEFAULT_REGION", "eu-west-1");
+
+    assertThat(run("recovery")).contains("AwsClients[eu-west-1]");
+  }
+
+  @Test
   void clients_unknownProfile_failNamingThoseThatThereAre() throws Exception {
     files();
 

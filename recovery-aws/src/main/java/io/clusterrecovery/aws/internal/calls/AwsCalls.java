@@ -118,7 +118,7 @@ public final class AwsCalls {
       String found = "The run was interrupted during: " + call + ".";
       return run.failure(Code.INTERRUPTED, found, "Resume the run when you are ready.", e);
     }
-    Optional<Refusal> credentials = CredentialFailures.of(e, client);
+    Optional<Refusal> credentials = CredentialFailures.of(e, AwsFailures.said(e), client);
     if (credentials.isPresent()) {
       Refusal why = credentials.get();
       return run.failure(why.code(), call + " failed. " + why.found(), why.next(), e);

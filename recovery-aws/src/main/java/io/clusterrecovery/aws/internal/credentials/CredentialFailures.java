@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,27 +28,41 @@ public final class CredentialFailures {
       Pattern.compile("(?i)credential|token|profile|session|authenticate");
   private static final Pattern PROCESS =
       Pattern.compile("Command returned non-zero exit value (.*)");
+
+  /**
+   * The AWS SDK's words for an incomplete profile, in ProfileCredentialsUtils and
+   * ProfileTokenProviderLoader.
+   */
+  private static final Pattern INCOMPLETE =
+      Pattern.compile(
+          "(?i)property '\\w+' was not configured|'\\w+' must be set|sso-session section not found");
+
   private static final String AGAIN = " Then run the step again.";
 
   private final Throwable failure;
+
+  /** The whole message. That of a chain of providers is longer than {@link FailureText} keeps. */
+  private final String words;
+
   private final CredentialSource source;
   private final String origin;
 
-  private CredentialFailures(Throwable failure, CredentialSource source) {
+  private CredentialFailures(Throwable failure, String words, CredentialSource source) {
+    this.words = words;
     this.failure = failure;
     this.source = source;
     this.origin = source.origin();
   }
 
   /** {@return the reason and what to do about it; empty if the credentials are not the reason} */
-  public static Optional<Refusal> of(Throwable failure, AwsClient client) {
+  public static Optional<Refusal> of(Throwable failure, String words, AwsClient client) {
     return isOne(failure)
-        ? Optional.of(of(failure, CredentialSource.of(client)))
+        ? Optional.of(new CredentialFailures(failure, words, CredentialSource.of(client)).told())
         : Optional.empty();
   }
 
   static Refusal of(Throwable failure, CredentialSource source) {
-    return new CredentialFailures(failure, source).told();
+    return new CredentialFailures(failure, FailureText.of(failure), source).told();
   }
 
   static boolean isOne(Throwable failure) {
@@ -94,6 +109,13 @@ public final class CredentialFailures {
           "Single sign-on refuses the role of profile '%s': %s.".formatted(origin, said(answer)),
           "Check sso_account_id and sso_role_name in %s, and who may use this role."
               .formatted(file()));
+    }
+    Optional<String> gap = INCOMPLETE.matcher(words).results().map(MatchResult::group).findFirst();
+    if (gap.isPresent()) {
+      return denied(
+          "The settings of profile '%s' for single sign-on are incomplete: %s."
+              .formatted(origin, gap.get()),
+          "Run: aws configure sso --profile %s.".formatted(origin));
     }
     return ended("The single sign-on session", "aws sso login");
   }

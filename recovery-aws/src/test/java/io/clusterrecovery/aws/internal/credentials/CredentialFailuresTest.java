@@ -1,6 +1,7 @@
 package io.clusterrecovery.aws.internal.credentials;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -98,6 +100,20 @@ class CredentialFailuresTest {
             new IllegalStateException(
                 "Command returned non-zero exit value (3) with error message: not logged in\n"));
     assertThat(told("process", failure).found()).contains("(3) with error message: not logged in.");
+  }
+
+  @Test
+  void of_singleSignOnWithoutAccount_doesNotBlameTheSession() {
+    Throwable failure =
+        catchThrowable(
+            () ->
+                ProfileCredentialsProvider.builder()
+                    .profileFile(files())
+                    .profileName("sso")
+                    .build()
+                    .resolveCredentials());
+
+    assertThat(told("sso", failure).found()).contains("sso_account_id").doesNotContain("ended");
   }
 
   @Test

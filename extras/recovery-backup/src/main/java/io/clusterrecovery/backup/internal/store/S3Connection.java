@@ -1,6 +1,7 @@
 package io.clusterrecovery.backup.internal.store;
 
 import io.clusterrecovery.aws.AwsHttp;
+import io.clusterrecovery.aws.AwsProfile;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,18 +10,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
-import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
-import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
-import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
-import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
@@ -60,11 +54,7 @@ public final class S3Connection implements Supplier<S3Client> {
     if (client == null) {
       profile.ifPresent(S3Connection::requireProfile);
       Region found = region();
-      // As on AWS's command line, a profile that was named outweighs keys in the environment.
-      AwsCredentialsProvider credentials =
-          profile.isPresent()
-              ? ProfileCredentialsProvider.create(profile.get())
-              : DefaultCredentialsProvider.builder().build();
+      AwsCredentialsProvider credentials = AwsProfile.of(profile).openCredentials();
       opened.add((SdkAutoCloseable) credentials);
       client = builder(found, credentials).build();
       opened.add(client);
@@ -118,19 +108,10 @@ public final class S3Connection implements Supplier<S3Client> {
     if (region.isPresent()) {
       return Region.of(region.get());
     }
-    String name = profile.orElse(null);
-    if (endpoint.isPresent()) {
-      return new AwsRegionProviderChain(
-              new SystemSettingsRegionProvider(),
-              new AwsProfileRegionProvider(null, name),
-              () -> Region.US_EAST_1)
-          .getRegion();
-    }
-    try {
-      return DefaultAwsRegionProviderChain.builder().profileName(name).build().getRegion();
-    } catch (SdkClientException e) {
-      throw S3Failures.noRegion(e);
-    }
+    AwsProfile configured = AwsProfile.of(profile);
+    return endpoint.isPresent()
+        ? configured.findConfiguredRegion().orElse(Region.US_EAST_1)
+        : configured.findRegion().orElseThrow(S3Failures::noRegion);
   }
 
   private AwsCredentialsProvider explained(AwsCredentialsProvider credentials) {

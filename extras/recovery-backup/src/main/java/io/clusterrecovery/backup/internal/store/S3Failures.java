@@ -70,12 +70,11 @@ final class S3Failures {
         "Choose another profile, or run: aws configure --profile %s.".formatted(name));
   }
 
-  static RefusedException noRegion(Exception failure) {
+  static RefusedException noRegion() {
     return refused(
         Code.CLOUD_REQUEST_INVALID,
         "No region is set for S3.",
-        "Give the store the region of its bucket, or set AWS_REGION.",
-        failure);
+        "Give the store the region of its bucket, or set AWS_REGION.");
   }
 
   static RefusedException interrupted(String action) {
