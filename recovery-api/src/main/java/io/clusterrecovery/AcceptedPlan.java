@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
  * The plan of a runbook that a person accepted, as the run is held to it.
  *
  * <p>Earlier steps change what later ones find, so a later step is held to less than its plan of
- * before: it may do fewer of the accepted changes, never another one.
+ * before: it may do fewer of the accepted changes, never another one. A step with a {@link
+ * PostponedPlan} has no list of changes to be held to.
  */
 interface AcceptedPlan {
   String PLAN_AGAIN = "Make a new plan and read it. Run the new plan if it is correct.";
@@ -74,7 +75,7 @@ interface AcceptedPlan {
 
   /** Refuses if anything differs from what was accepted, before the first step. */
   static void requireUnchanged(RunbookPlan accepted, RunbookPlan now) {
-    List<String> differences = accepted.differences(now);
+    List<String> differences = accepted.differences(PostponedPlan.align(accepted, now));
     if (!differences.isEmpty()) {
       throw new RefusedException(drift(accepted, String.join("; ", differences)), null);
     }
@@ -101,7 +102,7 @@ interface AcceptedPlan {
   private static Optional<Refusal> otherChanges(String step, Plan accepted, Plan now, String next) {
     Set<String> ids = accepted.changes().stream().map(Change::id).collect(Collectors.toSet());
     List<Change> others = now.changes().stream().filter(c -> !ids.contains(c.id())).toList();
-    if (others.isEmpty()) {
+    if (others.isEmpty() || PostponedPlan.isOne(accepted)) {
       return Optional.empty();
     }
     boolean other = PlanVersion.isOther(accepted);

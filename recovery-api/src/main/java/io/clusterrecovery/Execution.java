@@ -161,7 +161,7 @@ final class Execution {
   private @Nullable RecoveryException runOrLeaveTask(RunbookStep<?> step, RunSettings run) {
     RecoveryException failure = runStep(step, withTimeFor(step, run));
     OnFailure effect = failure == null ? step.onFailure() : step.onFailure().with(failure.code());
-    return effect == OnFailure.LEAVE_TASK ? leaveTask(step.ref().name(), failure, run) : failure;
+    return effect == OnFailure.LEAVE_TASK ? leaveTask(step, failure, run) : failure;
   }
 
   private RunSettings withTimeFor(RunbookStep<?> step, RunSettings run) {
@@ -175,7 +175,11 @@ final class Execution {
    * @return the failure of the journal, if any
    */
   private @Nullable RecoveryException leaveTask(
-      String step, @Nullable RecoveryException failure, RunSettings run) {
+      RunbookStep<?> optional, @Nullable RecoveryException failure, RunSettings run) {
+    String step = optional.ref().name();
+    // Only the intent of a step that is built already is exact enough to be followed by hand.
+    String byHand =
+        optional.scope() == null ? " Or, by hand, %s.".formatted(settings.intentOf(optional)) : "";
     String start = NOT_DONE.formatted(step);
     return written(
         () -> {
@@ -184,7 +188,7 @@ final class Execution {
             tell(run, start + failure.found());
             String again =
                 settings.journalName() == null ? "" : " A resume of the run repeats the step.";
-            tasks.add(start + told(failure) + " " + failure.next() + again);
+            tasks.add(start + told(failure) + " " + failure.next() + again + byHand);
           }
           run.tasks().replace(name, TaskSubject.OPTIONAL_STEP.of(step), tasks);
         },

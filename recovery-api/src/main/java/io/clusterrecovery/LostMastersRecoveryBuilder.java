@@ -42,6 +42,7 @@ public final class LostMastersRecoveryBuilder<R> {
   private @Nullable TargetPool balancer;
   private @Nullable RecoveryStep<?> setUp;
   private boolean startsEarly;
+  private boolean optionalAddresses;
 
   LostMastersRecoveryBuilder(String firstStep, RecoveryStep<R> restore) {
     this.firstStep = firstStep;
@@ -176,6 +177,16 @@ public final class LostMastersRecoveryBuilder<R> {
     return this;
   }
 
+  /**
+   * Makes the steps for DNS and load balancer {@linkplain #optionallyAfter optional}, in a recovery
+   * without new hosts. If one of them refuses, the plan has a warning and a task in place of the
+   * refusal, and the run tries the step again in its turn.
+   */
+  public LostMastersRecoveryBuilder<R> optionalDnsAndBalancer() {
+    optionalAddresses = true;
+    return this;
+  }
+
   /** Sets the step that adds the new masters to etcd. */
   public LostMastersRecoveryBuilder<R> growth(Function<Recovered<R>, RecoveryStep<?>> step) {
     requireNonNull(step, "step");
@@ -261,6 +272,7 @@ public final class LostMastersRecoveryBuilder<R> {
             masters == null ? new Given<>(List.of()) : masters,
             order == null ? RecoveryOrder.GROWTH_LAST : order,
             startsEarly,
+            optionalAddresses,
             List.copyOf(checks),
             List.copyOf(releaseLooks),
             Map.copyOf(parts),

@@ -30,8 +30,13 @@ record PartIntents(RecoverySettings<?> recovery) {
                   : "wait until the survivors' nodes are Ready";
           case DNS -> dns(fresh);
           case BALANCER ->
-              "register the addresses of "
-                  + fresh
+              (recovery.hasNewMasters()
+                      ? "register the addresses of " + fresh
+                      : "keep %s registered"
+                          .formatted(
+                              String.join(
+                                  ", ",
+                                  recovery.survivors().stream().map(Master::address).toList())))
                   + (recovery.lost().isEmpty() ? "" : ", and deregister " + lost(Master::address));
           case GROWTH -> "add %s to etcd".formatted(fresh);
         });
@@ -48,6 +53,11 @@ record PartIntents(RecoverySettings<?> recovery) {
 
   private String dns(String fresh) {
     List<String> names = recovery.names();
+    if (names.isEmpty() && !recovery.hasNewMasters()) {
+      return recovery.lost().isEmpty()
+          ? "check that the DNS zone can be read"
+          : "look for DNS records that still lead to " + lost(Master::address);
+    }
     if (names.isEmpty()) {
       return "replace %s by the addresses of %s in all records"
           .formatted(lost(Master::address), fresh);

@@ -1,10 +1,13 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.UnaskedWitness;
 import io.clusterrecovery.internal.shared.Wrapped;
 import io.clusterrecovery.internal.text.ChangeSentence;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -136,10 +139,7 @@ final class PlanSummary {
         lines.add("           later steps may make changes that cannot be undone");
       }
     }
-    // A warning names the masters that no witness has confirmed.
-    all(plans, plan -> plan.values(TESTIMONY)).stream()
-        .filter(said -> length == Length.FULL || !said.endsWith(": unknown"))
-        .forEach(said -> lines.add(Wrapped.of("  witness  ", withReason(said, plans))));
+    testimonies(plans, length).forEach(said -> lines.add(Wrapped.of("  witness  ", said)));
     all(plans, Plan::notes).stream()
         .filter(note -> note.startsWith(FailedLook.NOTE))
         .forEach(
@@ -158,6 +158,26 @@ final class PlanSummary {
       lines.add("           the details have the names of all %s nodes".formatted(nodes.size()));
     }
     return lines;
+  }
+
+  /**
+   * A warning names the masters that no witness has confirmed. So a short plan leaves out a witness
+   * that does not know, and names one that could not be asked only once.
+   */
+  private static List<String> testimonies(List<Plan> plans, Length length) {
+    List<String> shown = new ArrayList<>();
+    Set<String> unasked = new HashSet<>();
+    for (String said : all(plans, plan -> plan.values(TESTIMONY))) {
+      String whole = withReason(said, plans);
+      int source = said.indexOf(", ") + 2;
+      if (length == Length.FULL || !said.endsWith(": unknown")) {
+        shown.add(whole);
+      } else if (UnaskedWitness.isIn(whole.substring(source))
+          && unasked.add(said.substring(source))) {
+        shown.add(whole.substring(source));
+      }
+    }
+    return shown;
   }
 
   /** The reason of a witness that does not know is a note, so that it is not in the fingerprint. */

@@ -47,7 +47,9 @@ final class PlanTable {
   /** {@return what a plan without changes says in their place} */
   static String nothing(Plan plan) {
     return plan.satisfied()
-        ? "Everything is already as planned: nothing to change."
+        ? PostponedPlan.intentOf(plan)
+            .map("Will try to %s."::formatted)
+            .orElse("Everything is already as planned: nothing to change.")
         : "Nothing will be changed.";
   }
 

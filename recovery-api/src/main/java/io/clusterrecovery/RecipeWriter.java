@@ -129,6 +129,10 @@ final class RecipeWriter<R> {
       book.step(RecoveryChains.TITLE, results -> chains.step(recovered(results)));
       book.describe(RecoveryChains.TITLE, chains.intent());
     }
+    if (recovery.optionalAddresses()) {
+      addOwnStep(RecoveryPart.DNS);
+      addOwnStep(RecoveryPart.BALANCER);
+    }
     chains.optional().forEach(this::add);
   }
 
@@ -153,6 +157,11 @@ final class RecipeWriter<R> {
   }
 
   private void part(RecoveryPart part) {
+    addOwnStep(part);
+    extras(part);
+  }
+
+  private void addOwnStep(RecoveryPart part) {
     switch (part) {
       case DNS ->
           recovery.dns().ifPresent(dns -> ofAddresses(part, all -> recovery.naming(dns, all)));
@@ -162,7 +171,6 @@ final class RecipeWriter<R> {
               .ifPresent(pool -> ofAddresses(part, all -> recovery.serving(pool, all)));
       default -> step(part);
     }
-    extras(part);
   }
 
   private void step(RecoveryPart part) {

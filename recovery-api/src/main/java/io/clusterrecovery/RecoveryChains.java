@@ -48,8 +48,8 @@ record RecoveryChains<R>(RecoverySettings<R> recovery, boolean withApi) {
 
   private boolean hasStep(RecoveryPart part) {
     return switch (part) {
-      case DNS -> recovery.dns().isPresent();
-      case BALANCER -> recovery.balancer().isPresent();
+      case DNS -> recovery.dns().isPresent() && !recovery.optionalAddresses();
+      case BALANCER -> recovery.balancer().isPresent() && !recovery.optionalAddresses();
       default -> recovery.parts().containsKey(part);
     };
   }
@@ -84,7 +84,9 @@ record RecoveryChains<R>(RecoverySettings<R> recovery, boolean withApi) {
   private List<RunbookStep<Boolean>> links(List<RecoveryPart> parts, Recovered<R> found) {
     List<RunbookStep<Boolean>> links = new ArrayList<>();
     for (RecoveryPart part : parts) {
-      step(part, found).ifPresent(step -> links.add(link(part.title(), scope(part), step)));
+      step(part, found)
+          .filter(any -> hasStep(part))
+          .ifPresent(step -> links.add(link(part.title(), scope(part), step)));
       extras(part, OnFailure.STOP)
           .forEach(extra -> links.add(link(extra.name(), Set.of(), extra.step().apply(found))));
     }

@@ -42,6 +42,9 @@ record RecoveryLooks<R>(RecoverySettings<R> recovery) {
 
   List<RecoveryStep<?>> all() {
     List<RecoveryStep<?>> looks = new ArrayList<>(recovery.checks());
+    if (recovery.optionalAddresses()) {
+      return looks;
+    }
     if (recovery.masters() instanceof Given<R> given) {
       recovery.pointing(given.masters()).ifPresent(looks::add);
       recovery.serving(given.masters()).ifPresent(looks::add);

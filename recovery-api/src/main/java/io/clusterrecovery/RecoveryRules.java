@@ -11,6 +11,11 @@ final class RecoveryRules {
   private RecoveryRules() {}
 
   static void require(RecoverySettings<?> recovery) {
+    if (recovery.optionalAddresses()
+        && (recovery.hasNewMasters() || recovery.setUp().isPresent())) {
+      throw new IllegalStateException(
+          "DNS and load balancer cannot be optional, because new masters need them");
+    }
     boolean told = recovery.masters() instanceof Told<?>;
     if (told && recovery.order() == RecoveryOrder.ONE_BY_ONE) {
       throw new IllegalStateException(

@@ -13,6 +13,7 @@ import java.util.function.Function;
  *
  * @param firstStep the name of the restore's step
  * @param setUp makes a new host the survivor, if no old master is left
+ * @param optionalAddresses whether the run can do without the steps for DNS and load balancer
  * @param checks looks of the caller's own before the first change
  * @param releaseLooks looks of the caller's own while controllers wait
  * @param parts how to build those parts that any step can be
@@ -30,6 +31,7 @@ record RecoverySettings<R>(
     NewMasters<R> masters,
     RecoveryOrder order,
     boolean startsEarly,
+    boolean optionalAddresses,
     List<RecoveryStep<?>> checks,
     List<RecoveryStep<?>> releaseLooks,
     Map<RecoveryPart, Function<Recovered<R>, RecoveryStep<?>>> parts,
@@ -90,7 +92,12 @@ record RecoverySettings<R>(
       Function<List<Master>, RecoveryStep<?>> step) {
     if (masters instanceof Given<R> given) {
       RecoveryStep<Boolean> built = RecipeWriter.done(step.apply(given.masters()));
-      return new RunbookStep<>(new StepRef<>(name), null, results -> built);
+      return new RunbookStep<>(
+          new StepRef<>(name),
+          null,
+          results -> built,
+          optionalAddresses ? OnFailure.LEAVE_TASK : OnFailure.STOP,
+          null);
     }
     return new RunbookStep<>(
         new StepRef<>(name),

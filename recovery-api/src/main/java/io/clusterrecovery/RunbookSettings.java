@@ -91,8 +91,12 @@ final class RunbookSettings {
     started.replaceAll(
         step -> independent.contains(step.ref().name()) ? step.startPlanning(run) : step);
     List<RunbookPlan.Ahead> ahead = new ArrayList<>();
-    started.forEach(step -> ahead.add(step.planAhead(run, person, ahead)));
+    started.forEach(step -> ahead.add(step.planAhead(run, person, intentOf(step), ahead)));
     return new RunbookPlan(name, StepIntents.noted(ahead, intents));
+  }
+
+  String intentOf(RunbookStep<?> step) {
+    return intents.getOrDefault(step.ref().name(), step.ref().name());
   }
 
   /** The person who decides, and from where. */

@@ -56,11 +56,13 @@ record RunbookStep<R>(
   }
 
   /** Plans the step for a person, who will read the plan. */
-  RunbookPlan.Ahead planAhead(RunContext run, String person, List<RunbookPlan.Ahead> earlier) {
+  RunbookPlan.Ahead planAhead(
+      RunContext run, String person, String intent, List<RunbookPlan.Ahead> earlier) {
     if (scope != null) {
       return new RunbookPlan.Ahead(ref.name(), null, List.copyOf(scope));
     }
-    Plan plan = run.forStep(ref.name()).plan(build.apply(new Results()));
+    Plan own = run.forStep(ref.name()).plan(build.apply(new Results()));
+    Plan plan = onFailure == OnFailure.LEAVE_TASK ? PostponedPlan.of(ref.name(), intent, own) : own;
     return new RunbookPlan.Ahead(
         ref.name(), PlanMaker.named(rest(plan, earlier), person), List.of());
   }

@@ -53,7 +53,7 @@ final class StepOutline {
   private static String extent(Plan plan) {
     List<Change> changes = plan.changes();
     if (changes.isEmpty()) {
-      return "nothing to change";
+      return PostponedPlan.intentOf(plan).map("will try to "::concat).orElse("nothing to change");
     }
     if (changes.size() == 1) {
       return changes.get(0).phrase();

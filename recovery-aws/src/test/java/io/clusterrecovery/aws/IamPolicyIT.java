@@ -89,6 +89,11 @@ class IamPolicyIT {
       run().plan(updater);
       assertThat(called(before)).isEqualTo(reading(policy));
 
+      int byId = aws.calls().size();
+      run()
+          .plan(DnsUpdater.on(route53).zoneNamed("lab.test").record("etcd-1", "10.0.1.13").build());
+      assertThat(called(byId)).containsAll(policy.actions("ZoneByName"));
+
       run().carryOut(updater.undoing(run().carryOut(updater)));
       assertThat(called(before)).isEqualTo(withoutImplied(policy.actions("")));
     }

@@ -92,7 +92,7 @@ record BackupSettings(SiteSection section, List<String> recipients, Trust trust,
       try {
         check.run();
       } catch (InvalidSiteException e) {
-        mistakes.add(String.valueOf(e.getMessage()));
+        mistakes.add(FailureText.of(e) + ".");
       }
     }
     return mistakes;

@@ -52,9 +52,8 @@ final class CloudRollback {
         cluster.hosts().stream()
             .flatMap(host -> host.peerUrl().stream())
             .anyMatch(url -> !Master.isIpAddress(url.getHost().replaceAll("[\\[\\]]", "")));
-    boolean grown =
-        RunHistory.read(run.journal()).begun().stream().anyMatch(key -> key.contains("/grow/"));
-    if (byName && grown && !run.isRolledBack()) {
+
+    if (byName && hasBegun(run, "/grow/") && !run.isRolledBack()) {
       throw refused(
           Code.ROLLBACK_WOULD_LOSE,
           "Run %s has added members to etcd, which find each other by names. With the old records, etcd could lose quorum."
@@ -63,11 +62,13 @@ final class CloudRollback {
     }
   }
 
-  /** {@return the command that undoes what the run has changed in AWS; empty if that is nothing} */
-  static Optional<String> command(StoredRun run, ClusterDescription cluster) {
+  /**
+   * {@return the command that undoes what the run has changed in AWS; empty if that is nothing}
+   * Needs no access to AWS.
+   */
+  static Optional<String> command(StoredRun run) {
     String options =
-        (records(run, cluster).isPresent() ? " --dns" : "")
-            + (targets(run, cluster).isPresent() ? " --targets" : "");
+        (hasBegun(run, "/dns/") ? " --dns" : "") + (hasBegun(run, "/targets/") ? " --targets" : "");
     return options.isEmpty()
         ? Optional.empty()
         : Optional.of("recover rollback " + run.name() + options);
@@ -85,6 +86,11 @@ final class CloudRollback {
     return has(cluster, "targetGroups")
         ? ClusterOperations.of(cluster).balancer().undoingRun(RunHistory.read(run.journal()))
         : Optional.empty();
+  }
+
+  /** {@return whether the run has begun a change whose id is of that kind} */
+  private static boolean hasBegun(StoredRun run, String kind) {
+    return RunHistory.read(run.journal()).begun().stream().anyMatch(key -> key.contains(kind));
   }
 
   private static boolean has(ClusterDescription cluster, String key) {

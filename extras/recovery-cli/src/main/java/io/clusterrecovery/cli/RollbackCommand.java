@@ -77,7 +77,7 @@ final class RollbackCommand implements Callable<Integer> {
         book.takeOver(takeOver);
       }
       RunId undone = requireBegun(run);
-      Optional<String> rest = CloudRollback.command(run, recovery.cluster());
+      Optional<String> rest = CloudRollback.command(run);
       book.step("roll back", recovery.restorer().undoingRun(undone));
       // A rollback can be interrupted too.
       boolean begun = book.build().isBegun();

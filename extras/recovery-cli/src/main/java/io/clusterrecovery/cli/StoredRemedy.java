@@ -131,10 +131,6 @@ final class StoredRemedy implements AutoCloseable {
     return command.run.applyTo(remedy.runbook(run.journal()));
   }
 
-  ClusterDescription cluster() {
-    return cluster;
-  }
-
   QuorumRestorer restorer() {
     return remedy.restorer().orElseThrow();
   }

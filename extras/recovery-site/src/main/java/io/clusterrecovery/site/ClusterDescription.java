@@ -99,7 +99,7 @@ public final class ClusterDescription implements AutoCloseable {
 
   /**
    * {@return a sentence with file and line for each value that is wrong or has no effect} Such a
-   * value stops only an operation that needs it. The reader has logged these warnings.
+   * value stops only an operation that needs it. {@link #read} logs these warnings.
    */
   public List<String> warnings() {
     return SiteKeys.findWarnings(site);

@@ -147,11 +147,16 @@ public final class ClusterReader {
    * @throws InvalidSiteException if the file cannot be read, or has something that it must not have
    */
   public ClusterDescription read(Path file) {
-    return described(
-        SiteDocument.parse(readText(file), file, file, platforms(), Master::isIpAddress),
-        file.toString(),
-        access(),
-        Map.of());
+    ClusterDescription cluster =
+        described(
+            SiteDocument.parse(readText(file), file, file, platforms(), Master::isIpAddress),
+            file.toString(),
+            access(),
+            Map.of());
+    cluster
+        .warnings()
+        .forEach(warning -> LoggerFactory.getLogger(ClusterReader.class).warn(warning));
+    return cluster;
   }
 
   /**
@@ -248,8 +253,7 @@ public final class ClusterReader {
 
   private ClusterDescription described(
       SiteDocument site, String source, HostAccess access, Map<String, RemoteHost> open) {
-    SiteKeys.findWarnings(site)
-        .forEach(warning -> LoggerFactory.getLogger(ClusterReader.class).warn(warning));
+
     return new ClusterDescription(
         site,
         source,

@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.Command;
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryException;
@@ -57,7 +58,7 @@ final class KubernetesLook {
       String cure = ForbiddenTunnels.is(e) ? " " + e.next() : "";
       return unknown(name, "The SDK cannot ask kube-apiserver. " + e.found() + cure);
     } catch (InvalidSiteException e) {
-      return unknown(name, "The SDK cannot ask kube-apiserver. " + e.getMessage());
+      return unknown(name, "The SDK cannot ask kube-apiserver. " + FailureText.of(e) + ".");
     }
   }
 

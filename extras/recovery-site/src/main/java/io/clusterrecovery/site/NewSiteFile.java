@@ -29,8 +29,8 @@ final class NewSiteFile {
       %s
       #  identity: ~/.ssh/id_ed25519
 
-      # Only in AWS: the Route 53 zone with the masters' records, and the target groups of the
-      # API's load balancers.
+      # Only in AWS: the id or name of the Route 53 zone with the masters' records, and the
+      # target groups of the API's load balancers.
       #aws:
       #  zone: Z0123456789
       #  targetGroups: [arn:aws:elasticloadbalancing:...]

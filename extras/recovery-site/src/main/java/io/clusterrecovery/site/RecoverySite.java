@@ -45,7 +45,9 @@ import org.slf4j.LoggerFactory;
  *   <li>The survivor, and new masters that are there, are checked before the first change.
  *   <li>Quorum is restored on the survivor, and the API and its controllers are awaited.
  *   <li>The certificate requests of the new masters are approved, and their nodes awaited.
- *   <li>DNS and load balancer are corrected, if they are given, and etcd grows.
+ *   <li>DNS and load balancer are corrected, if they are given, and etcd grows. Without new
+ *       masters, those two steps are {@linkplain LostMastersRecoveryBuilder#optionalDnsAndBalancer
+ *       optional}.
  *   <li>The cluster is cleaned, and a fresh snapshot of etcd is kept, if there is a folder for it.
  *   <li>The API is tried at the cluster's endpoint, as {@link io.clusterrecovery.k8s.EndpointCheck}
  *       does it.

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public final class RecoverySiteBuilder {
   private @Nullable NewMasters masters;
   private @Nullable Function<Master, RemoteHost> hosts;
   private @Nullable EtcdCluster etcd;
-  private @Nullable ApiClient kubernetes;
+  private @Nullable LazyClient kubernetes;
   private @Nullable RecoveryOrder order;
   private @Nullable List<URI> peerUrls;
   private @Nullable DnsRecords dns;
@@ -153,7 +154,12 @@ public final class RecoverySiteBuilder {
    * @param client stays the caller's and is not changed
    */
   public RecoverySiteBuilder kubernetes(ApiClient client) {
-    this.kubernetes = SetOnce.value("kubernetes", this.kubernetes, client);
+    requireNonNull(client, "kubernetes");
+    return kubernetesBy(() -> client);
+  }
+
+  RecoverySiteBuilder kubernetesBy(Supplier<ApiClient> opening) {
+    this.kubernetes = SetOnce.value("kubernetes", this.kubernetes, new LazyClient(opening));
     return this;
   }
 
@@ -315,7 +321,7 @@ public final class RecoverySiteBuilder {
     }
     return new NewMasters.OfMachines(
         new LostMachines(
-            SetOnce.required("kubernetes", kubernetes),
+            SetOnce.required("kubernetes", kubernetes).get(),
             SetOnce.required("lost", lost),
             Stream.concat(
                     Stream.of(SetOnce.required("survivor", survivor)),

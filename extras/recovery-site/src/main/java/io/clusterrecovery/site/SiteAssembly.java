@@ -73,8 +73,10 @@ record SiteAssembly(
       site.lost(masters(lost).toArray(Master[]::new));
     }
     if (layout.hasKubernetes()) {
-      site.kubernetes(
-          connections.kubernetes(layout.stacked() ? survivor.master() : layout.apiHosts().get(0)));
+      site.kubernetesBy(
+          () ->
+              connections.kubernetes(
+                  layout.stacked() ? survivor.master() : layout.apiHosts().get(0)));
     }
     cluster.site().snapshotFolder().ifPresent(site::backupsIn);
     connections.addCloud(site, this::records, layout.stacked());

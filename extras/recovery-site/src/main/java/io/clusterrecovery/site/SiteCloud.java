@@ -1,6 +1,10 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.TargetPool;
+import io.clusterrecovery.Witness;
 import io.clusterrecovery.aws.AwsClients;
+import io.clusterrecovery.aws.AwsProfile;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.aws.Ec2Witness;
@@ -8,40 +12,97 @@ import io.clusterrecovery.aws.LoadBalancerUpdater;
 import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
 import io.clusterrecovery.aws.LoadBalancerWitness;
 import io.clusterrecovery.internal.shared.AwsNames;
+import io.clusterrecovery.internal.shared.UnaskedWitness;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.regions.Region;
 
 /** The section {@code aws} of a site file, as DNS, load balancer and witnesses of a recovery. */
 final class SiteCloud implements AutoCloseable {
   private final SiteDocument site;
   private final SiteSection settings;
   private final CallerSettings caller;
-  private final AwsClients aws;
+  private @Nullable AwsClients aws;
 
   SiteCloud(SiteDocument site, CallerSettings caller) {
     this.site = site;
     this.settings = site.top().section("aws");
     this.caller = caller;
-    AwsClients.Builder clients = AwsClients.fromEnvironment();
-    settings.optional("profile").ifPresent(clients::profile);
-    settings.optional("region").ifPresent(clients::region);
-    settings.url("endpoint").ifPresent(clients::endpoint);
-    this.aws = clients.build();
   }
 
-  /** See {@link ClusterConnections#addCloud}. */
+  /**
+   * See {@link ClusterConnections#addCloud}. A part with unusable settings gets a stand-in, because
+   * the caller may not need it.
+   */
   void addTo(RecoverySiteBuilder recovery, Supplier<String[]> names, boolean balancing) {
-    dns().ifPresent(dns -> recovery.dns(dns.asPort(), names.get()));
+    try {
+      dns().ifPresent(dns -> recovery.dns(dns.asPort(), names.get()));
+    } catch (InvalidSiteException e) {
+      recovery.dns(new UnusablePort(e));
+    }
     if (balancing) {
-      balancer()
-          .ifPresent(balancer -> recovery.balancer(balancer.asPort()).witness(balancerWitness()));
+      findPool()
+          .ifPresent(
+              pool ->
+                  recovery
+                      .balancer(pool)
+                      .witness(orUnasked("Elastic Load Balancing", this::balancerWitness)));
     }
     if (settings.flag("ec2Witness").orElse(false)) {
-      if (!hasEc2()) {
-        throw settings.wrong("ec2Witness", "this needs the library software.amazon.awssdk:ec2");
-      }
-      recovery.witness(ec2());
+      recovery.witness(orUnasked("EC2", this::ec2Witness));
     }
+  }
+
+  private Optional<TargetPool> findPool() {
+    try {
+      return balancer().map(LoadBalancerUpdaterBuilder::asPort);
+    } catch (InvalidSiteException e) {
+      return Optional.of(new UnusablePort(e));
+    }
+  }
+
+  private static Witness orUnasked(String source, Supplier<Witness> witness) {
+    try {
+      return witness.get();
+    } catch (InvalidSiteException e) {
+      return host -> UnaskedWitness.testimony(source, FailureText.of(e));
+    }
+  }
+
+  private synchronized AwsClients clients() {
+    if (aws == null) {
+      SiteValue.REGION.check(settings, "region");
+      SiteValue.HTTP_URL.check(settings, "endpoint");
+      Optional<String> profile = settings.optional("profile");
+      AwsClients.Builder clients = AwsClients.fromEnvironment();
+      settings.url("endpoint").ifPresent(clients::endpoint);
+      try {
+        profile.ifPresent(clients::profile);
+        aws = clients.region(chooseRegion(profile)).build();
+      } catch (InvalidSiteException e) {
+        throw e;
+      } catch (RuntimeException e) {
+        throw settings.wrong(
+            "profile", "AWS cannot be used from this machine: " + FailureText.of(e));
+      }
+    }
+    return aws;
+  }
+
+  /** Route 53 has no regions, so a site with only a zone needs none. */
+  private String chooseRegion(Optional<String> profile) {
+    boolean regional =
+        settings.keys().contains("targetGroups") || settings.flag("ec2Witness").orElse(false);
+    return settings
+        .optional("region")
+        .or(() -> AwsProfile.of(profile).findRegion().map(Region::id))
+        .or(() -> regional ? Optional.empty() : Optional.of(Region.US_EAST_1.id()))
+        .orElseThrow(
+            () ->
+                settings.wrong(
+                    "region", "AWS needs a region. Give 'region' here, or set AWS_REGION"));
   }
 
   /** {@return a builder for the site's zone, if it has one} */
@@ -51,7 +112,7 @@ final class SiteCloud implements AutoCloseable {
 
   private DnsUpdaterBuilder dns(String zone) {
     SiteValue.ZONE.check(settings, "zone");
-    DnsUpdaterBuilder dns = DnsUpdater.on(aws.route53());
+    DnsUpdaterBuilder dns = DnsUpdater.on(clients().route53());
     settings.pass("zone", AwsNames.isZoneId(zone) ? dns::zone : dns::zoneNamed);
     if (settings.flag("publicZone").orElse(false)) {
       dns.acceptPublicZone();
@@ -70,12 +131,12 @@ final class SiteCloud implements AutoCloseable {
             .limits()
             .set(
                 WaitLimit.TARGETS,
-                LoadBalancerUpdater.on(aws.loadBalancing()),
+                LoadBalancerUpdater.on(clients().loadBalancing()),
                 LoadBalancerUpdaterBuilder::healthyLimit);
     if (hasEc2()) {
       balancer.instancesFrom(ec2());
     }
-    settings.texts("targetGroups").forEach(balancer::targetGroup);
+    settings.passEach("targetGroups", balancer::targetGroup);
     settings.optional("targetZone").ifPresent(balancer::availabilityZone);
     settings
         .optional("targetPort")
@@ -84,14 +145,22 @@ final class SiteCloud implements AutoCloseable {
   }
 
   private LoadBalancerWitness balancerWitness() {
-    LoadBalancerWitness witness = LoadBalancerWitness.of(aws.loadBalancing());
+    settings.passEach("targetGroups", AwsNames::requireGroupArn);
+    LoadBalancerWitness witness = LoadBalancerWitness.of(clients().loadBalancing());
     if (hasEc2()) {
       witness = witness.instancesFrom(ec2());
     }
-    for (String arn : settings.texts("targetGroups")) {
+    for (String arn : new LinkedHashSet<>(settings.texts("targetGroups"))) {
       witness = witness.targetGroup(arn);
     }
     return witness;
+  }
+
+  private Witness ec2Witness() {
+    if (!hasEc2()) {
+      throw settings.wrong("ec2Witness", "this needs the library software.amazon.awssdk:ec2");
+    }
+    return ec2();
   }
 
   /** EC2's client is large and optional. */
@@ -100,18 +169,23 @@ final class SiteCloud implements AutoCloseable {
   }
 
   private Ec2Witness ec2() {
-    Ec2Witness ec2 = Ec2Witness.from(aws);
+    Ec2Witness ec2 = Ec2Witness.from(clients());
     SiteSection masters = site.top().section("masters");
     for (String name : masters.keys()) {
       Optional<String> id =
           masters.isSection(name) ? masters.section(name).optional("instance") : Optional.empty();
-      ec2 = id.isPresent() ? ec2.instance(name, id.get()) : ec2;
+      if (id.isPresent()) {
+        masters.section(name).pass("instance", AwsNames::requireInstance);
+        ec2 = ec2.instance(name, id.get());
+      }
     }
     return ec2;
   }
 
   @Override
-  public void close() {
-    aws.close();
+  public synchronized void close() {
+    if (aws != null) {
+      aws.close();
+    }
   }
 }

@@ -7,6 +7,7 @@ import static io.clusterrecovery.site.SiteValue.KEY_FILE;
 import static io.clusterrecovery.site.SiteValue.MAP;
 import static io.clusterrecovery.site.SiteValue.PATH;
 import static io.clusterrecovery.site.SiteValue.PORT;
+import static io.clusterrecovery.site.SiteValue.PROFILE;
 import static io.clusterrecovery.site.SiteValue.REGION;
 import static io.clusterrecovery.site.SiteValue.TEXT;
 import static io.clusterrecovery.site.SiteValue.TEXTS;
@@ -16,7 +17,7 @@ import static io.clusterrecovery.site.SiteValue.text;
 import static io.clusterrecovery.site.SiteValue.texts;
 import static java.util.Map.entry;
 
-import io.clusterrecovery.Printable;
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.internal.shared.AwsNames;
 import io.clusterrecovery.internal.shared.DnsName;
@@ -71,7 +72,7 @@ final class SiteKeys {
 
   static final Map<String, SiteValue> AWS =
       Map.ofEntries(
-          entry("profile", TEXT),
+          entry("profile", PROFILE),
           entry("region", REGION),
           entry("endpoint", HTTP_URL),
           entry("zone", ZONE),
@@ -92,7 +93,7 @@ final class SiteKeys {
           entry("store", TEXT),
           entry("endpoint", HTTP_URL),
           entry("region", REGION),
-          entry("profile", TEXT),
+          entry("profile", PROFILE),
           entry("addressingStyle", TEXT),
           entry("serverSideEncryption", TEXT),
           entry("kmsKeyId", TEXT),
@@ -143,7 +144,7 @@ final class SiteKeys {
   static List<String> findWarnings(SiteDocument site) {
     SiteKeys keys = new SiteKeys(site);
     site.top().keys().forEach(keys::checkSection);
-    return keys.warnings.stream().map(Printable::line).toList();
+    return List.copyOf(keys.warnings);
   }
 
   private void checkSection(String name) {
@@ -193,6 +194,6 @@ final class SiteKeys {
   }
 
   private void warn(InvalidSiteException mistake) {
-    warnings.add(String.valueOf(mistake.getMessage()));
+    warnings.add(FailureText.of(mistake) + ".");
   }
 }

@@ -160,7 +160,14 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     boolean nodes = layout().stacked() && settings.masters().any();
     settings.masters().addTo(recovery, nodes ? Optional.of(this::approver) : Optional.empty());
     settings.dns().ifPresent(dns -> recovery.dns(dns, settings.names().toArray(String[]::new)));
-    settings.balancer().ifPresent(recovery::balancer);
+    if (settings.masters().any() || layout().first().isPresent()) {
+      settings.dns().ifPresent(UnusablePort::requireUsable);
+      settings.balancer().ifPresent(UnusablePort::requireUsable);
+      settings.balancer().ifPresent(recovery::balancer);
+    } else {
+      recovery.optionalDnsAndBalancer();
+      settings.balancer().ifPresent(pool -> recovery.balancer(new LateTargets(pool, settings)));
+    }
 
     return recovery;
   }

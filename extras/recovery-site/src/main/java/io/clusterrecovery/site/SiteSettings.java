@@ -41,7 +41,7 @@ record SiteSettings(
     NewMasters masters,
     Function<Master, RemoteHost> hosts,
     EtcdCluster etcd,
-    Optional<ApiClient> client,
+    Optional<LazyClient> client,
     Optional<RecoveryOrder> givenOrder,
     List<URI> peerUrls,
     Optional<DnsRecords> dns,
@@ -61,7 +61,7 @@ record SiteSettings(
   }
 
   ApiClient kubernetes() {
-    return client.orElseThrow(() -> new IllegalStateException("this site has no Kubernetes"));
+    return client.orElseThrow(() -> new IllegalStateException("this site has no Kubernetes")).get();
   }
 
   /** {@return the survivor's member, if a person has said to keep its cluster} */

@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.internal.shared.AwsNames;
 import io.clusterrecovery.internal.shared.DnsName;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ interface SiteValue {
   /** With an agent, the public half is enough. */
   SiteValue KEY_FILE = file(key -> Files.exists(key) || Files.exists(Path.of(key + ".pub")));
 
+  SiteValue PROFILE = text(SiteValue::requireProfile);
   SiteValue REGION = matching(text -> text.matches("[\\w-]+"), "a region, such as eu-west-1");
   SiteValue ZONE =
       matching(
@@ -57,6 +59,18 @@ interface SiteValue {
         throw section.wrong(key, "'%s' is not %s".formatted(section.text(key), wanted));
       }
     };
+  }
+
+  /** A program that only diagnoses may come without AWS's libraries. */
+  private static void requireProfile(String name) {
+    if (SiteValue.class.getResource("/software/amazon/awssdk/profiles/ProfileFile.class") != null
+        && SiteValue.class.getResource("/io/clusterrecovery/aws/AwsClients.class") != null) {
+      try {
+        AwsClients.fromEnvironment().profile(name);
+      } catch (RuntimeException e) {
+        throw new IllegalArgumentException("AWS cannot be used from this machine", e);
+      }
+    }
   }
 
   private static SiteValue file(Predicate<Path> exists) {

@@ -26,6 +26,7 @@ class SiteKeysTest {
         "kubeadm | aws: {targetZone: [a, b]} | 4: 'targetZone' needs one text",
         "kubeadm | aws: {zone: my zone} | 4: 'my zone' is not the id or the name",
         "kubeadm | aws: {endpoint: localhost} | 4: 'endpoint' needs a URL",
+        "kubeadm | aws: {profile: of-nobody} | 4: AWS cannot be used from this machine: there is no profile",
         "kubeadm | aws: {region: eu west} | 4: 'eu west' is not a region",
         "kubeadm | aws:;  targetGroups:;  - arn:aws:elasticloadbalancing:r:1:targetgroup/a/1;  - api | 7: 'api' is not the ARN",
         "kubeadm | ;  b: {address: 10.0.0.2, instance: b} | 5: 'b' is not an instance id",

@@ -5,6 +5,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.Witness;
+import io.clusterrecovery.internal.shared.UnaskedWitness;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -30,7 +31,7 @@ public final class AwsTestimony {
     try {
       return question.get();
     } catch (RecoveryException e) {
-      return Testimony.unknown(source).because(reason(e));
+      return UnaskedWitness.testimony(source, reason(e));
     }
   }
 

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.UnaskedWitness;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -34,7 +35,7 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final Duration RESOLVING = Duration.ofSeconds(5);
   private static final int LOOKUPS = 3;
-  private static final String UNNAMED = "a witness";
+  private static final String UNNAMED = UnaskedWitness.UNNAMED;
 
   /** An address as it stands in a URL of etcd: a name has other letters, or no colon. */
   private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.%]*");

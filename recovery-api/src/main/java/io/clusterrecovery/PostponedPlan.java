@@ -1,0 +1,72 @@
+package io.clusterrecovery;
+
+import io.clusterrecovery.internal.shared.FailedLook;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stands in for the plan of an optional step that refuses now. The step is then planned in its
+ * turn, like one that needs earlier results, and the person accepts its intent.
+ */
+final class PostponedPlan {
+  /** The name of the fact that marks such a plan. Its value is the step's intent. */
+  private static final String FACT = "postponed";
+
+  private PostponedPlan() {}
+
+  /**
+   * {@return the plan of an optional step, without the refusals that would not stop its run} They
+   * become notes, because their words differ from look to look.
+   */
+  static Plan of(String step, String intent, Plan plan) {
+    if (plan.refusals().isEmpty()
+        || plan.refusals().stream()
+            .anyMatch(why -> OnFailure.LEAVE_TASK.with(why.code()) != OnFailure.LEAVE_TASK)) {
+      return plan;
+    }
+    Plan.Builder postponed =
+        Plan.of(step, "target not known yet")
+            .fact(FACT, intent)
+            .warn(
+                "The step '%s' cannot be planned now. The run tries it in its turn, and does not need it."
+                    .formatted(step))
+            .remains("If the step '%s' fails again, %s.".formatted(step, intent));
+    plan.forced().forEach(postponed::forced);
+    plan.refusals()
+        .forEach(
+            why ->
+                postponed.note(
+                    "%s%s: %s %s".formatted(FailedLook.NOTE, step, why.found(), why.next())));
+    return postponed.build();
+  }
+
+  static boolean isOne(Plan plan) {
+    return intentOf(plan).isPresent();
+  }
+
+  /** {@return what the step will try; empty for another plan} */
+  static Optional<String> intentOf(Plan plan) {
+    return plan.values(FACT).stream().findFirst();
+  }
+
+  /** {@return the new plan, with the accepted one for each step that either of them postpones} */
+  static RunbookPlan align(RunbookPlan accepted, RunbookPlan now) {
+    if (!accepted.names().equals(now.names())) {
+      return now;
+    }
+    List<RunbookPlan.Ahead> steps = new ArrayList<>(now.steps());
+    for (int i = 0; i < steps.size(); i++) {
+      Plan was = accepted.steps().get(i).plan();
+      Plan is = steps.get(i).plan();
+      if (was != null
+          && is != null
+          && isOne(was) != isOne(is)
+          && is.refusals().isEmpty()
+          && was.forced().containsAll(is.forced())) {
+        steps.set(i, accepted.steps().get(i));
+      }
+    }
+    return new RunbookPlan(now.runbook(), steps);
+  }
+}
