@@ -30,7 +30,7 @@ public record OpenShift41Facts(HostAnswers answers, String kubelet, Optional<Str
   static final String ETCD_MANIFEST = "etcd-member.yaml";
 
   /** Argument: where the run keeps its things. */
-  private static final String SCRIPT =
+  static final String SCRIPT =
       HostAddresses.FUNCTION
           + """
           bin=/usr/local/bin/etcd-snapshot-restore.sh env=/run/etcd/environment
