@@ -72,6 +72,9 @@ public final class Runbook {
    *       not make any other change. A resumed run follows the same rule for steps that have
    *       changed nothing yet.
    *   <li>A step that depends on earlier results may change only its scope.
+   *   <li>An {@linkplain LostMastersRecoveryBuilder#optionalDnsAndBalancer optional step} may
+   *       refuse in only one of the two plans. If the accepted plan lacks its changes for that
+   *       reason, it is planned in its turn.
    * </ol>
    *
    * @return the report
