@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.PendingCalls;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.Refusals;
 import java.util.List;
@@ -10,7 +11,10 @@ final class PlanOrRefusal {
   private PlanOrRefusal() {}
 
   static <R> Prepared<R> of(RecoveryStep<R> step, RunContext run) {
-    Prepared<R> prepared = ReadOnlyWork.run(() -> look(step, run));
+    Prepared<R> prepared =
+        PendingCalls.run(
+            "the plan of '" + step.operation() + "'",
+            () -> ReadOnlyWork.run(() -> look(step, run)));
     List<Code> codes = prepared.plan().refusals().stream().map(Refusal::code).toList();
     if (!Thread.currentThread().isInterrupted() || codes.equals(List.of(Code.INTERRUPTED))) {
       return prepared;

@@ -123,4 +123,8 @@ abstract class ShellHost implements RemoteHost {
     return new Downloader(runner, scripts, failures, KnownDigests.ofUser(), reconnecting.limit())
         .download(path, to, progress);
   }
+
+  void closeIdleShells() {
+    runner.closeIdleShells();
+  }
 }

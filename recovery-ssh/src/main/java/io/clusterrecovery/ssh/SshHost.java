@@ -167,6 +167,7 @@ public final class SshHost extends ShellHost {
   @Override
   public void close() {
     tunnels.forEach(PortTunnel::close);
+    closeIdleShells();
     transport.close();
   }
 

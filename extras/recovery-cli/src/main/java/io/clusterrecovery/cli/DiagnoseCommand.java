@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterDiagnoser;
+import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.site.Diagnosis;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,14 +67,15 @@ final class DiagnoseCommand implements Callable<Integer> {
       throw new IllegalArgumentException(
           "a diagnosis decrypts no backup. Leave out --snapshot: with a site file, it finds the newest backup in the store");
     }
-    try (ClusterDescription cluster = site.open(ssh.reader(), file)) {
+    ClusterReader reader = ssh.reader();
+    try (ClusterDescription cluster = output.await(() -> site.open(reader, file))) {
       ClusterDiagnoser.Builder diagnoser =
           ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new));
       file.ifPresent(diagnoser::snapshot);
       if (hashLarge) {
         diagnoser.hashLargeDatabases();
       }
-      Diagnosis found = diagnoser.build().diagnose();
+      Diagnosis found = output.await(() -> diagnoser.build().diagnose());
       if (output.json) {
         output.out().println(Facts.json(json(found)));
       } else {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.ConsoleProgress;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,6 +47,13 @@ final class Output {
           }
         };
     return Terminal.isThere() ? ConsoleProgress.terminal(stream) : ConsoleProgress.to(stream);
+  }
+
+  /** Does work that only reads, and tells people meanwhile what it waits for. */
+  <T> T await(Supplier<T> work) {
+    return json
+        ? work.get()
+        : new WaitingLine(command.commandLine().getErr(), Terminal.isThere()).showDuring(work);
   }
 
   static PrintWriter escaping(PrintWriter to) {

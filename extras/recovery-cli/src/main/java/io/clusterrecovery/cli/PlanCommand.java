@@ -1,6 +1,7 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -28,12 +29,15 @@ final class PlanCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ClusterDescription cluster = site.open(run.applyTo(ssh.reader()), options.snapshot())) {
+    ClusterReader reader = run.applyTo(ssh.reader());
+    try (ClusterDescription cluster = output.await(() -> site.open(reader, options.snapshot()))) {
       return detail.show(
-          new Recording(output, detail, false, options.restore.hold)
-              .asking(run.applyTo(options.of(cluster).build().runbook()))
-              .build()
-              .plan(),
+          output.await(
+              () ->
+                  new Recording(output, detail, false, options.restore.hold)
+                      .asking(run.applyTo(options.of(cluster).build().runbook()))
+                      .build()
+                      .plan()),
           output);
     }
   }

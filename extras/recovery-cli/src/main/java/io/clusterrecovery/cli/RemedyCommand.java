@@ -4,6 +4,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.cli.StoredRun.Asked;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.site.Remedy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,11 +85,13 @@ abstract class RemedyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (ClusterDescription cluster = site.open(run.applyTo(ssh.reader()), snapshot())) {
+    ClusterReader reader = run.applyTo(ssh.reader());
+    try (ClusterDescription cluster = output.await(() -> site.open(reader, snapshot()))) {
       Remedy remedy = remedy(cluster);
       Recording recording =
           new Recording(output, detail, !planOnly && acceptance.interactive(), holdsControllers());
-      RunbookPlan plan = recording.asking(run.applyTo(remedy.runbook())).build().plan();
+      RunbookPlan plan =
+          output.await(() -> recording.asking(run.applyTo(remedy.runbook())).build().plan());
       return planOnly
           ? detail.show(plan, output)
           : recording.decide(plan, acceptance, () -> carryOut(cluster, remedy, recording, plan));

@@ -107,7 +107,7 @@ public final class HostCommands {
    */
   public static CommandResult run(RemoteHost host, String action, Command command) {
     try {
-      return host.run(command);
+      return PendingCalls.run(host.name() + ": " + action, () -> host.run(command));
     } catch (StepFailedException e) {
       String found = e.found().replace(command.toString(), action);
       throw found.equals(e.found())

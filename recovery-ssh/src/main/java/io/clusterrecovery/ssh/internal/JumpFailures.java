@@ -25,7 +25,7 @@ public final class JumpFailures {
         behind.refused(
             Code.HOST_UNREACHABLE,
             "its jump host cannot be used: " + why.found(),
-            "Allow the tunnel on the jump host (AllowTcpForwarding, PermitOpen), or use another route.",
+            "For the jump host: Allow the tunnel (AllowTcpForwarding, PermitOpen), or use another route.",
             why));
   }
 }

@@ -4,6 +4,8 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,6 +28,8 @@ public final class SessionSlots {
   private final Semaphore free = new Semaphore(MOST, true);
   private final Semaphore ends = new Semaphore(0, true);
   private final AtomicInteger running = new AtomicInteger();
+  private final AtomicInteger waiting = new AtomicInteger();
+  private final Queue<Runnable> offered = new ConcurrentLinkedQueue<>();
   private final Failures failures;
 
   public SessionSlots(Failures failures) {
@@ -60,8 +64,35 @@ public final class SessionSlots {
     }
   }
 
+  /** Offers an idle session. The action ends it, and is run as soon as a command waits. */
+  public void offer(Runnable end) {
+    offered.add(end);
+    if (waiting.get() > 0) {
+      endOneIdle();
+    }
+  }
+
+  /** Takes an offer back. Its action may still be run once. */
+  public void withdraw(Runnable end) {
+    offered.remove(end);
+  }
+
+  private void endOneIdle() {
+    Optional.ofNullable(offered.poll()).ifPresent(Runnable::run);
+  }
+
+  private boolean await(Semaphore signal, long nanos) throws InterruptedException {
+    waiting.incrementAndGet();
+    try {
+      endOneIdle();
+      return signal.tryAcquire(nanos, TimeUnit.NANOSECONDS);
+    } finally {
+      waiting.decrementAndGet();
+    }
+  }
+
   private void take() throws InterruptedException {
-    if (!free.tryAcquire(TURN_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+    if (!free.tryAcquire(0, TimeUnit.SECONDS) && !await(free, TURN_LIMIT.toNanos())) {
       throw Reach.NOT_ASKED.mark(
           failures.refused(
               Code.HOST_UNREACHABLE,
@@ -88,7 +119,7 @@ public final class SessionSlots {
           othersRun
               ? LONGEST_PAUSE.toNanos()
               : Math.max(SHORTEST_PAUSE.toNanos(), Math.min(now - busy, LONGEST_PAUSE.toNanos()));
-      if (ends.tryAcquire(pause, TimeUnit.NANOSECONDS) || othersRun) {
+      if (await(ends, pause) || othersRun) {
         busy = System.nanoTime();
       }
     }

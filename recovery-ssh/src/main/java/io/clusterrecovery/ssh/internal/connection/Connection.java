@@ -68,6 +68,10 @@ public final class Connection implements AutoCloseable {
     }
   }
 
+  SessionSlots slots() {
+    return slots;
+  }
+
   /** Opens a session for a command, as {@link SessionSlots#open} does. */
   <T> T openSession(Function<Runnable, Optional<T>> attempt) {
     connect();

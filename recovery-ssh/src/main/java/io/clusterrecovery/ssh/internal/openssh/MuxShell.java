@@ -32,6 +32,11 @@ record MuxShell(
   }
 
   @Override
+  public Optional<SessionSlots> sessions() {
+    return Optional.of(slots);
+  }
+
+  @Override
   public void expectMuch() {
     // The JVM encrypts nothing on this way.
   }

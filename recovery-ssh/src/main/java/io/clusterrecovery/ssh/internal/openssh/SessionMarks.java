@@ -2,13 +2,12 @@ package io.clusterrecovery.ssh.internal.openssh;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.clusterrecovery.ssh.internal.shell.EndMark;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Takes the marks of {@link #wrap} out of a session's standard error. ssh exits with 255 for a
@@ -17,15 +16,14 @@ import java.util.regex.Pattern;
  */
 final class SessionMarks extends OutputStream {
   private static final String OPENED = "%cluster-recovery-opened;";
-  private static final String ENDED = "%cluster-recovery-ended:";
-  private static final Pattern STATUS = Pattern.compile(ENDED + "(\\d{1,3});");
+  private static final String ENDED = "cluster-recovery-ended";
   private static final int MOST_BEFORE = 64 << 10;
 
   private final OutputStream to;
   private final CountDownLatch settled = new CountDownLatch(1);
   private String held = "";
   private boolean opened;
-  private int status = -1;
+  private final EndMark end = new EndMark(ENDED);
 
   SessionMarks(OutputStream to) {
     this.to = to;
@@ -36,8 +34,8 @@ final class SessionMarks extends OutputStream {
    * message about the signal is dropped.
    */
   static String wrap(String line) {
-    return "exec sh -c 'exec 3>&2 2>/dev/null; printf %%s \"%s\" >&3; (\"$@\" 2>&3 3>&-); s=$?; printf %%s \"%s$s;\" >&3; exit $s' sh %s"
-        .formatted(OPENED, ENDED, line);
+    return "exec sh -c 'exec 3>&2 2>/dev/null; printf %%s \"%s\" >&3; (\"$@\" 2>&3 3>&-); s=$?; %s >&3; exit $s' sh %s"
+        .formatted(OPENED, EndMark.command(ENDED), line);
   }
 
   /** {@return whether the session has opened, or ssh has ended, within the limit} */
@@ -50,10 +48,10 @@ final class SessionMarks extends OutputStream {
   }
 
   synchronized boolean endedWith(int expected) {
-    return status == expected;
+    return end.status() == expected;
   }
 
-  /** {@return the output that was not passed on; all of it if the session has not opened} */
+  /** {@return the output of a session that has not opened} */
   synchronized byte[] rest() {
     return held.getBytes(ISO_8859_1);
   }
@@ -82,16 +80,8 @@ final class SessionMarks extends OutputStream {
       held = held.replaceFirst(OPENED, "");
       settled.countDown();
     }
-    Matcher end = STATUS.matcher(held);
-    if (end.find()) {
-      status = Integer.parseInt(end.group(1));
-      held = end.replaceFirst("");
-    }
-    // The text may end with the first part of a mark.
-    int last = Math.max(0, held.lastIndexOf(ENDED.charAt(0)));
-    Matcher part = STATUS.matcher(held.substring(last));
-    String plain = !part.matches() && part.hitEnd() ? held.substring(0, last) : held;
-    held = held.substring(plain.length());
+    String plain = end.filter(held);
+    held = "";
     return plain;
   }
 

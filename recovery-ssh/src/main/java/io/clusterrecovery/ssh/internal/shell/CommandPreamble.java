@@ -17,6 +17,7 @@ final class CommandPreamble extends OutputStream {
   private final Runnable onNews;
   private String before = "";
   private boolean begun;
+  private long begunAt;
   private boolean closed;
 
   /**
@@ -55,6 +56,11 @@ final class CommandPreamble extends OutputStream {
     }
   }
 
+  /** {@return the {@link System#nanoTime} of the mark} */
+  synchronized long begunAt() {
+    return begunAt;
+  }
+
   /** {@return whether nothing more will be printed} */
   synchronized boolean closed() {
     return closed;
@@ -78,6 +84,7 @@ final class CommandPreamble extends OutputStream {
     }
     before = all.substring(0, mark);
     begun = true;
+    begunAt = System.nanoTime();
     byte[] rest = all.substring(mark + MARK.length()).getBytes(StandardCharsets.ISO_8859_1);
     command.write(rest, 0, rest.length);
   }

@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,8 @@ public final class Exec {
   private final Task task;
   private final Tail errTail;
   private final ShellProcess process;
+  private final @Nullable Exec carrier;
+  private final long opened;
 
   /**
    * Starts a shell; what it becomes is said by its standard input.
@@ -31,11 +34,42 @@ public final class Exec {
    * @param out takes what the command prints; must not block for long
    */
   Exec(Shell shell, Task task, String line, OutputStream out, Tail err) {
+    this(task, out, err, null, (toOut, toErr) -> shell.start(line, toOut, toErr));
+  }
+
+  /** Starts a command inside another one, the carrier. */
+  Exec(
+      Task task,
+      OutputStream out,
+      Tail err,
+      @Nullable Exec carrier,
+      BiFunction<OutputStream, OutputStream, ShellProcess> start) {
+    this.carrier = carrier;
     this.task = task;
     this.errTail = err;
     this.out = new CommandPreamble(out, news::release);
     this.err = new CommandPreamble(err, news::release);
-    this.process = shell.start(line, this.out, this.err);
+    this.process = start.apply(this.out, this.err);
+    this.opened = System.nanoTime();
+  }
+
+  /** {@return the command that login shell and sudo have started: this one, or its carrier} */
+  Exec outermost() {
+    return carrier == null ? this : carrier;
+  }
+
+  /** {@return how long login shell and sudo took} Only for a command that has begun. */
+  Duration delay() {
+    return Duration.ofNanos(out.begunAt() - opened);
+  }
+
+  /** {@return whether the command has begun within the limit} */
+  boolean awaitBegin(Duration limit) throws InterruptedException {
+    long end = System.nanoTime() + limit.toNanos();
+    while (!begun() && !ending() && end - System.nanoTime() > 0) {
+      awaitNews(Duration.ofNanos(end - System.nanoTime()));
+    }
+    return begun();
   }
 
   Task task() {

@@ -10,9 +10,11 @@ import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.StillRunning;
 import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.ssh.internal.shell.ReadShells.Started;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +24,20 @@ public final class Runner {
   private static final Duration UNUSED = Duration.ofDays(1);
 
   private final Starter starter;
+  private final Optional<ReadShells> readShells;
   private final Clock clock;
   private final Failures failures;
 
   public Runner(Starter starter, Clock clock, Failures failures) {
     this.starter = starter;
+    this.readShells = starter.sessions().map(slots -> new ReadShells(starter, slots));
     this.clock = clock;
     this.failures = failures;
+  }
+
+  /** How a command is started. */
+  private interface Starting {
+    Started start(Task task) throws InterruptedException;
   }
 
   /** How the end of a command is awaited. */
@@ -51,7 +60,7 @@ public final class Runner {
   }
 
   public Finished run(Command command) {
-    return run(Task.of(command), new Tail(), new Tail(), Exec::await);
+    return run(Task.of(command), this::start, Exec::await);
   }
 
   /** Runs a command, and tells each line in this thread, soon after it was printed. */
@@ -61,15 +70,14 @@ public final class Runner {
     Tail err = queue.tail(Stream.ERR);
     return run(
         Task.of(command),
-        out,
-        err,
+        task -> start(task, out, err),
         (exec, limit) -> queue.tellUntilEnd(limit, clock, lines) && exec.await(limit));
   }
 
   /** Runs as root whatever the login is. */
   Finished runAsRoot(String what, List<String> arguments, byte @Nullable [] stdin, Duration limit) {
     Task task = Task.asRoot(what, arguments, stdin, limit);
-    return run(task, new Tail(), new Tail(), Exec::await);
+    return run(task, this::start, Exec::await);
   }
 
   /** Starts a command as root that reads nothing. */
@@ -92,22 +100,43 @@ public final class Runner {
     starter.requireEnd(exec);
   }
 
-  private Finished run(Task task, Tail out, Tail err, Awaiting awaiting) {
-    return QuickLook.runCommand(
-        failures.host(), task.command().limit(), limit -> run(task, out, err, awaiting, limit));
+  /** Ends the shells that were kept open for reads. */
+  public void closeIdleShells() {
+    readShells.ifPresent(ReadShells::closeIdle);
   }
 
-  private Finished run(Task task, Tail out, Tail err, Awaiting awaiting, Duration limit) {
+  /** Each change keeps its own command, so that sudo's log shows it. */
+  private Started start(Task task) throws InterruptedException {
+    return readShells.isPresent()
+            && ReadOnlyWork.isActive()
+            && !task.reads()
+            && task.command().user() == Command.RunAs.ROOT
+        ? readShells.get().start(task)
+        : start(task, new Tail(), new Tail());
+  }
+
+  private Started start(Task task, Tail out, Tail err) {
+    return new Started(starter.start(task, out, err), out, err);
+  }
+
+  private Finished run(Task task, Starting starting, Awaiting awaiting) {
+    return QuickLook.runCommand(
+        failures.host(), task.command().limit(), limit -> run(task, starting, awaiting, limit));
+  }
+
+  private Finished run(Task task, Starting starting, Awaiting awaiting, Duration limit) {
     Duration start = clock.elapsed();
     ReadOnlyCommand reading = ReadOnlyWork.isActive() ? new ReadOnlyCommand(task) : null;
-    Exec exec = starter.start(reading == null ? task : reading.marked(), out, err);
+    Started started = null;
     try {
+      started = starting.start(reading == null ? task : reading.marked());
+      Exec exec = started.exec();
       Secret stdin = task.command().stdin();
       if (stdin != null) {
         exec.feed(stdin.reveal());
       }
       if (!awaiting.ended(exec, limit)) {
-        throw timedOut(task.what(), limit, reading);
+        throw timedOut(exec, limit, reading);
       }
     } catch (InterruptedException e) {
       if (reading == null) {
@@ -116,17 +145,25 @@ public final class Runner {
       reading.end(starter);
       throw failures.interrupted(task.what(), "nothing", e);
     } finally {
-      exec.abandon();
+      if (started != null) {
+        started.exec().abandon();
+      }
     }
+    Exec exec = started.exec();
+    Tail out = started.out();
+    Tail err = started.err();
     requireEnd(exec);
     Duration took = clock.elapsed().minus(start);
     long dropped = out.dropped() + err.dropped();
     return new Finished(exec.status(), exec.signal(), out.bytes(), err.bytes(), dropped, took);
   }
 
-  private TimedOutException timedOut(
-      String what, Duration limit, @Nullable ReadOnlyCommand reading) {
-    String next = "Find out why the command takes so long.";
+  private TimedOutException timedOut(Exec exec, Duration limit, @Nullable ReadOnlyCommand reading) {
+    String what =
+        exec.begun()
+            ? exec.task().what()
+            : "sudo or the login shell to start " + exec.task().what();
+    String next = exec.begun() ? "Find out why the command takes so long." : Starter.SLOW_SUDO;
     if (reading != null) {
       reading.end(starter);
       return failures.timedOut(what, limit, "still running", next);

@@ -1,6 +1,8 @@
 package io.clusterrecovery.ssh.internal.shell;
 
+import io.clusterrecovery.ssh.internal.SessionSlots;
 import java.io.OutputStream;
+import java.util.Optional;
 
 /** Where commands are started: the login shell of a host, or a shell here. Thread-safe. */
 public interface Shell {
@@ -10,6 +12,11 @@ public interface Shell {
 
   /** Readies this process for much that is about to go there, beside whatever else it does. */
   void expectMuch();
+
+  /** {@return the sessions of its connection; none for a shell here} */
+  default Optional<SessionSlots> sessions() {
+    return Optional.empty();
+  }
 
   /**
    * Gives it a line.

@@ -7,15 +7,24 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.ssh.internal.Failures;
+import io.clusterrecovery.ssh.internal.SessionSlots;
+import io.clusterrecovery.ssh.internal.Warnings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Starts commands, and knows whether login shell and sudo let them begin. */
 public final class Starter {
   private static final Duration SUDO_LIMIT = Duration.ofSeconds(30);
+  private static final Duration SLOW = Duration.ofSeconds(4);
+
+  /** sudo resolves the host's own name: fqdn in sudoers(5). */
+  static final String SLOW_SUDO =
+      "Try 'time sudo true' there. Often the host's name is missing in /etc/hosts.";
+
   private static final Duration END_LIMIT = Duration.ofSeconds(5);
 
   private static final String CHECK_PASSWORD =
@@ -41,6 +50,10 @@ public final class Starter {
 
   String login() {
     return shell.login();
+  }
+
+  Optional<SessionSlots> sessions() {
+    return shell.sessions();
   }
 
   void expectMuch() {
@@ -93,6 +106,10 @@ public final class Starter {
 
   /** Throws unless a command that has ended had begun, and how it ended is known. */
   void requireEnd(Exec exec) {
+    Exec outer = exec.outermost();
+    if (!outer.begun() && outer.status() >= 0) {
+      throw notBegun(outer);
+    }
     if (exec.status() < 0) {
       throw failures.lost(exec.task().what());
     }
@@ -101,7 +118,12 @@ public final class Starter {
     }
     if (bySudo(exec.task().command())) {
       sudoHasWorked = true;
-      SudoRecording.warnIfSeen(exec.preamble(), failures.host(), login());
+      SudoRecording.warnIfSeen(outer.preamble(), failures.host(), login());
+      if (outer.delay().compareTo(SLOW) > 0) {
+        Warnings.logOnce(
+            "%s: sudo or the login shell took over %s s to start a command.\n     %s"
+                .formatted(failures.host(), SLOW.toSeconds(), SLOW_SUDO));
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.clusterrecovery.ssh.internal.transport;
 
 import io.clusterrecovery.ssh.internal.ConnectLimits;
+import io.clusterrecovery.ssh.internal.SessionSlots;
 import io.clusterrecovery.ssh.internal.openssh.MuxConnection;
 import io.clusterrecovery.ssh.internal.openssh.SshTarget;
 import io.clusterrecovery.ssh.internal.shell.Shell;
@@ -9,6 +10,7 @@ import io.clusterrecovery.ssh.internal.tunnel.TunnelWay;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -66,6 +68,11 @@ final class SystemTransport implements Transport, Shell {
   @Override
   public String login() {
     return target.user();
+  }
+
+  @Override
+  public Optional<SessionSlots> sessions() {
+    return connection.shell(limits).sessions();
   }
 
   @Override
