@@ -9,6 +9,7 @@ import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.clusterrecovery.internal.journal.DecisionLog;
 import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.journal.JournalFiles;
 import io.clusterrecovery.internal.journal.JournalLines;
@@ -66,6 +67,21 @@ class JournalCopyTest {
         .last()
         .extracting(JournalEntry::kind)
         .isEqualTo(JournalEntry.Kind.INTENT);
+  }
+
+  @Test
+  void run_changesAreConfirmed_eachDecisionIsCopiedWithItsIntent() {
+    Runbook.Builder book = book().confirming((step, change) -> true);
+    book.step("first", world.setting("a", "b"));
+
+    book.build().run().orThrow();
+
+    assertThat(copies)
+        .map(copy -> JournalLines.of(copy.getBytes(UTF_8)).entries())
+        .noneMatch(entries -> DecisionLog.isDecision(entries.get(entries.size() - 1)))
+        .filteredOn(entries -> entries.get(entries.size() - 1).kind() == JournalEntry.Kind.INTENT)
+        .hasSize(2)
+        .allMatch(entries -> DecisionLog.isDecision(entries.get(entries.size() - 2)));
   }
 
   @Test

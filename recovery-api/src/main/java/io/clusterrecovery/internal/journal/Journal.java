@@ -211,9 +211,14 @@ public final class Journal implements AutoCloseable {
     }
     add(entry);
     content.writeBytes(line);
-    if (copier != null && COPIED.contains(kind) && hasChanges()) {
+    if (copier != null && isCopiedAtOnce(entry) && hasChanges()) {
       copier.copy(content.toByteArray());
     }
+  }
+
+  /** A decision has no effect before the next change, whose intent takes it to the host. */
+  private static boolean isCopiedAtOnce(JournalEntry entry) {
+    return COPIED.contains(entry.kind()) && !DecisionLog.isDecision(entry);
   }
 
   private void add(JournalEntry entry) {
