@@ -75,7 +75,11 @@ interface AcceptedPlan {
 
   /** Refuses if anything differs from what was accepted, before the first step. */
   static void requireUnchanged(RunbookPlan accepted, RunbookPlan now) {
-    List<String> differences = accepted.differences(PostponedPlan.align(accepted, now));
+    requireRunnable(accepted, accepted.differences(PostponedPlan.align(accepted, now)));
+  }
+
+  /** Refuses if there are differences from the accepted plan, or if that has refusals. */
+  static void requireRunnable(RunbookPlan accepted, List<String> differences) {
     if (!differences.isEmpty()) {
       throw new RefusedException(drift(accepted, String.join("; ", differences)), null);
     }

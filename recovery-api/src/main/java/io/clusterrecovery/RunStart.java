@@ -31,6 +31,17 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
     if (plan != null) {
       AcceptedPlan.requireUnchanged(plan, Replanning.run(plan.plans(), () -> plan(steps)));
     }
+    return begin(steps, plan);
+  }
+
+  /** Runs from the beginning, under a plan that is too young to be made again. */
+  Report runJustPlanned(RunbookPlan plan) {
+    List<RunbookStep<?>> steps = orders.of(plan);
+    AcceptedPlan.requireRunnable(plan, plan.differencesInSteps(name, StepOrders.names(steps)));
+    return begin(steps, plan);
+  }
+
+  private Report begin(List<RunbookStep<?>> steps, @Nullable RunbookPlan plan) {
     RunId id = settings.runId == null ? RunId.startingAt(settings.clock.now()) : settings.runId;
     try (Journal journal = settings.openJournal()) {
       if (journal != null) {

@@ -87,6 +87,22 @@ public final class Runbook {
   }
 
   /**
+   * Runs as {@link #run(RunbookPlan)} does, but does not make the whole plan again. Use it directly
+   * after {@link #plan()}, when your program has compared the fingerprint with one that a person
+   * has accepted. Each step still reads the current state, and is held to its planned changes.
+   *
+   * <p>Do not use it for a plan that was stored or has waited for a person: the run would not
+   * notice that a fact, such as the loss, has changed meanwhile.
+   *
+   * @return the report
+   * @throws RefusedException if the plan has refusals or other steps, or as {@link #run()} does.
+   *     Nothing was changed
+   */
+  public Report runJustPlanned(RunbookPlan plan) {
+    return starting(settings).runJustPlanned(requireNonNull(plan, "plan"));
+  }
+
+  /**
    * Continues the run in the journal, with the same id. Each step reads the current state first and
    * makes only the changes that are still missing.
    *

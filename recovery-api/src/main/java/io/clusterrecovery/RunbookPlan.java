@@ -111,10 +111,9 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
    * none}
    */
   public List<String> differences(RunbookPlan other) {
-    if (!runbook.equals(other.runbook) || !names().equals(other.names())) {
-      return List.of(
-          "the plan was for '%s' with the steps %s, but is now for '%s' with the steps %s"
-              .formatted(runbook, names(), other.runbook, other.names()));
+    List<String> inSteps = differencesInSteps(other.runbook, other.names());
+    if (!inSteps.isEmpty()) {
+      return inSteps;
     }
     List<String> differences = new ArrayList<>();
     for (int i = 0; i < steps.size(); i++) {
@@ -124,6 +123,17 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
       }
     }
     return differences;
+  }
+
+  /**
+   * {@return the difference to a runbook with that name and those steps; empty if there is none}
+   */
+  List<String> differencesInSteps(String otherName, List<String> otherSteps) {
+    return runbook.equals(otherName) && names().equals(otherSteps)
+        ? List.of()
+        : List.of(
+            "the plan was for '%s' with the steps %s, but is now for '%s' with the steps %s"
+                .formatted(runbook, names(), otherName, otherSteps));
   }
 
   private static String difference(Ahead was, Ahead is) {

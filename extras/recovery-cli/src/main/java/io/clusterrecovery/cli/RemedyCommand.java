@@ -111,6 +111,6 @@ abstract class RemedyCommand implements Callable<Integer> {
         stored,
         Recording.Part.RECOVERY,
         run.applyTo(remedy.runbook(stored.journal())).runId(new RunId(stored.name())),
-        book -> book.run(plan));
+        book -> acceptance.interactive() ? book.run(plan) : book.runJustPlanned(plan));
   }
 }
