@@ -12,6 +12,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.ssh.internal.shell.Script;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,20 @@ class DetachedIT {
     assertThat(job.result()).hasValue(result);
     assertThat(target.inside("stat -c '%a %U' " + JOBS + " " + JOBS + "/short"))
         .isEqualTo("700 root\n700 root");
+  }
+
+  @Test
+  void status_runningJobHasNews_waitsOnTheHostForMore() {
+    host.start("news", shell(TWO_LINES));
+    Eventually.holds(
+        "its first line is there",
+        () -> target.inside("cat " + JOBS + "/news/output").equals("one"));
+    String[] look = Script.STATUS.with("news", "0", "100", "20").toArray(String[]::new);
+
+    CommandResult seen = host.run(Command.of("env", look).asRoot());
+
+    assertThat(seen.out()).contains("state=running").endsWith("one\n");
+    assertThat(seen.took()).isGreaterThanOrEqualTo(Duration.ofMillis(300));
   }
 
   @Test

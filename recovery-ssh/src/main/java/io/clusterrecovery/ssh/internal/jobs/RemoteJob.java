@@ -5,6 +5,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.DetachedCommand;
 import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.LineSplitter;
 import io.clusterrecovery.ssh.internal.shell.Reply;
@@ -38,12 +39,12 @@ final class RemoteJob implements DetachedCommand {
   }
 
   boolean isThere() {
-    return look(0, 0, 0).state() != JobStatus.State.ABSENT;
+    return look(0, 0).state() != JobStatus.State.ABSENT;
   }
 
   @Override
   public Optional<CommandResult> result() {
-    JobStatus status = present(look(-1, RESULT_BYTES, 0));
+    JobStatus status = present(look(-1, RESULT_BYTES));
     return status.state() == JobStatus.State.RUNNING
         ? Optional.empty()
         : Optional.of(status.toResult());
@@ -89,18 +90,20 @@ final class RemoteJob implements DetachedCommand {
    * Looks at it.
    *
    * @param from the first byte of output wanted, or -1 for its end
-   * @param looks how often to look again, each a tenth of a second later, while there is no news
    */
-  JobStatus look(long from, int max, int looks) {
+  private JobStatus look(long from, int max) {
     return JobStatus.of(
-        scripts.ask(
-            looking(),
-            Script.STATUS.with(name, "" + from, "" + max, "" + looks),
-            null,
-            CALL_LIMIT));
+        ReadOnlyWork.run(
+            () ->
+                scripts.ask(looking(), Script.STATUS, CALL_LIMIT, name, "" + from, "" + max, "0")));
   }
 
-  /** Looks at it, once: for a follower, who has a limit of its own for a host that is away. */
+  /**
+   * Looks at it, once: for a follower, who has a limit of its own for a host that is away.
+   *
+   * @param looks how often the host looks again, each a tenth of a second later, while there is no
+   *     news
+   */
   JobStatus lookOnce(long from, int max, int looks) {
     return JobStatus.of(
         scripts.once(

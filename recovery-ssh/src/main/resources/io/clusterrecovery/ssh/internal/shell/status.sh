@@ -11,7 +11,9 @@ pauses='0.02 0.02 0.02 0.02 0.02'
 while :; do
   look
   size=$(wc -c <"$job/output")
-  if [ "$state" != running ] || [ "$size" -gt "$from" ] || [ "$looks" -le 0 ]; then break; fi
+  # Further output and the end get three more looks, so that a line does not cost a command.
+  if [ "$size" -gt "$from" ] && [ "$looks" -gt 3 ]; then looks=3; fi
+  if [ "$state" != running ] || [ "$size" -ge $((from + max)) ] || [ "$looks" -le 0 ]; then break; fi
   looks=$((looks - 1))
   for pause in $pauses; do [ -f "$job/status" ] || sleep "$pause"; done
   pauses=0.1
