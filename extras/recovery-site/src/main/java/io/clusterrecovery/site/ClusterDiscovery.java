@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.site.ClusterHost.Role;
 import io.clusterrecovery.site.OtherHosts.Other;
 import io.clusterrecovery.site.OtherHosts.Reply;
@@ -71,6 +72,10 @@ final class ClusterDiscovery {
 
   /** {@return the text of a site file} */
   String text() {
+    return ReadOnlyWork.run(this::discover);
+  }
+
+  private String discover() {
     Optional<PlatformType> platform = platform(seed).or(this::withoutUnit);
     if (platform.isEmpty()) {
       return fromApiHost();

@@ -26,6 +26,12 @@ public final class Concurrently {
     return CompletableFuture.supplyAsync(work, Concurrently::startThread);
   }
 
+  /** Starts the work, and returns a supplier that {@linkplain #join joins} it. */
+  public static <R> Supplier<R> supply(Supplier<R> work) {
+    CompletableFuture<R> started = start(work);
+    return () -> join(started);
+  }
+
   private static void startThread(Runnable work) {
     Runnable forgotten =
         () -> {

@@ -29,4 +29,9 @@ public final class Replanning {
   public static List<Fact> acceptedFacts() {
     return ACCEPTED.get().stream().flatMap(plan -> plan.facts().stream()).toList();
   }
+
+  /** {@return the warnings among these facts} */
+  public static List<String> acceptedWarnings() {
+    return ACCEPTED.get().stream().flatMap(plan -> plan.warnings().stream()).toList();
+  }
 }

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
+import io.clusterrecovery.etcd.internal.health.ServiceLook;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
 import io.clusterrecovery.etcd.internal.history.PastRestore;
@@ -62,14 +63,16 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
 
   Seen observe(String name, HostToObserve.Member member, RemoteHost host) {
     StatusObserver observer = new StatusObserver(method, Optional.of(service));
+    ServiceLook unit = observer.look(host);
     CompletableFuture<StatusObservation> examined =
-        Concurrently.start(() -> observer.examine(host, Optional.of(member.etcd()), expected));
+        Concurrently.start(
+            () -> observer.examine(host, unit, Optional.of(member.etcd()), expected));
     CompletableFuture<List<PastRestore>> restores =
         Concurrently.start(() -> PastRestore.readAll(host));
-    Optional<String> directory = observer.directory(host);
+    Optional<String> directory = unit.directory().get();
     CompletableFuture<List<String>> kubernetes =
         Concurrently.start(() -> service.kubernetesCertificates(host));
-    LocalClient client = new LocalClient(service.settings(host));
+    LocalClient client = new LocalClient(unit.settings().get());
 
     Instant sent = Instant.now();
     HostAnswers printed = state(host, directory, member, client);

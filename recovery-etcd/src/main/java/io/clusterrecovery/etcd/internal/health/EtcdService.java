@@ -3,10 +3,12 @@ package io.clusterrecovery.etcd.internal.health;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
+import io.clusterrecovery.internal.shared.Concurrently;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -21,6 +23,19 @@ public interface EtcdService {
 
   /** {@return what the supervisor and etcd's log say} */
   ServiceState state(RemoteHost host);
+
+  /**
+   * Begins a look for a caller that needs directory, settings and state. A platform overrides it to
+   * take all three from one reading.
+   *
+   * @param directory finds the data directory with a reading of its own
+   */
+  default ServiceLook look(RemoteHost host, Supplier<Optional<String>> directory) {
+    return new ServiceLook(
+        Concurrently.supply(directory),
+        () -> settings(host),
+        Concurrently.supply(() -> state(host)));
+  }
 
   /** {@return the folder of the run that has fenced etcd on a host; empty if none has} */
   Optional<String> fencedBy(RemoteHost host);

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.host;
 import static io.clusterrecovery.etcd.internal.host.HostAnswers.after;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
@@ -10,6 +11,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Base64;
@@ -66,8 +68,8 @@ public record EtcdProcesses(
    * @param data etcd's data directory there, if it is known
    */
   public static EtcdProcesses at(RemoteHost host, Optional<String> data) {
-    return parse(
-        host.run(HostInventory.command(new HostInventory.Part("open-logs", data.orElse("")))));
+    Command search = HostInventory.command(new HostInventory.Part("open-logs", data.orElse("")));
+    return parse(ReadOnlyWork.run(() -> host.run(search)));
   }
 
   static EtcdProcesses parse(CommandResult result) {

@@ -1,9 +1,11 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.time.Duration;
 import java.util.OptionalLong;
 
@@ -30,7 +32,8 @@ public sealed interface HostData {
   /** How many bytes of a database are there, those that are still coming included. */
   static OptionalLong received(RemoteHost host, String dataDirectory) {
     String script = HostScripts.load(HostData.class, "received-bytes.sh");
-    CommandResult size = host.run(HostScripts.sh(script, dataDirectory).asRoot().limit(LOOK_LIMIT));
+    Command look = HostScripts.sh(script, dataDirectory).asRoot().limit(LOOK_LIMIT);
+    CommandResult size = ReadOnlyWork.run(() -> host.run(look));
     return size.text().matches("\\d{1,18}")
         ? OptionalLong.of(Long.parseLong(size.text()))
         : OptionalLong.empty();

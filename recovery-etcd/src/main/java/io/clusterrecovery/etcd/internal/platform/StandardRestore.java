@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Forcing;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +106,7 @@ record StandardRestore(
 
   @Override
   public List<String> logged(List<String> phrases) {
-    return survivor.etcd().logged(phrases);
+    return ReadOnlyWork.run(() -> survivor.etcd().logged(phrases));
   }
 
   @Override

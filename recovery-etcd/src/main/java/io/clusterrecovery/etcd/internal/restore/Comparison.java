@@ -5,7 +5,9 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Replanning;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +30,13 @@ final class Comparison {
       CompletableFuture<SurvivorData> own,
       Instant now) {
     Plan.Builder found = Plan.of("compare with the survivor", settings.survivor().name());
+    List<String> accepted = Replanning.acceptedWarnings();
     return new Comparison(
         () -> {
           if (source instanceof RestoreSource.FromSnapshot from && settings.rewind()) {
             RewindFit.tell(settings, from.inspected(), now, found);
           } else if (source instanceof RestoreSource.FromSnapshot from) {
-            compare(settings, from.inspected(), Concurrently.join(own), now, found);
+            compare(settings, from.inspected(), Concurrently.join(own), accepted, now, found);
           }
           return found.build();
         });
@@ -43,6 +46,7 @@ final class Comparison {
       RestoreSettings settings,
       InspectedSnapshot inspected,
       SurvivorData own,
+      List<String> acceptedWarnings,
       Instant now,
       Plan.Builder found) {
     Snapshot snapshot = inspected.snapshot();
@@ -50,7 +54,7 @@ final class Comparison {
         .filter(other -> SnapshotFit.foundedAnew(inspected, own, settings.peerUrl()).isEmpty())
         .ifPresent(found::refuse);
     SnapshotFit.tooOld(snapshot, now, settings.acceptedAge()).ifPresent(found::refuse);
-    new RestoreLoss(settings, inspected, own).tell(found);
+    new RestoreLoss(settings, inspected, own, acceptedWarnings).tell(found);
     ApiHosts.checkEncryption(settings, snapshot, found);
   }
 

@@ -4,6 +4,7 @@ import io.clusterrecovery.Plan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * How much newer the survivor's own data is than the snapshot.
@@ -30,17 +31,19 @@ record OwnDataAge(Optional<Boolean> newer, Optional<Duration> time) {
   /**
    * Adds it to a plan.
    *
-   * @param keepable whether the survivor's own data can be restored instead
+   * @param advisable tests the advice to restore the survivor's own data instead; it is asked only
+   *     if that data is newer
    */
-  void tell(boolean keepable, Plan.Builder plan) {
+  void tell(Predicate<String> advisable, Plan.Builder plan) {
     if (newer.isPresent() && !newer.get()) {
       plan.fact(RestoreLoss.FACT, NOTHING);
     } else if (newer.isPresent()) {
       time.ifPresent(t -> plan.fact(RestoreLoss.FACT, words(t) + " of changes"));
-      if (keepable) {
-        plan.warn(
-            "The survivor's own data is newer than the snapshot%s. To keep it, call fromOwnData() instead of fromSnapshot(…)."
-                .formatted(time.map(t -> " by " + words(t)).orElse("")));
+      String advice =
+          "The survivor's own data is newer than the snapshot%s. To keep it, call fromOwnData() instead of fromSnapshot(…)."
+              .formatted(time.map(t -> " by " + words(t)).orElse(""));
+      if (advisable.test(advice)) {
+        plan.warn(advice);
       }
     }
   }

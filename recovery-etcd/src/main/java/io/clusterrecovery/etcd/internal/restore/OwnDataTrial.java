@@ -44,10 +44,10 @@ final class OwnDataTrial {
     RemoteHost host = settings.survivor();
     if (settings
         .service()
-        .map(
+        .filter(
             service ->
-                DataCheck.of(host, settings.method(), () -> MemberData.state(service, host).log()))
-        .filter(check -> check.data().isBroken())
+                DataCheck.findsBroken(
+                    host, own.directory(), () -> MemberData.state(service, host).log()))
         .isPresent()) {
       return false;
     }

@@ -9,12 +9,11 @@ import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.RecentChanges;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
-import io.clusterrecovery.internal.shared.Concurrently;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -29,12 +28,18 @@ final class RestoreLoss {
   private final InspectedSnapshot inspected;
   private final Snapshot snapshot;
   private final SurvivorData own;
+  private final List<String> acceptedWarnings;
 
-  RestoreLoss(RestoreSettings settings, InspectedSnapshot inspected, SurvivorData own) {
+  RestoreLoss(
+      RestoreSettings settings,
+      InspectedSnapshot inspected,
+      SurvivorData own,
+      List<String> acceptedWarnings) {
     this.settings = settings;
     this.inspected = inspected;
     this.snapshot = inspected.snapshot();
     this.own = own;
+    this.acceptedWarnings = acceptedWarnings;
   }
 
   /** {@return a note that each view of the plan shows as a loss} The fingerprint leaves it out. */
@@ -65,15 +70,17 @@ final class RestoreLoss {
 
   private void tell(SurvivorData.Read read, Plan.Builder plan) {
     long since = snapshot.contents().revision();
-    CompletableFuture<Boolean> trial =
-        Concurrently.start(() -> OwnDataTrial.succeeds(settings, read));
     try {
       RecentChanges changes =
           HostDatabase.changesSince(settings.survivor(), read.directory(), since);
       boolean comparable = changes.follow(snapshot);
       OwnDataAge age =
           age(comparable ? Optional.of(own.revision() - since) : Optional.empty(), changes);
-      age.tell(Concurrently.join(trial), plan);
+      // The trial is a whole plan. Advice that the person has read and declined needs no second
+      // one.
+      age.tell(
+          advice -> acceptedWarnings.contains(advice) || OwnDataTrial.succeeds(settings, read),
+          plan);
       if (age.newer().orElse(true) && !settings.namingLoss()) {
         count(changes, comparable, plan);
       }

@@ -31,6 +31,7 @@ import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostPrograms;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -283,7 +284,8 @@ public final class RestorePlanner {
     RestoreCheckpoint.of(run)
         .flatMap(begun -> RestoreMarker.rolledBack(settings.survivor(), run.runId()))
         .ifPresent(plan::refuse);
-    Supplier<QuorumObservation> again = () -> data.applyTo(observer.observeAgain(seen, own));
+    Supplier<QuorumObservation> again =
+        () -> ReadOnlyWork.run(() -> data.applyTo(observer.observeAgain(seen, own)));
     Supplier<RestoreGate> ordinary =
         () ->
             new RestoreGate(
@@ -332,7 +334,7 @@ public final class RestorePlanner {
       }
       source
           .serving(own)
-          .map(rules -> ServingCheck.refusals(rules, settings))
+          .map(rules -> ServingCheck.refusals(rules, settings, own))
           .ifPresent(found -> found.forEach(plan::refuse));
     }
     if (!restoration.inPlace()) {

@@ -5,6 +5,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
+import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +14,13 @@ import java.util.Optional;
 final class ServingCheck {
   private ServingCheck() {}
 
-  static List<Refusal> refusals(ServingRules rules, RestoreSettings settings) {
+  static List<Refusal> refusals(ServingRules rules, RestoreSettings settings, SurvivorData own) {
     RemoteHost host = settings.survivor();
     List<Refusal> refusals = new ArrayList<>(rules.alarms(settings.disarmingNoSpace()));
-    Optional<String> data = settings.method().dataDirectory(host);
+    Optional<String> data =
+        own instanceof SurvivorData.Read read
+            ? Optional.of(read.directory())
+            : settings.method().dataDirectory(host);
     settings
         .service()
         .map(service -> service.quota(host, data))

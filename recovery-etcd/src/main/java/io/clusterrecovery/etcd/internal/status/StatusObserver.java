@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.LocalClient;
+import io.clusterrecovery.etcd.internal.health.ServiceLook;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
@@ -22,6 +23,7 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -47,18 +49,36 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
    */
   public StatusObservation examine(
       RemoteHost host, Optional<Supplier<EtcdCluster>> etcd, List<ClusterIdentity> expected) {
-    Supplier<ServiceState> state = started(() -> state(host));
-    Supplier<Optional<String>> directory = started(() -> directory(host));
+    return examine(host, look(host), etcd, expected);
+  }
+
+  /** Likewise, as a part of a look that the caller has begun. */
+  public StatusObservation examine(
+      RemoteHost host,
+      ServiceLook look,
+      Optional<Supplier<EtcdCluster>> etcd,
+      List<ClusterIdentity> expected) {
     Supplier<DataCheck> files =
-        started(() -> DataCheck.of(host, directory, () -> state.get().log()));
+        onDemand(() -> DataCheck.of(host, look.directory(), () -> look.state().get().log()));
     Reply reply = etcd.map(way -> ask(way, expected)).orElse(Reply.NONE);
     // A member that answers needs no proof from its files, which take longer to read.
     return new StatusObservation(
         reply,
         reply.listing().isPresent() ? DataCheck.RUNNING : files.get(),
-        directory,
-        state,
+        look.directory(),
+        look.state(),
         () -> files.get().database());
+  }
+
+  /** Begins to read etcd's unit or manifest. */
+  public ServiceLook look(RemoteHost host) {
+    Supplier<Optional<String>> directory = () -> directory(host);
+    return service
+        .map(known -> known.look(host, directory))
+        .orElseGet(
+            () ->
+                new ServiceLook(
+                    Concurrently.supply(directory), Map::of, () -> ServiceState.UNKNOWN));
   }
 
   /**
@@ -167,8 +187,13 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
     }
   }
 
-  private static <T> Supplier<T> started(Supplier<T> look) {
-    CompletableFuture<T> started = Concurrently.start(look);
-    return () -> Concurrently.join(started);
+  /** {@return a supplier that looks at its first call, and gives later calls the same answer} */
+  private static <T> Supplier<T> onDemand(Supplier<T> look) {
+    CompletableFuture<Boolean> wanted = new CompletableFuture<>();
+    CompletableFuture<T> answer = wanted.thenApply(any -> look.get());
+    return () -> {
+      wanted.complete(true);
+      return Concurrently.join(answer);
+    };
   }
 }

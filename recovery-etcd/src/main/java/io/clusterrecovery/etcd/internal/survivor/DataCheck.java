@@ -107,6 +107,15 @@ public record DataCheck(
     }
   }
 
+  /** {@return whether the check finds the data broken} Does not read data that an etcd runs on. */
+  public static boolean findsBroken(RemoteHost host, String directory, Supplier<EtcdLog> log) {
+    try {
+      return !isOpen(host, directory) && of(host, directory, log).data().isBroken();
+    } catch (RecoveryException e) {
+      return false; // a failed look shows no damage
+    }
+  }
+
   private static DataCheck of(RemoteHost host, String directory, Supplier<EtcdLog> etcdLog) {
     Optional<String> logDirectory = EtcdInstance.logDirectory(host, directory);
     DataFiles files =

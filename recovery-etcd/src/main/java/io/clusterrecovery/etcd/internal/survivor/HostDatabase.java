@@ -175,7 +175,8 @@ public record HostDatabase(
    */
   private static HostDatabase read(BoltSource source, Supplier<Optional<ClusterIdentity>> search)
       throws IOException {
-    BoltFile file = BoltFile.open(source, source.size());
+    long size = source.size();
+    BoltFile file = BoltFile.open(source, size);
     List<BoltBucket> buckets = BoltBucket.all(file, new BoltPages(file));
     KubernetesTally kubernetes = new KubernetesTally();
     LastRevision last = new LastRevision(kubernetes);
@@ -188,7 +189,7 @@ public record HostDatabase(
         kubernetes.newest(),
         last.revision(),
         meta.number("consistent_index"),
-        source.size(),
+        size,
         ServingState.of(buckets, file));
   }
 

@@ -5,6 +5,7 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.storage.BoltSource;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -130,7 +131,7 @@ final class RemoteBlocks implements BoltSource {
 
   /** The output may hold secrets, so a failure is told by what was printed as an error alone. */
   private String output(Command command) throws IOException {
-    CommandResult result = host.run(command.asRoot());
+    CommandResult result = ReadOnlyWork.run(() -> host.run(command.asRoot()));
     if (!result.succeeded()) {
       String why = "reading the file ended with exit status %s: %s";
       throw new IOException(why.formatted(result.exitStatus(), result.err().strip()));

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.SystemdEtcd;
+import io.clusterrecovery.internal.shared.Replanning;
 import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
 import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
 import java.net.URI;
@@ -80,6 +81,22 @@ class RestoreLossTest {
     assertThat(refusing.warnings()).noneMatch(warning -> warning.contains("newer"));
     assertThat(refusing.refusals()).isEmpty();
     assertThat(lost(refusing)).contains("2 hours of changes", "deployments: 1 created");
+  }
+
+  @Test
+  void plan_adviceWasDeclined_repeatsItWithoutASecondTrial() throws Exception {
+    survivorHas(saved("one").put(3, "/registry/deployments/shop/cart", object(2)));
+    RestoreMethod keeping = new KeepingOwnData(Plan.of("own data", "m0").build());
+    Plan accepted = settings(keeping).fromSnapshot(snapshot).build().plan();
+
+    Plan again =
+        Replanning.run(
+            List.of(accepted),
+            () -> settings(new KeepingOwnData(REFUSING)).fromSnapshot(snapshot).build().plan());
+
+    assertThat(again.warnings())
+        .isEqualTo(accepted.warnings())
+        .anyMatch(warning -> warning.contains("newer"));
   }
 
   @Test

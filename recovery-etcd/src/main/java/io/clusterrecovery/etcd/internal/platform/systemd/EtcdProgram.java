@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,7 +85,8 @@ record EtcdProgram(String path, Optional<Version> version) {
   }
 
   private static EtcdProgram first(RemoteHost host, List<String> words) {
-    String found = host.run(HostScripts.sh(FIND, words).asRoot()).wholeOut();
+    String found =
+        ReadOnlyWork.run(() -> host.run(HostScripts.sh(FIND, words).asRoot())).wholeOut();
     String path = found.lines().findFirst().orElse("");
     return new EtcdProgram(path, Version.in(found.substring(path.length())));
   }

@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.ServiceLook;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** etcd as a unit of systemd. */
@@ -32,7 +34,20 @@ public record SystemdService(String unit) implements EtcdService {
 
   @Override
   public Map<String, String> settings(RemoteHost host) {
-    return EtcdService.select(EtcdUnit.of(host, unit).settings(), path -> path);
+    return settings(EtcdUnit.of(host, unit));
+  }
+
+  private static Map<String, String> settings(EtcdUnit seen) {
+    return EtcdService.select(seen.settings(), path -> path);
+  }
+
+  @Override
+  public ServiceLook look(RemoteHost host, Supplier<Optional<String>> directory) {
+    Supplier<EtcdUnit> seen = Concurrently.supply(() -> EtcdUnit.of(host, unit));
+    return new ServiceLook(
+        () -> seen.get().dataDirectory(),
+        () -> settings(seen.get()),
+        Concurrently.supply(() -> state(host, seen)));
   }
 
   @Override
@@ -42,10 +57,14 @@ public record SystemdService(String unit) implements EtcdService {
 
   @Override
   public ServiceState state(RemoteHost host) {
+    return state(host, () -> EtcdUnit.of(host, unit));
+  }
+
+  private ServiceState state(RemoteHost host, Supplier<EtcdUnit> reading) {
     CompletableFuture<HostAnswers> asked =
         Concurrently.start(
             () -> new HostAnswers(runScript(host, "reading etcd's log", STATE, unit).out()));
-    EtcdUnit seen = EtcdUnit.of(host, unit);
+    EtcdUnit seen = reading.get();
     String version = EtcdProgram.of(host, seen).version().map(Object::toString).orElse("");
     HostAnswers answers = Concurrently.join(asked);
     EtcdLog log = EtcdLog.parse(answers.all("log"));

@@ -1,0 +1,127 @@
+package io.clusterrecovery.cli;
+
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.clearInvocations;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.mockingDetails;
+
+import io.clusterrecovery.Command;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.Runbook;
+import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterDiagnoser;
+import io.clusterrecovery.site.ClusterRestore;
+import io.clusterrecovery.ssh.SshHost;
+import io.clusterrecovery.testkit.Lab;
+import io.clusterrecovery.testkit.LabBuilder;
+import io.clusterrecovery.testkit.LabExtension;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.mockito.invocation.Invocation;
+
+/**
+ * Counts what the SDK asks of one host. Each call costs a distant operator at least one round trip,
+ * which a lab does not show as time. A job and a transfer count as one call.
+ */
+// Takes about 50 s: etcd on three hosts is diagnosed, loses two of them, and is restored.
+class CommandBudgetIT {
+  @RegisterExtension
+  static final LabExtension LAB =
+      LabExtension.of(Lab.builder().hosts("a", "b", "c").etcd(LabBuilder.ETCD_VERSION));
+
+  private static final int DISCOVERY = 16;
+  private static final int DIAGNOSIS = 19;
+  private static final int PLAN = 44;
+
+  /**
+   * Has room for the 15 calls of a full look, which follows a short one that a busy host misses.
+   */
+  private static final int RUN = 85;
+
+  private static final Set<String> COUNTED =
+      Set.of("run", "read", "start", "find", "upload", "download");
+
+  @TempDir Path folder;
+
+  @Test
+  void recovery_twoOfThreeHostsLost_staysWithinItsBudgets(Lab lab) {
+    SoftAssertions budgets = new SoftAssertions();
+    try (RemoteHost ssh = SshHost.fromConfig("a", lab.sshConfig()).build()) {
+      RemoteHost host = mock(RemoteHost.class, delegatesTo(ssh));
+      try (ClusterDescription cluster =
+          ClusterDescription.reader()
+              .sshConfig(lab.sshConfig())
+              .hosts(Map.of("a", host))
+              .discover("a")) {
+        budgets.assertThat(takeCalls(host)).as("discovery").hasSizeBetween(1, DISCOVERY);
+
+        budgets.assertThat(diagnose(cluster, host)).as("diagnosis").hasSizeBetween(1, DIAGNOSIS);
+
+        Path snapshot = folder.resolve("snapshot.db");
+        Snapshot.save(cluster.etcd("a"), snapshot);
+        lab.host("a")
+            .script(
+                "cd /etc/etcd/pki && etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://127.0.0.1:2379 put later yes")
+            .orThrow();
+        List.of("b", "c").forEach(name -> lab.host(name).powerOff());
+        clearInvocations(host);
+        Runbook book =
+            ClusterRestore.of(cluster)
+                .lost("b", "c")
+                .restoring(restore -> restore.fromSnapshot(snapshot))
+                .build()
+                .runbook(folder.resolve("journal"))
+                .confirming((step, change) -> true)
+                .build();
+        RunbookPlan plan = book.plan();
+        budgets.assertThat(takeCalls(host)).as("plan").hasSizeBetween(1, PLAN);
+
+        book.runJustPlanned(plan).orThrow();
+        budgets.assertThat(takeCalls(host)).as("run").hasSizeBetween(1, RUN);
+      }
+    }
+    budgets.assertAll();
+  }
+
+  /**
+   * On a busy machine, a member that answers late gets a second look. So the better of two counts.
+   */
+  private static List<String> diagnose(ClusterDescription cluster, RemoteHost host) {
+    return Stream.generate(
+            () -> {
+              ClusterDiagnoser.on(cluster).build().diagnose();
+              return takeCalls(host);
+            })
+        .limit(2)
+        .min(Comparator.comparingInt(List::size))
+        .orElseThrow();
+  }
+
+  private static List<String> takeCalls(RemoteHost host) {
+    List<String> calls =
+        mockingDetails(host).getInvocations().stream()
+            .filter(call -> COUNTED.contains(call.getMethod().getName()))
+            .map(CommandBudgetIT::nameOf)
+            .toList();
+    clearInvocations(host);
+    return calls;
+  }
+
+  private static String nameOf(Invocation call) {
+    Object first = call.getArgument(0);
+    return first instanceof Command command
+        ? HostScripts.nameOf(command)
+        : call.getMethod().getName() + " " + first;
+  }
+}
