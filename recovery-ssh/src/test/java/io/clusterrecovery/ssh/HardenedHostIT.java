@@ -13,6 +13,7 @@ import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.ssh.internal.Warnings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,6 +75,10 @@ class HardenedHostIT {
 
     try (SshHost one = host().systemSsh().withoutForwarding().build();
         SshHost other = host().user("core").systemSsh().withoutForwarding().build()) {
+      // Idle shells for reads hold both sessions now.
+      ReadOnlyWork.run(
+          () ->
+              Concurrently.map(List.of(one, other), host -> host.run(Command.of("true").asRoot())));
       assertThat(
               Concurrently.map(
                   List.of(one, other, one, other, one, other),

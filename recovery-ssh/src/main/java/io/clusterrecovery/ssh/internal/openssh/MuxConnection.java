@@ -134,7 +134,7 @@ public final class MuxConnection {
   }
 
   public Shell shell(ConnectLimits limits) {
-    return new MuxShell(target, () -> open(limits), slots, limits.login());
+    return new MuxShell(target, () -> open(limits), slots, limits.login(), false);
   }
 
   /** {@return the way to a port by the server's forwarding} */
@@ -155,11 +155,10 @@ public final class MuxConnection {
     if (relay == null) {
       ofRelay = ownConnection ? new MuxConnection(target) : null;
       MuxConnection carrier = ofRelay == null ? this : ofRelay;
-      // Other commands must not wait for this one to end, so it takes none of their slots.
+
       relay =
           new CommandRelay(
-              new MuxShell(
-                  target, () -> carrier.open(limits), new SessionSlots(failures), limits.login()),
+              new MuxShell(target, () -> carrier.open(limits), carrier.slots, limits.login(), true),
               Clock.system(),
               failures);
     }

@@ -22,9 +22,15 @@ import java.util.function.Supplier;
  *
  * @param connection connects if need be
  * @param limit for the opening of a session
+ * @param lasting whether its commands run until the connection ends, so that no other may wait for
+ *     them
  */
 record MuxShell(
-    SshTarget target, Supplier<ControlSocket> connection, SessionSlots slots, Duration limit)
+    SshTarget target,
+    Supplier<ControlSocket> connection,
+    SessionSlots slots,
+    Duration limit,
+    boolean lasting)
     implements Shell {
   @Override
   public String login() {
@@ -48,10 +54,16 @@ record MuxShell(
     return slots
         .open(
             limit,
-            release ->
-                await(
-                    new MuxProcess(SshPrograms.start(program, failures()), out, err, release),
-                    socket))
+            release -> {
+              Optional<ShellProcess> opened =
+                  await(
+                      new MuxProcess(SshPrograms.start(program, failures()), out, err, release),
+                      socket);
+              if (lasting && opened.isPresent()) {
+                release.run();
+              }
+              return opened;
+            })
         .orElseThrow(
             () ->
                 notOpened(
