@@ -169,7 +169,7 @@ public final class ControllerHold {
    */
   private RecoveryException takenBack(RecoveryException failure, RunContext run) {
     try {
-      ControllerRelease.quietly(host).ifPresent(Runnable::run);
+      ControllerRelease.undoHold(host, run.runId());
     } catch (RecoveryException e) {
       failure.addSuppressed(e);
       return failure;

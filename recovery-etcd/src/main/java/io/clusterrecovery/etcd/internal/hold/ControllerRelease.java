@@ -94,12 +94,9 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
         .withoutUndo();
   }
 
-  /** {@return what lets the controllers go after a hold that has failed} */
-  public static Optional<Runnable> quietly(RemoteHost host) {
-    return HeldControllers.on(host).map(held -> () -> start(host, held));
-  }
-
-  /** Lets the controllers go for the rollback of a run, unless another run holds them. */
+  /**
+   * Lets the controllers go after a failed hold or for a rollback, unless another run holds them.
+   */
   public static void undoHold(RemoteHost host, RunId undone) {
     HeldControllers.on(host)
         .filter(held -> held.run().equals(undone.value()))

@@ -6,6 +6,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdLab;
 import io.clusterrecovery.ssh.SshHost;
@@ -85,7 +86,8 @@ final class HeldHost implements AutoCloseable {
   }
 
   void release() {
-    ControllerRelease.quietly(ssh).ifPresent(Runnable::run);
+    HeldControllers.on(ssh)
+        .ifPresent(held -> ControllerRelease.undoHold(ssh, new RunId(held.run())));
   }
 
   void reboot() {
