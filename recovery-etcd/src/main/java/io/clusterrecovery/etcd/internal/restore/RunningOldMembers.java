@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
+import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.net.URI;
@@ -24,7 +25,8 @@ final class RunningOldMembers {
   private static final String STOPPED = "oldMembersStopped";
   private static final String DECIDE =
       "Decide which cluster to keep. For the restored one, stop etcd and the API server on those"
-          + " hosts for good, then resume the run. For the old one, stop both on the survivor.";
+          + " hosts for good, then resume the run. For the old one, ";
+  private static final String DECIDE_OR_STOP = DECIDE + "stop both on the survivor.";
 
   private RunningOldMembers() {}
 
@@ -48,7 +50,8 @@ final class RunningOldMembers {
   }
 
   static RecoveryException failure(List<String> seen, RunContext run) {
-    return run.failure(Code.LOST_MEMBER_ALIVE, found(String.join("; ", seen)), DECIDE, null);
+    return run.failure(
+        Code.LOST_MEMBER_ALIVE, found(String.join("; ", seen)), DECIDE_OR_STOP, null);
   }
 
   /**
@@ -71,7 +74,30 @@ final class RunningOldMembers {
     return running.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new Refusal(Code.LOST_MEMBER_ALIVE, found(MemberName.labels(running)), DECIDE));
+            new Refusal(Code.LOST_MEMBER_ALIVE, found(MemberName.labels(running)), DECIDE_OR_STOP));
+  }
+
+  /**
+   * {@return why a resumed run must not start etcd on the restored data} An earlier attempt has
+   * passed the gate, and members may have returned since.
+   */
+  static Optional<Refusal> refusalToStart(RestoreSettings settings, QuorumObservation seen) {
+    List<EtcdMember> alive =
+        seen.othersAlive().stream()
+            .filter(m -> !m.peerUrls().contains(settings.peerUrl()))
+            .toList();
+    if (seen.status().isPresent() || alive.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Refusal(
+            Code.LOST_MEMBER_ALIVE,
+            "The restored data is in place, but members of the old cluster run again: %s. A start could make two clusters."
+                .formatted(MemberName.labels(alive)),
+            DECIDE
+                + (settings.kind().emptyHost()
+                    ? "leave this run unfinished."
+                    : "roll this run back.")));
   }
 
   /** From now on, new members may have the addresses of the old ones. */
