@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.Snapshot;
@@ -92,15 +93,7 @@ final class RestoreHistories {
     }
     HostHistory survivor = all.get(0);
     survivor.failure().ifPresent(plan::refuse);
-    List<HostHistory> reached =
-        all.stream()
-            .filter(
-                host ->
-                    host.failure().isEmpty()
-                        || seen.named(host.name())
-                            .filter(member -> member.host().isReached())
-                            .isPresent())
-            .toList();
+    List<HostHistory> reached = all.stream().filter(host -> isReached(host, seen)).toList();
     // The attempt that has found the named member on the survivor's side may have fenced it.
     Optional<String> keep =
         settings.kind().keep().map(name -> isDue() ? name : settings.memberName());
@@ -116,6 +109,14 @@ final class RestoreHistories {
                   .map(WalHead::memberId)
                   .collect(Collectors.joining(" ")));
     }
+  }
+
+  /** The gate does not look at a host that the survivor does not list, so its own failure tells. */
+  private static boolean isReached(HostHistory host, QuorumObservation seen) {
+    return host.failure().isEmpty()
+        || seen.named(host.name())
+            .map(member -> member.host().isReached())
+            .orElse(host.failure().get().code() != Code.HOST_UNREACHABLE);
   }
 
   /** {@return the ids of the members whose data was compared, also of those that nobody lists} */

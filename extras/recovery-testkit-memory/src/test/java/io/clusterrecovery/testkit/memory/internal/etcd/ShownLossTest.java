@@ -26,6 +26,7 @@ class ShownLossTest {
       value = {
         "3: stop a; write; log bc; blind bc read=read-bytes.sh; restore a | FILE_UNREADABLE",
         "3: stop a; write; log bc; blind bc read=read-bytes.sh; diagnose | which may have the newest data",
+        "RUNNING FORCED DATABASE_DAMAGED: log b; drop ac read=stat; copy b | refused: Refused, nothing was changed. CONNECTION_LOST",
         "3: off bc; log a; blind a read=read-bytes.sh; copy a lost=bc | FILE_UNREADABLE"
       })
   void command_whenADatabaseIsNotRead_doesNotTakeItForDamaged(String story, String screen) {
