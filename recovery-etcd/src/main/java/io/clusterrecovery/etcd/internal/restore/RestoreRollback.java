@@ -40,6 +40,14 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     this.wanted = wanted;
   }
 
+  /** {@return the runs whose restore on a host was rolled back, wholly or in part} */
+  public static List<RunId> undoneOn(RemoteHost host) {
+    return RestoreMarker.on(host).stream()
+        .filter(marker -> marker.undoing() != Undoing.NOT)
+        .map(RestoreMarker::run)
+        .toList();
+  }
+
   @Override
   public String operation() {
     return "roll back the restore of quorum";
@@ -104,7 +112,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
       plan.warn("The rollback takes revisions back, so watchers may keep objects that are gone.");
       plan.remains(RestoreRevisions.restartWatchers(mayBeKubernetes()));
     }
-    refusals(trace, undo).forEach(plan::refuse);
+    refusals(trace, undo, plan::warn).forEach(plan::refuse);
     return new Prepared<>(
         plan.build(),
         acting -> {
@@ -148,13 +156,13 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
 
   /** Asked once more right before the first change: somebody may just have joined. */
   private void requireNothingLost(RestoreMarker trace, Undo undo) {
-    List<Refusal> refusals = refusals(trace, undo);
+    List<Refusal> refusals = refusals(trace, undo, shownInThePlan -> {});
     if (!refusals.isEmpty()) {
       throw new RefusedException(refusals);
     }
   }
 
-  private List<Refusal> refusals(RestoreMarker trace, Undo undo) {
+  private List<Refusal> refusals(RestoreMarker trace, Undo undo, Consumer<String> warn) {
     if (undo.stage() != Undo.Stage.RESTORED) {
       return List.of();
     }
@@ -170,56 +178,62 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
       return RollbackRules.refusals(new RollbackRules.Seen(members, written));
     } catch (EtcdCallException e) {
       if (e.kind() == EtcdCallException.Kind.ACCESS_DENIED) {
-        return RollbackRules.refusals(onDisk(baseline, e));
+        return refusalsOnDisk(baseline, e);
       }
       if (trace.undoing() == Undoing.BEGUN) {
-        // The rollback itself has stopped etcd.
+        // The rollback itself may have stopped etcd, and a refusal would leave it stopped.
+        refusalsOnDisk(baseline, e)
+            .forEach(
+                late ->
+                    warn.accept(
+                        late.found() + " The rollback has begun, so it moves that data aside."));
         return List.of();
       }
-      return mustAnswer ? List.of(untold(e)) : baseline.map(this::writesOnDisk).orElse(List.of());
+      return mustAnswer ? List.of(untold(e)) : refusalsOnDisk(baseline, e);
     }
   }
 
   /**
-   * An etcd that was never verified may have served all the same. If its database is unreadable
-   * too, the rollback is the only way on; it keeps that data aside.
+   * Asks the database what etcd does not tell: one that was never verified may have served all the
+   * same. If etcd is down and its database is lost, the rollback is the only way on.
    */
-  private List<Refusal> writesOnDisk(long baseline) {
-    try {
-      return RollbackRules.refusals(
-          new RollbackRules.Seen(
-              List.of(),
-              HostDatabase.writtenSince(settings.survivor(), dataDirectory(), baseline)));
-    } catch (IOException unreadable) {
+  private List<Refusal> refusalsOnDisk(Optional<Long> baseline, EtcdCallException failure) {
+    RemoteHost host = settings.survivor();
+    boolean runs = failure.kind() == EtcdCallException.Kind.ACCESS_DENIED;
+    if (!runs && baseline.isEmpty()) {
       return List.of();
     }
-  }
-
-  private String dataDirectory() throws IOException {
-    return settings
-        .method()
-        .dataDirectory(settings.survivor())
-        .orElseThrow(() -> new IOException("the data directory is unknown"));
-  }
-
-  /** What etcd does not tell this client, its database does. */
-  private RollbackRules.Seen onDisk(Optional<Long> baseline, EtcdCallException denied) {
-    RemoteHost host = settings.survivor();
+    Optional<String> known = settings.method().dataDirectory(host);
     try {
-      String directory = dataDirectory();
-      Set<String> written =
-          baseline.isPresent()
-              ? HostDatabase.writtenSince(host, directory, baseline.get())
-              : Set.of();
-      return new RollbackRules.Seen(HostDatabase.read(host, directory).current(), written);
+      String directory = known.orElseThrow(() -> new IOException("the data directory is unknown"));
+      // Data that etcd has not started on may still list the old members.
+      return RollbackRules.refusals(
+          new RollbackRules.Seen(
+              runs ? HostDatabase.read(host, directory).current() : List.of(),
+              baseline.isPresent()
+                  ? HostDatabase.writtenSince(host, directory, baseline.get())
+                  : Set.of()));
     } catch (IOException e) {
-      throw refused(
-          Code.ETCD_ACCESS_DENIED,
-          "The restored etcd does not accept this client (%s), and its database cannot be read: %s."
-              .formatted(FailureText.of(denied), FailureText.of(e)),
-          "Stop etcd on the survivor, then roll back again.",
-          e);
+      if (runs) {
+        throw refused(
+            Code.ETCD_ACCESS_DENIED,
+            "The restored etcd does not accept this client (%s), and its database cannot be read: %s."
+                .formatted(FailureText.of(failure), FailureText.of(e)),
+            "Stop etcd on the survivor, then roll back again.",
+            e);
+      }
+      return known.isEmpty() || HostDatabase.isLost(host, known.get(), e)
+          ? List.of()
+          : List.of(unread(e));
     }
+  }
+
+  private static Refusal unread(IOException e) {
+    return new Refusal(
+        Code.FILE_UNREADABLE,
+        "The restored etcd does not answer, and its database could not be read, so the SDK cannot check whether clients have written: %s."
+            .formatted(FailureText.of(e)),
+        "Correct the cause, or start etcd on the survivor. Then roll back again.");
   }
 
   private Optional<Long> verifiedRevision(RunId run) {

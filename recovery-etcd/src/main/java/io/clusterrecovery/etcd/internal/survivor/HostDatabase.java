@@ -4,6 +4,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.host.DataFiles;
 import io.clusterrecovery.etcd.internal.serving.ServingState;
 import io.clusterrecovery.etcd.internal.snapshot.KubernetesTally;
 import io.clusterrecovery.etcd.internal.snapshot.LastRevision;
@@ -99,6 +100,12 @@ public record HostDatabase(
     } catch (BoltFormatException e) {
       throw new IOException(FailureText.of(e), e);
     }
+  }
+
+  /** {@return whether a read has failed because the database is damaged or absent} */
+  public static boolean isLost(RemoteHost host, String dataDirectory, IOException failure) {
+    return SteadyRead.provesDamage(failure)
+        || !DataFiles.on(host, dataDirectory, dataDirectory + DataFiles.USUAL_LOG).hasDatabase();
   }
 
   /**
