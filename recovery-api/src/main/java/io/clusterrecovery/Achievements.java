@@ -11,6 +11,8 @@ final class Achievements {
   /** An addition begins with this step too, and removes no member. */
   private static final String REMOVAL = "remove members";
 
+  private static final String ROLLBACK = "roll back";
+
   /** The goals, by a pattern for the names of their steps. Journals keep those names stable. */
   private static final List<Map.Entry<String, String>> GOALS =
       List.of(
@@ -23,7 +25,7 @@ final class Achievements {
           entry("readmit nodes", "The readmitted nodes are Ready, unless a task below names them."),
           entry("renew certificates: .+", "Certificates that were due are renewed."),
           entry(
-              "roll back",
+              ROLLBACK,
               "etcd's data is as before the restore. Diagnose again to see whether it has quorum."));
 
   private Achievements() {}
@@ -34,6 +36,13 @@ final class Achievements {
         .filter(goal -> isReached(goal.getKey(), steps))
         .map(Map.Entry::getValue)
         .toList();
+  }
+
+  /** A rollback ends its run and frees that run's hosts, also if it lists no change. */
+  static String withoutChanges(List<Report.Step> steps) {
+    return isReached(ROLLBACK, steps)
+        ? "The run is rolled back. etcd's data needed no change."
+        : "Nothing had to be changed.";
   }
 
   private static boolean isReached(String names, List<Report.Step> steps) {

@@ -242,7 +242,9 @@ public record Report(
       text += "\n" + wrapped(ending(failure));
     } else if (outcome == Outcome.DONE) {
       String reached =
-          hasChanges() ? String.join(" ", Achievements.of(steps)) : "Nothing had to be changed.";
+          hasChanges()
+              ? String.join(" ", Achievements.of(steps))
+              : Achievements.withoutChanges(steps);
       text += reached.isEmpty() ? "" : "\n" + Wrapped.of("", reached);
     }
     return RemainingTasks.after(Printable.lines(text), remaining());

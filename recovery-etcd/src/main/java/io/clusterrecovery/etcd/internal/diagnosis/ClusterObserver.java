@@ -93,7 +93,9 @@ public record ClusterObserver(
         service.renewsCertificates(),
         service.operator(),
         BackupPosition.NONE,
-        reports.locks());
+        reports
+            .locks()
+            .withRollbacksOn(reports.all().stream().map(one -> one.host().host()).toList()));
   }
 
   private Visit visit(HostToObserve each, MemberObserver observer) {

@@ -2,11 +2,16 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.Code;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.restore.RestoreRollback;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.LockEntry;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -14,18 +19,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The locks that runs hold on the hosts. They refuse every other remedy, and a cure by hand can
  * spoil a run that is half done.
  *
  * @param byHost the text of each lock, by the name of its host
+ * @param undone the ids of runs that were rolled back; a host that was away then still has the lock
  */
-public record RunLocks(Map<String, String> byHost) {
-  static final RunLocks NONE = new RunLocks(Map.of());
+public record RunLocks(Map<String, String> byHost, Set<String> undone) {
+  static final RunLocks NONE = new RunLocks(Map.of(), Set.of());
 
   /** The journals of {@code recover} (docs/stored-data.md). Its usual folder need not be typed. */
   private static final Pattern OF_RECOVER =
@@ -38,6 +46,32 @@ public record RunLocks(Map<String, String> byHost) {
   /** {@return the text of a host's lock} */
   static Optional<String> read(RemoteHost host) {
     return host.read(LockEntry.FILE).map(bytes -> new String(bytes, UTF_8));
+  }
+
+  /**
+   * {@return these locks with the rollbacks that these hosts record} Asks only if there is a lock.
+   */
+  RunLocks withRollbacksOn(List<RemoteHost> hosts) {
+    return byHost.isEmpty()
+        ? this
+        : new RunLocks(
+            byHost,
+            Concurrently.map(hosts, RunLocks::undoneOn).stream()
+                .flatMap(List::stream)
+                .map(RunId::value)
+                .collect(Collectors.toSet()));
+  }
+
+  private static List<RunId> undoneOn(RemoteHost host) {
+    try {
+      return RestoreRollback.undoneOn(host);
+    } catch (RecoveryException e) {
+      if (e.code() == Code.INTERRUPTED) {
+        throw e;
+      }
+      // The advice is then a resume, which refuses a run that was rolled back.
+      return List.of();
+    }
   }
 
   /** {@return one cause for each run} */
@@ -56,7 +90,7 @@ public record RunLocks(Map<String, String> byHost) {
 
   /** {@return one advice for each run} */
   List<Advice> advice() {
-    return runs().stream().map(RunLocks::finish).toList();
+    return runs().stream().map(this::finish).toList();
   }
 
   private List<Held> runs() {
@@ -91,8 +125,8 @@ public record RunLocks(Map<String, String> byHost) {
         .orElse("The lock file on %s cannot be read.".formatted(hosts));
   }
 
-  private static Advice finish(Held run) {
-    List<HostCommand> commands = run.entry().flatMap(RunLocks::command).stream().toList();
+  private Advice finish(Held run) {
+    List<HostCommand> commands = run.entry().flatMap(this::command).stream().toList();
     return Advices.onHosts(
         Advice.Action.RESUME,
         cure(run),
@@ -101,13 +135,15 @@ public record RunLocks(Map<String, String> byHost) {
         commands.isEmpty() ? Advice.Need.REPAIR : Advice.Need.NOTHING);
   }
 
-  private static String cure(Held run) {
+  private String cure(Held run) {
     String remove = "remove %s on %s".formatted(LockEntry.FILE, MemberName.inWords(run.hosts()));
     return run.entry()
         .filter(lock -> lock.journal() != null)
         .map(
             lock ->
-                "Finish that run first. If it still works, wait for it. If it has stopped, continue it on the machine %s%s. Only if it can be neither continued nor rolled back, %s."
+                (undone.contains(lock.run())
+                        ? "That run was rolled back, but not on all hosts. Repeat its rollback on the machine %s%s. Only if that is not possible, %s."
+                        : "Finish that run first. If it still works, wait for it. If it has stopped, continue it on the machine %s%s. Only if it can be neither continued nor rolled back, %s.")
                     .formatted(
                         lock.machine(),
                         command(lock).isPresent()
@@ -119,7 +155,7 @@ public record RunLocks(Map<String, String> byHost) {
                 .formatted(remove));
   }
 
-  private static Optional<HostCommand> command(LockEntry lock) {
+  private Optional<HostCommand> command(LockEntry lock) {
     return Optional.ofNullable(lock.journal())
         .map(OF_RECOVER::matcher)
         .filter(Matcher::matches)
@@ -129,7 +165,9 @@ public record RunLocks(Map<String, String> byHost) {
                     lock.machine(),
                     List.of(
                         "recover",
-                        path.group("rollback") == null ? "resume" : "rollback",
+                        path.group("rollback") == null && !undone.contains(lock.run())
+                            ? "resume"
+                            : "rollback",
                         path.group("run"))));
   }
 }

@@ -446,15 +446,16 @@ class DiagnosisRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "damaged, /s/cluster-recovery/runs/20260101-120000-9b1fa0/journal, recover resume 20260101-120000-9b1fa0",
-    "damaged, /s/cluster-recovery/runs/20260101-120000/journal, recover resume 20260101-120000",
-    "foreign, /own/20260101-120000/journal, recover resume /own/20260101-120000",
-    "full, /s/cluster-recovery/runs/20260101-120000/rollback-journal, recover rollback 20260101-120000",
-    "serves, /program/journal, ''",
-    "stopped, , ''"
+    "damaged, r0, /s/cluster-recovery/runs/20260101-120000-9b1fa0/journal, recover resume 20260101-120000-9b1fa0",
+    "damaged, r0, /s/cluster-recovery/runs/20260101-120000/journal, recover resume 20260101-120000",
+    "foreign, r0, /own/20260101-120000/journal, recover resume /own/20260101-120000",
+    "full, r0, /s/cluster-recovery/runs/20260101-120000/rollback-journal, recover rollback 20260101-120000",
+    "stopped, r1, /s/cluster-recovery/runs/20260101-120000/journal, recover rollback 20260101-120000",
+    "serves, r0, /program/journal, ''",
+    "stopped, r0, , ''"
   })
   void decide_runHoldsLocks_advisesOnlyToFinishIt(
-      String state, @Nullable String journal, String command) {
+      String state, String undone, @Nullable String journal, String command) {
     String lock = new LockEntry("r1", "alice", "laptop", "7", Instant.EPOCH, journal, null).text();
 
     EtcdDiagnosis found =
@@ -467,7 +468,7 @@ class DiagnosisRulesTest {
                 false,
                 Optional.empty(),
                 BackupPosition.NONE,
-                new RunLocks(Map.of("a", lock, "c", lock))));
+                new RunLocks(Map.of("a", lock, "c", lock), Set.of(undone))));
 
     assertThat(found.causes().get(0).evidence()).contains("run of alice has locked a and c");
     assertThat(found.advice()).extracting(Advice::action).containsExactly(Advice.Action.RESUME);
