@@ -31,7 +31,8 @@ final class ModelSite implements PlatformType {
    * {@return the description of these masters, in this order} It reaches each machine that exists
    * now.
    *
-   * @param folder gets a new folder with the site file and the snapshots of remedies
+   * @param folder gets the snapshots of remedies, where a resumed run finds them again, and a new
+   *     folder with the site file
    */
   ClusterDescription describe(List<Machine> masters, Path folder) {
     try {
@@ -54,7 +55,7 @@ final class ModelSite implements PlatformType {
     platform: memory
     ssh: {config: ssh_config}
     etcd: {tls: false}
-    backups: .
+    backups: ..
     masters:
     """
         + masters.stream().map(ModelSite::entry).collect(Collectors.joining());
