@@ -6,13 +6,18 @@ import io.clusterrecovery.Event;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Report;
-import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 
 /** One start of the program in a {@link Story}: it plans, shows the plan, and runs that plan. */
@@ -52,8 +57,9 @@ final class Attempt {
   final TypedCommand command;
   final Kind kind;
 
-  /** Null if the command was refused before it had one. */
-  RunbookPlan plan;
+  final Map<Machine, HostRecord> before;
+  final Set<String> writtenBefore;
+  final CommandOracle oracle;
 
   /** Null unless the run has begun, and has come to its end. */
   Report report;
@@ -61,31 +67,93 @@ final class Attempt {
   RecoveryException failure;
   int changes;
   boolean struck;
+  boolean hasMissedRead;
 
   private final StorySite site;
   private final World world;
   private final Step step;
+  private final List<Attempt> earlier;
+  private final int faultsBefore;
+
+  /** The plan that was accepted for this very attempt; null without one. */
+  private RunbookPlan accepted;
 
   /** The step gives the fault within this attempt. */
-  Attempt(StorySite site, TypedCommand command, Kind kind, Step step) {
+  Attempt(StorySite site, TypedCommand command, Kind kind, Step step, List<Attempt> earlier) {
     this.site = site;
     this.world = site.world;
     this.command = command;
     this.kind = kind;
     this.step = step;
+    this.earlier = earlier;
+    command.step().hosts("new").forEach(world::machine);
+    this.before = HostRecord.ofAll(world);
+    this.writtenBefore = world.written();
+    this.faultsBefore = site.faults.size();
+    this.oracle = new CommandOracle(site, this);
   }
 
   boolean isDone() {
     return report != null && failure == null;
   }
 
+  /** {@return the first attempt at this command} */
+  Attempt first() {
+    return ofCommand().findFirst().orElseThrow();
+  }
+
+  Stream<RunbookPlan> acceptedPlans() {
+    return ofCommand().filter(this::hasSameGoal).map(one -> one.accepted).filter(Objects::nonNull);
+  }
+
+  private Stream<Attempt> ofCommand() {
+    return Stream.concat(earlier.stream(), Stream.of(this))
+        .filter(one -> one.command.equals(command));
+  }
+
+  private boolean hasSameGoal(Attempt other) {
+    return other.command.equals(command)
+        && (other.kind == Kind.ROLLBACK) == (kind == Kind.ROLLBACK);
+  }
+
+  /** {@return the attempts at this goal since anything else has acted, the newest first} */
+  List<Attempt> series() {
+    List<Attempt> all = new ArrayList<>(earlier);
+    all.add(this);
+    Collections.reverse(all);
+    return all.stream()
+        .takeWhile(one -> hasSameGoal(one) || (one.changes == 0 && !one.isDone()))
+        .filter(this::hasSameGoal)
+        .toList();
+  }
+
+  /** {@return whether it works under an accepted plan, with no fault since but a kill} */
+  boolean mustSucceed() {
+    return !hasMissedRead
+        && (accepted != null || kind == Kind.RESUME)
+        && series().stream()
+            .anyMatch(one -> one.accepted != null && one.faultsBefore == site.faults.size());
+  }
+
+  /** {@return whether it only repeats the report of a success that another command has followed} */
+  boolean followsOtherWork() {
+    return changes == 0
+        && earlier.stream()
+            .anyMatch(one -> hasSameGoal(one) && one.isDone() && !series().contains(one));
+  }
+
+  /** {@return whether a fault has wiped or forced a host's data since this attempt began} */
+  boolean hasLostData(Machine at) {
+    return site.faults.stream()
+        .skip(faultsBefore)
+        .anyMatch(fault -> fault.is("wipe", "force") && fault.hosts().contains(at.name()));
+  }
+
   void carryOut() {
-    command.step().hosts("new").forEach(world::machine);
-    CommandOracle oracle = new CommandOracle(site, this);
     try {
       Runbook book = look(this::build);
-      if (kind != Kind.RESUME || resumeNeedsPlan(book, oracle)) {
-        runAccepted(book, oracle);
+      if (kind != Kind.RESUME || resumeNeedsPlan(book)) {
+        runAccepted(book);
       }
     } catch (RecoveryException e) {
       failure = e;
@@ -97,7 +165,9 @@ final class Attempt {
       world.tell((changes == 0 ? "refused: " : "failed: ") + failure.getMessage());
     } else if (isDone()) {
       world.tell("done: " + report.remaining());
+      world.tell(report.summary());
     }
+    hasMissedRead = world.failingReads.hasFailed();
     oracle.judge();
   }
 
@@ -113,19 +183,19 @@ final class Attempt {
   }
 
   /** As {@code recover resume} does, first goes on with the plan that was accepted. */
-  private boolean resumeNeedsPlan(Runbook book, CommandOracle oracle) {
-    plan = RunHistory.read(command.journal()).accepted().orElseThrow();
+  private boolean resumeNeedsPlan(Runbook book) {
     oracle.acceptPlan();
     run(book::resume);
     return failure instanceof RefusedException && NOT_COVERED.contains(failure.code());
   }
 
-  private void runAccepted(Runbook book, CommandOracle oracle) {
-    plan = look(() -> book.isBegun() ? book.planResume() : book.plan());
+  private void runAccepted(Runbook book) {
+    RunbookPlan plan = look(() -> book.isBegun() ? book.planResume() : book.plan());
     world.tell(plan.toString());
     if (!plan.refusals().isEmpty()) {
       throw new RefusedException(plan.refusals());
     }
+    accepted = plan;
     oracle.acceptPlan();
     strike();
     run(() -> book.isBegun() ? book.resume(plan) : book.run(plan));
@@ -139,7 +209,7 @@ final class Attempt {
   private synchronized void hear(Event event) {
     if (event instanceof Event.ChangeStarted started) {
       changes++;
-      strike();
+      oracle.beginChange(started.change().id(), this::strike);
       world.tell("change %s: %s".formatted(changes, started.change().id()));
     }
   }
@@ -153,7 +223,7 @@ final class Attempt {
                 throw new Kill();
               }
               world.tell("meanwhile: " + fault);
-              site.strike(fault);
+              oracle.strike(fault);
             });
   }
 }

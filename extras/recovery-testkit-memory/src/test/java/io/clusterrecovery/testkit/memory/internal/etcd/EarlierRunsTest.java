@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +31,11 @@ class EarlierRunsTest {
         "3: rewind a @4 kill; unlock; stop a; restore c lost=ab; off c; rollback back=1 | TWO_CLUSTERS",
         "3: rewind a @4 kill; unlock; stop a; restore c lost=ab; rollback; rollback back=1 | unfence@host-b",
         "1: rewind a @8 kill; write; stop a; rollback | Clients have written",
+        "1: rewind a @8 kill; write; stop a; blind a read=read-bytes.sh; rollback | FILE_UNREADABLE",
+        "1: rewind a @8 kill; write; db a; rollback | done:",
+        "1: rewind a; rollback @1 kill; write; stop a; rollback | WARNING: Clients have written",
+        "1: rewind a @1 kill; rollback | The run is rolled back.",
+        "3: rewind a @4 off c; rollback; on c; diagnose | Repeat its rollback",
         "1: rewind a; rewind a; rollback back=1 | roll that run back first",
         "1: rewind a; rewind a; rollback; rollback back=1 | done:"
       })
@@ -61,5 +67,27 @@ class EarlierRunsTest {
       })
   void restore_besideDataOfAFormerMember_isDone(String story, String screen) {
     Story.parse(story).assertEnds(screen);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "3: off bc; restore a lost=bc @6 kill; on bc; resume | LOST_MEMBER_ALIVE",
+        "3: off bc; own a lost=bc @5 kill; on bc; resume; off bc; resume | done:",
+        "3: off bc; own a lost=bc @5 kill; on bc; resume; rollback; diagnose | all 3 members serve"
+      })
+  void resume_afterLostMembersHaveReturned_startsNoSecondCluster(String story, String screen) {
+    Story.parse(story).assertEnds(screen);
+  }
+
+  @Test
+  void diagnose_afterARejoiningHostHasDied_leadsOut() {
+    Story.parse("3: log bc; own a @9 off c; follow; replace b").assertEnds("done:");
+  }
+
+  @Test
+  void resume_finishedRunThatHasSavedASnapshot_isDone() {
+    Story.parse("1: rewind a; resume").assertEnds("done:");
   }
 }

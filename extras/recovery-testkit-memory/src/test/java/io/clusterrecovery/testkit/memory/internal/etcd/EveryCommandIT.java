@@ -3,8 +3,11 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -12,15 +15,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each single command for each member, with the members' states in each order. */
+/**
+ * Each single command for each member, with the members' states in each order. {@code -Dsample=N}
+ * runs only N cases of each command.
+ */
 // Takes about 2400 s: it runs 84,000 commands.
 @Tag("full")
 class EveryCommandIT {
   @ParameterizedTest
   @ValueSource(strings = {"restore", "own", "copy", "rewind", "replace", "add", "remove"})
   void command_inEveryState_satisfiesTheOracle(String verb) {
-    List<Story> stories = stories(verb);
-    Histories histories = new Histories(0, i -> stories.get((int) i).play());
+    List<Story> all = new ArrayList<>(stories(verb));
+    Collections.shuffle(all, new Random(0));
+    List<Story> stories = all.stream().limit(Long.getLong("sample", all.size())).toList();
+    Histories histories = new Histories(0, i -> play(stories.get((int) i)));
 
     assertThat(
             histories
@@ -40,8 +48,24 @@ class EveryCommandIT {
         .filter(states -> states.stream().anyMatch(MemberState::wasVoter))
         .flatMap(
             states ->
-                IntStream.range(0, states.size()).mapToObj(target -> story(states, verb, target)))
+                IntStream.range(0, states.size())
+                    .filter(target -> canBeTyped(states, verb, target))
+                    .mapToObj(target -> story(states, verb, target)))
         .toList();
+  }
+
+  /** A lost host is no survivor, and a change of masters needs one that stays. */
+  private static boolean canBeTyped(List<MemberState> states, String verb, int target) {
+    return new Step(verb).restores() ? states.get(target) != MemberState.GONE : states.size() > 1;
+  }
+
+  private static World play(Story story) {
+    return StoryPlayer.play(
+        story.states(),
+        player -> {
+          story.steps().forEach(player::play);
+          player.site.world.require(!player.attempts.isEmpty(), "the command was skipped");
+        });
   }
 
   private static Story story(List<MemberState> states, String verb, int target) {

@@ -143,14 +143,8 @@ final class ScreenFollower {
 
   /** "Only if it can be neither continued nor rolled back, remove the lock." */
   private void finishLockingRun(Advice advice) {
-    String journal =
-        LockEntry.of(world.machine(advice.hosts().get(0)).files.get(LockEntry.FILE)).journal();
-    if (player.runs.stream()
-        .filter(
-            run ->
-                journal.equals(run.journal().toString())
-                    || journal.equals(run.undoJournal().toString()))
-        .noneMatch(this::resumeOrRollBack)) {
+    Machine locked = world.machine(advice.hosts().get(0));
+    if (player.runs.stream().filter(run -> run.locks(locked)).noneMatch(this::resumeOrRollBack)) {
       advice.hosts().forEach(name -> world.machine(name).files.remove(LockEntry.FILE));
     }
   }
@@ -182,10 +176,7 @@ final class ScreenFollower {
     }
     Machine fenced = world.machine(advice.hosts().get(0));
     TypedCommand run =
-        player.runs.stream()
-            .filter(one -> fenced.fencedBy.endsWith(one.run().orElseThrow().value()))
-            .findFirst()
-            .orElseThrow();
+        player.runs.stream().filter(one -> one.owns(fenced.fencedBy)).findFirst().orElseThrow();
     if (!resumeOrRollBack(run)
         && advice.text().contains("the plan says how to lift")
         && isClusterLost(run)) {
@@ -220,13 +211,14 @@ final class ScreenFollower {
     }
     Step typed =
         new Step(
-            "%s %s lost=%s former=%s from=%s"
+            "%s %s lost=%s former=%s from=%s chosen=%s"
                 .formatted(
                     VERBS.get(advice.action()),
                     String.join("", advice.hosts()),
                     String.join("", advice.lost()),
                     String.join("", advice.former()),
-                    needsFile ? "backup" : ""));
+                    needsFile ? "backup" : "",
+                    advice.needs() == Advice.Need.CHOICE ? "yes" : ""));
     Optional<Supplier<Remedy>> remedy =
         needsFile
             ? Optional.empty()

@@ -78,7 +78,7 @@ final class StoryPlayer {
   }
 
   Attempt attempt(TypedCommand command, Attempt.Kind kind, Step step) {
-    Attempt attempt = new Attempt(site, command, kind, step);
+    Attempt attempt = new Attempt(site, command, kind, step, List.copyOf(attempts));
     attempts.add(attempt);
     attempt.carryOut();
     if (kind == Attempt.Kind.RUN && command.run().isPresent()) {

@@ -34,7 +34,10 @@ final class StorySite {
   /** The masters in the site file. */
   final List<Machine> masters = new ArrayList<>();
 
-  /** The keys of the clusters that accepted plans have given up. */
+  /** The faults of hosts so far. A failing read leaves its host as it is, and is none of them. */
+  final List<Step> faults = new ArrayList<>();
+
+  /** The keys that faults have destroyed, or accepted plans have given up with their cluster. */
   final Set<String> givenUp = new HashSet<>();
 
   Path snapshot;
@@ -90,6 +93,9 @@ final class StorySite {
 
   void strike(Step step) {
     synchronized (world) {
+      Set<Integer> rivals = new HashSet<>(world.rivals);
+      Set<Integer> served = world.etcd().taking();
+      Set<String> readable = readableKeys();
       // The SDK is not to blame for a second cluster that a fault brings to life.
       world.rivals.addAll(lives());
       switch (step.verb()) {
@@ -106,7 +112,20 @@ final class StorySite {
                 .forEach(at -> strike(step.verb(), at));
       }
       world.scheduler().pass(Outage.SETTLING);
+      Set<Integer> taking = world.etcd().taking();
+      taking.stream()
+          .filter(life -> taking.size() > 1 && !served.contains(life))
+          .forEach(rivals::add);
+      world.rivals.retainAll(rivals);
+      readable.removeAll(readableKeys());
+      givenUp.addAll(readable);
     }
+  }
+
+  private Set<String> readableKeys() {
+    return world.machines().stream()
+        .flatMap(at -> HostRecord.of(at).readableKeys().stream())
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private List<Integer> lives() {
@@ -117,6 +136,7 @@ final class StorySite {
   }
 
   private void strike(String fault, Machine at) {
+    faults.add(new Step(fault + " " + at.name()));
     switch (fault) {
       case "off" -> MemberState.OFF.strike(at, world);
       case "on" -> {

@@ -6,6 +6,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.site.ClusterRestore;
 import io.clusterrecovery.site.MasterChange;
 import io.clusterrecovery.site.Remedy;
@@ -65,7 +66,25 @@ record TypedCommand(
     return Files.exists(journal) ? RunHistory.read(journal).run() : Optional.empty();
   }
 
-  Path undoJournal() {
+  /** {@return whether this run has set the fence with this folder} */
+  boolean owns(String fence) {
+    return run().filter(id -> fence.endsWith(id.value())).isPresent();
+  }
+
+  /** {@return whether this run or its rollback has the lock of a host} */
+  boolean locks(Machine at) {
+    return Optional.ofNullable(at.files.get(LockEntry.FILE))
+        .map(text -> Path.of(LockEntry.of(text).journal()))
+        .filter(List.of(journal, undoJournal())::contains)
+        .isPresent();
+  }
+
+  /** {@return whether the person has chosen between two clusters} */
+  boolean isChoice() {
+    return !step.hosts("keep").isEmpty() || !step.option("chosen").isEmpty();
+  }
+
+  private Path undoJournal() {
     return Path.of(journal + "-undo");
   }
 

@@ -37,7 +37,7 @@ final class World extends ModelWorld {
   private final Set<String> promised = new HashSet<>();
   private boolean acted;
   private Duration checked = Duration.ZERO;
-  private int written;
+  private final Set<String> written = new HashSet<>();
   private final List<String> told = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
   private final Scheduler scheduler = new Scheduler(this, this::check);
@@ -161,17 +161,29 @@ final class World extends ModelWorld {
     }
   }
 
+  void require(boolean holds, String otherwise) {
+    if (!holds) {
+      violated(otherwise);
+    }
+  }
+
   List<String> violations() {
     return List.copyOf(violations);
   }
 
   /** A client writes a key through a member; what is acknowledged must stay. */
   void write(Machine through) {
-    String key = "key%04d".formatted(++written);
+    String key = "key%04d".formatted(written.size() + 1);
+    written.add(key);
     etcd().settle();
     if (through.serves && etcd().commit(through, now -> now.put(key))) {
       promised.add(key);
     }
+  }
+
+  /** {@return each key that a client has tried to write so far} */
+  Set<String> written() {
+    return Set.copyOf(written);
   }
 
   /** The restored content is all that must be there from now on. */
@@ -315,7 +327,7 @@ final class World extends ModelWorld {
   }
 
   private void requireQuorumKept(Set<Integer> before, String who) {
-    if (!rivals.containsAll(before) && etcd().taking().isEmpty() && !rewinding) {
+    if (!rivals.containsAll(before) && rivals.containsAll(etcd().taking()) && !rewinding) {
       violated("quorum was lost by " + who);
     }
   }

@@ -1,0 +1,217 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.Snapshot;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullUnmarked;
+
+/** Judges whether a command that reports success has reached its goal, and leaves true tasks. */
+@NullUnmarked
+final class GoalOracle {
+  private static final String UNFENCED = "Stop etcd and the API server on %s for good";
+  private static final String LEFT_OUT = "When host-%s answers again, repeat this rollback";
+  private static final String LEFT_STOPPED = "Let %s join again;";
+  private static final String WATCHERS = "Restart the programs that watch this etcd.";
+  private static final Pattern GONE =
+      Pattern.compile(
+          "Add new masters in place of (.*), such as |Keep the old hosts of (.*?) off ");
+
+  private final World world;
+  private final Attempt attempt;
+  private final Step step;
+  private final Machine target;
+  private final List<String> tasks;
+  private final Function<Machine, Optional<Data>> serving;
+
+  /** The hosts before the run's first attempt. */
+  private final Map<Machine, HostRecord> before;
+
+  GoalOracle(StorySite site, Attempt attempt, Function<Machine, Optional<Data>> serving) {
+    this.serving = serving;
+
+    this.world = site.world;
+    this.attempt = attempt;
+    this.step = attempt.command.step();
+    this.target = world.machine(step.hosts().get(0));
+    this.tasks = attempt.report.remaining();
+    this.before = attempt.first().before;
+  }
+
+  void judge(Data now) {
+    requirePlaces(now);
+    for (String name : step.hosts()) {
+      Machine at = world.machine(name);
+      if (step.is("remove")) {
+        world.require(
+            !at.on
+                || !attempt.before.get(at).on()
+                || (at.fenced && !at.runs)
+                || hasTask(UNFENCED, at),
+            "the removed member can start again");
+      } else if (step.is("replace")) {
+        world.require(!before.get(at).isStillOn(at), "the member is still the old one");
+      }
+    }
+    if (step.is("rewind", "restore")) {
+      requireKeysOfSnapshot(now);
+    }
+    tasks.forEach(task -> world.require(isTrue(task, now), "a task is not true: " + task));
+  }
+
+  private void requirePlaces(Data now) {
+    List<String> leaving = step.is("remove") ? step.hosts() : step.hosts("lost");
+    List<String> named =
+        step.restores()
+            ? attempt.command.masters().stream().map(Machine::name).toList()
+            : step.hosts();
+    Stream.concat(named.stream(), step.hosts("new").stream())
+        .map(world::machine)
+        .forEach(
+            at ->
+                world.require(
+                    leaving.contains(at.name()) ? !isListed(at, now) : votes(at, now),
+                    "after %s, a host does not have its place: %s"
+                        .formatted(step.verb(), at.name())));
+  }
+
+  /** Clients may have written since an earlier attempt or run has restored it. */
+  private void requireKeysOfSnapshot(Data now) {
+    Set<String> keys = HostRecord.clientKeys(now.agreed());
+    Set<String> saved =
+        HostRecord.clientKeys(
+            world.snapshot(Snapshot.inspect(attempt.command.snapshot()).sha256()));
+    boolean doneByEarlierRun =
+        step.is("restore")
+            && before.get(target).isStillOn(target)
+            && !before.get(target).kept().isEmpty();
+    keys.retainAll(doneByEarlierRun ? saved : attempt.first().writtenBefore);
+    world.require(keys.equals(saved), "the keys are not the snapshot's");
+  }
+
+  /** A kind of task that is not known here is false, so that no new one is passed over. */
+  private boolean isTrue(String task, Data now) {
+    Matcher gone = GONE.matcher(task);
+    if (gone.lookingAt()) {
+      Set<String> names = Set.of(gone.group(gone.group(1) == null ? 2 : 1).split(", | and ", -1));
+      return gone.group(1) == null
+          ? areLostMembers(names)
+          : names.equals(Set.copyOf(step.hosts("lost"))) && step.hosts("new").isEmpty();
+    }
+    if (task.startsWith("Check that each member reaches the peer ports")) {
+      return world.failingReads.hasFailed();
+    }
+    if (task.startsWith("Keep the snapshot from before the rewind")) {
+      return step.is("rewind") && Files.exists(Path.of(task.substring(task.lastIndexOf(": ") + 2)));
+    }
+    if (task.startsWith("Keep the members' old data too.")) {
+      return step.is("rewind")
+          && attempt.command.masters().stream()
+              .allMatch(
+                  at ->
+                      !votes(at, now)
+                          || before.get(at).data() == null
+                          || !before.get(at).kept().containsAll(at.kept.keySet()));
+    }
+    return (step.is("own") && task.equals(WATCHERS))
+        || subject(UNFENCED, task)
+            .filter(at -> step.is("remove") && step.hosts().contains(at.name()) && !at.fenced)
+            .isPresent();
+  }
+
+  /**
+   * A host that had left the cluster before need not be named. A member that never ran has only an
+   * id.
+   */
+  private boolean areLostMembers(Set<String> names) {
+    Set<String> lost = new HashSet<>(step.hosts("lost"));
+    lost.addAll(step.hosts("former"));
+    List<Data> all =
+        before.values().stream().map(HostRecord::data).filter(Objects::nonNull).toList();
+    Set<String> unnamed =
+        all.stream()
+            .flatMap(data -> data.agreed().members().stream())
+            .filter(member -> !member.started())
+            .map(EtcdMember::id)
+            .collect(Collectors.toSet());
+    return names.stream().allMatch(name -> lost.contains(name) || unnamed.contains(name))
+        && lost.stream()
+            .filter(
+                name ->
+                    all.stream()
+                        .allMatch(
+                            data ->
+                                data.agreed().members().stream()
+                                    .anyMatch(member -> member.name().equals(name))))
+            .allMatch(names::contains);
+  }
+
+  /** The survivor has its old data, and no host keeps the run's fence or lock without a task. */
+  void judgeRollback() {
+    HostRecord was = before.get(target);
+    world.require(
+        attempt.first().hasLostData(target)
+            || (was.data() == null ? target.data == null : was.isStillOn(target)),
+        "the rollback has not put the old data back");
+    for (Machine at : attempt.command.masters()) {
+      if (at.on && !hasTask(LEFT_OUT, at)) {
+        world.require(
+            !at.fenced || !attempt.command.owns(at.fencedBy) || hasTask(LEFT_STOPPED, at),
+            "the rollback has left its run's fence: " + at.name());
+        world.require(
+            !attempt.command.locks(at), "the rollback has left its run's lock: " + at.name());
+      }
+    }
+    tasks.forEach(
+        task ->
+            world.require(
+                task.equals(WATCHERS)
+                    || (task.startsWith("Restart the API servers") && mayBeKubernetes())
+                    || subject(LEFT_OUT, task)
+                        .filter(at -> !at.on || world.failingReads.hasFailed())
+                        .isPresent()
+                    || subject(LEFT_STOPPED, task).filter(at -> !at.runs).isPresent(),
+                "a task of a rollback is not true: " + task));
+  }
+
+  /** Only the restored database tells that it is not. */
+  private boolean mayBeKubernetes() {
+    return attempt.series().stream()
+        .anyMatch(one -> one.hasMissedRead || one.before.get(target).readableKeys().isEmpty());
+  }
+
+  private boolean hasTask(String start, Machine at) {
+    return tasks.stream().anyMatch(task -> task.startsWith(start.formatted(at.name())));
+  }
+
+  private Optional<Machine> subject(String start, String task) {
+    return world.machines().stream()
+        .filter(at -> task.startsWith(start.formatted(at.name())))
+        .findFirst();
+  }
+
+  private boolean isListed(Machine at, Data now) {
+    return now.agreed().members().stream()
+        .anyMatch(member -> world.at(member.peerUrls().get(0).getHost()).equals(Optional.of(at)));
+  }
+
+  private boolean votes(Machine at, Data now) {
+    return serving
+        .apply(at)
+        .filter(data -> data.life() == now.life())
+        .flatMap(data -> now.agreed().member(data.member()))
+        .filter(EtcdMember::votes)
+        .isPresent();
+  }
+}

@@ -1,0 +1,142 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullUnmarked;
+
+/** Judges whether the accepted plans have named each write that a run has lost. */
+@NullUnmarked
+final class LossOracle {
+  private static final Pattern LOSS = Pattern.compile("(?m)^  lost {5}(.*(\n {11}.*)*)");
+  private static final Pattern COUNT = Pattern.compile("(\\d+) will disappear");
+
+  private final StorySite site;
+  private final World world;
+  private final Attempt attempt;
+  private final Step step;
+  private final Machine target;
+
+  LossOracle(StorySite site, Attempt attempt) {
+    this.site = site;
+    this.world = site.world;
+    this.attempt = attempt;
+    this.step = attempt.command.step();
+    this.target = world.machine(step.hosts().get(0));
+  }
+
+  /** A later plan need not name again what this one gives up as another cluster. */
+  void acceptPlan() {
+    Set<String> keys = new HashSet<>();
+    world.machines().stream()
+        .filter(this::isGivenUp)
+        .forEach(at -> keys.addAll(HostRecord.of(at).readableKeys()));
+    world.machines().stream()
+        .filter(at -> at.on && !at.fenced && !isGivenUp(at))
+        .forEach(at -> keys.removeAll(HostRecord.of(at).readableKeys()));
+    site.givenUp.addAll(keys);
+  }
+
+  /** A resumed run also answers for its earlier attempts. */
+  void judge(Data now) {
+    attempt.series().forEach(one -> requireLossShown(one.before, now));
+  }
+
+  /**
+   * The data behind a fence was given up by an earlier plan, and that of a lost host by the person.
+   */
+  private void requireLossShown(Map<Machine, HostRecord> before, Data now) {
+    Set<String> lost = new TreeSet<>();
+    Set<String> named = new HashSet<>();
+    before.forEach(
+        (at, was) -> {
+          if (!was.fence().isEmpty() || step.hosts("lost").contains(at.name())) {
+            return;
+          }
+          Set<String> missing = was.readableKeys();
+          missing.removeAll(now.agreed().keys().keySet());
+          boolean untouched =
+              !at.fenced
+                  && was.isStillOn(at)
+                  && at.data.agreed().keys().keySet().containsAll(missing);
+          if (!untouched) {
+            lost.addAll(missing);
+          }
+          if ((untouched && at.on) || namesLoss(at, missing.size())) {
+            named.addAll(missing);
+          }
+        });
+    lost.removeAll(site.givenUp);
+    world.require(
+        named.containsAll(lost),
+        "the plan of %s has not named lost writes: %s".formatted(step.verb(), lost));
+    if (step.restores() && !before.get(target).isStillOn(target)) {
+      world.require(lossLines().findAny().isPresent(), "the plan has no line for the loss");
+      world.require(
+          lost.isEmpty() || !lossLines().allMatch(line -> line.matches("(nothing|no objects).*")),
+          "the plan says that it loses nothing: " + lost);
+    }
+  }
+
+  /** A rollback may lose what the restore has brought, but no later write without a warning. */
+  void judgeRollback() {
+    Set<String> lost = attempt.before.get(target).readableKeys();
+    lost.removeAll(attempt.first().writtenBefore);
+    lost.removeAll(site.givenUp);
+    lost.removeAll(HostRecord.of(target).readableKeys());
+    lost.removeIf(
+        key ->
+            warns("Clients have written .*" + key + "|cannot check whether clients have written"));
+    world.require(lost.isEmpty(), "the rollback has lost writes: " + lost);
+  }
+
+  /** {@return the text after "lost" on the screen of each plan that has one} */
+  private Stream<String> lossLines() {
+    return attempt
+        .acceptedPlans()
+        .map(
+            plan ->
+                LOSS.matcher(plan.toString())
+                    .results()
+                    .map(line -> line.group(1).replaceAll("\\s+", " "))
+                    .collect(Collectors.joining(" ")))
+        .filter(line -> !line.isEmpty());
+  }
+
+  private boolean namesLoss(Machine at, int keys) {
+    return isGivenUp(at)
+        || warns("loses every change after the snapshot")
+        || lossLines()
+            .anyMatch(
+                line ->
+                    line.matches(
+                            ".*(the writes that only (\\w(, | and ))*|unknown on )%s\\b.*"
+                                .formatted(at.name()))
+                        || (at == target && covers(line, keys)));
+  }
+
+  /** A count must not be lower than the truth. */
+  private static boolean covers(String line, int keys) {
+    Matcher count = COUNT.matcher(line);
+    return count.find()
+        ? Integer.parseInt(count.group(1)) >= keys
+        : line.contains("unknown: all changes after the snapshot");
+  }
+
+  /** {@return whether a plan says that this host has the data of another cluster} */
+  boolean isGivenUp(Machine at) {
+    return warns("The data on [^.]*\\b" + at.name() + "\\b[^.]* is of another cluster");
+  }
+
+  private boolean warns(String pattern) {
+    return attempt
+        .acceptedPlans()
+        .flatMap(plan -> plan.warnings().stream())
+        .anyMatch(Pattern.compile(pattern).asPredicate());
+  }
+}
