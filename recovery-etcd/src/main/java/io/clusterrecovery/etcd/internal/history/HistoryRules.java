@@ -155,6 +155,17 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
             .toList();
   }
 
+  /**
+   * {@return the members that seem to be on this member's side, but may have writes that it lacks}
+   */
+  public List<String> perhapsDroppedBy(MemberHistory through) {
+    Side kept = Histories.sidesFrom(through, histories()).get(0);
+    return kept.members().stream()
+        .filter(one -> !one.isFenced() && kept.mayHaveDropped(one))
+        .map(MemberHistory::name)
+        .toList();
+  }
+
   public List<MemberHistory> histories() {
     return hosts.stream().flatMap(host -> host.history().stream()).toList();
   }

@@ -154,7 +154,10 @@ final class RestoreHistories {
         .anyMatch(owner -> all.stream().anyMatch(other -> other.hasRemoved(owner.memberId())));
   }
 
-  /** Adds the hosts of another history, and newer ones that the survivor does not list. */
+  /**
+   * Adds the hosts of another history, and those that the survivor does not list and that may be
+   * newer.
+   */
   void tellLoss(RestoreSource source, QuorumObservation seen, LossLine loss) {
     HistoryRules rules = new HistoryRules(answers(), Optional.empty());
     answers().stream()
@@ -174,6 +177,13 @@ final class RestoreHistories {
                           Histories.areApart(kept, one, rules.histories())
                               || (seen.named(one.name()).isEmpty() && one.revision() > restored))
                   .forEach(one -> loss.addAhead(one.name()));
+              rules
+                  .perhapsDroppedBy(kept)
+                  .forEach(
+                      name ->
+                          loss.addUnknown(
+                              name,
+                              "it may have later writes, if somebody has forced a new cluster"));
             });
   }
 

@@ -223,12 +223,14 @@ final class CommandOracle {
         && !attempt.first().before.get(target).isStillOn(target);
   }
 
-  /** A resumed run verifies its finished steps again, with a write and a record. */
+  /** A resumed or repeated run verifies its finished steps again, with a write and a record. */
   private void requireNothingChanged() {
+    boolean verified =
+        attempt.kind == Attempt.Kind.RESUME || (attempt.report != null && isRepetition());
     unchanged.forEach(
         (at, was) ->
             world.require(
-                attempt.kind == Attempt.Kind.RESUME
+                verified
                     ? HostRecord.of(at).withoutBookkeeping().equals(was.withoutBookkeeping())
                     : HostRecord.of(at).equals(was),
                 "the refusal has changed a host: %s was %s, and is %s"
