@@ -7,6 +7,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.Traffic;
 import io.clusterrecovery.ssh.internal.Blocking;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.SessionSlots;
@@ -81,6 +82,16 @@ public final class Connection implements AutoCloseable {
   /** Connects, unless it is connected. */
   public void connect() {
     session();
+  }
+
+  /**
+   * {@return whether the server opens a channel now} That takes one round trip, and starts nothing
+   * on the host (RFC 4254, 6.1). A session that turns out to be broken is made again.
+   */
+  public boolean answers() {
+    Optional<Channel> opened = tryOpen("session", Channel.class, channel -> {});
+    opened.ifPresent(Channel::disconnect);
+    return opened.isPresent();
   }
 
   /** {@return whether it was made before and is broken now} */
@@ -166,6 +177,7 @@ public final class Connection implements AutoCloseable {
       }
       Session made = session;
       if (made == null || !made.isConnected()) {
+        Traffic.logSshLogin(failures.host());
         made = connector.connect();
         session = made;
       }

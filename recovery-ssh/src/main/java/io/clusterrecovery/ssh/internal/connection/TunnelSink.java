@@ -44,6 +44,11 @@ final class TunnelSink extends OutputStream {
     return broken && !unread;
   }
 
+  /** Ends the wait for the host's end. */
+  void abandon() {
+    ended.countDown();
+  }
+
   void awaitEnd() throws InterruptedException {
     ended.await();
   }

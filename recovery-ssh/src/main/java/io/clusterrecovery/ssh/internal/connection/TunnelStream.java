@@ -100,6 +100,13 @@ public final class TunnelStream {
     }
   }
 
+  /**
+   * Lets {@link #untilEnd} return once the local socket is closed, whatever the other side does.
+   */
+  public void abandon() {
+    sink.abandon();
+  }
+
   private void sendAll(InputStream in) throws IOException {
     byte[] buffer = new byte[32 << 10];
     try (OutputStream out = channel.getOutputStream()) {

@@ -1,7 +1,9 @@
 package io.clusterrecovery.ssh.internal.shell;
 
+import io.clusterrecovery.Command;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The scripts that are run on a host; nothing of them is kept there. */
 public enum Script {
@@ -40,6 +42,15 @@ public enum Script {
 
   public List<String> with(List<String> arguments) {
     return HostScripts.command("/bin/sh", "cluster-recovery", text, arguments).arguments();
+  }
+
+  /** As {@link HostScripts#nameOf}, also for these scripts, whose text has no name. */
+  static String nameOf(Command command) {
+    return Stream.of(values())
+        .filter(script -> command.arguments().contains(script.text))
+        .findFirst()
+        .map(script -> script.name().toLowerCase(java.util.Locale.ROOT) + ".sh")
+        .orElseGet(() -> HostScripts.nameOf(command));
   }
 
   private static String load(String name) {

@@ -6,6 +6,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.Traffic;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.SessionSlots;
 import io.clusterrecovery.ssh.internal.Warnings;
@@ -69,6 +70,7 @@ public final class Starter {
     byte[] text =
         Bootstrap.text(
             lines.text(task.command(), task.reads(), sudoHasWorked ? "" : SudoRecording.PROBE));
+    Traffic.logCommand(failures.host(), () -> Script.nameOf(task.command()));
     Exec exec = new Exec(shell, task, Bootstrap.line(text.length), out, err);
     boolean ready = false;
     try {

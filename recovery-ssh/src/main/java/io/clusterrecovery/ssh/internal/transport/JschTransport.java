@@ -6,8 +6,8 @@ import io.clusterrecovery.ssh.internal.connection.SshSettings;
 import io.clusterrecovery.ssh.internal.connection.SshShell;
 import io.clusterrecovery.ssh.internal.shell.Shell;
 import io.clusterrecovery.ssh.internal.tunnel.CommandRelay;
+import io.clusterrecovery.ssh.internal.tunnel.SpareSessions;
 import io.clusterrecovery.ssh.internal.tunnel.SshWay;
-import io.clusterrecovery.ssh.internal.tunnel.TunnelSessions;
 import io.clusterrecovery.ssh.internal.tunnel.TunnelWay;
 import java.time.Duration;
 import java.util.List;
@@ -22,12 +22,14 @@ final class JschTransport implements Transport {
   private final Connection connection;
   private final Connection ofRelay;
   private final CommandRelay relay;
+  private final SpareSessions spares;
 
   JschTransport(SshSettings settings) {
     this.settings = settings;
     this.failures = new Failures(settings.address());
     this.connection = new Connection(settings, failures);
     this.ofRelay = new Connection(settings, failures);
+    this.spares = new SpareSessions(() -> new Connection(settings, failures));
     this.relay =
         new CommandRelay(new SshShell(settings.user(), ofRelay), settings.clock(), failures);
   }
@@ -78,9 +80,7 @@ final class JschTransport implements Transport {
 
   @Override
   public TunnelWay forwardTo(String host, int port) {
-    TunnelSessions sessions = new TunnelSessions(() -> new Connection(settings, failures));
-    sessions.connect();
-    return new SshWay(sessions, host, port, failures);
+    return new SshWay(spares, host, port, failures);
   }
 
   @Override
@@ -93,6 +93,7 @@ final class JschTransport implements Transport {
   public void close() {
     relay.close();
     ofRelay.close();
+    spares.close();
     connection.close();
   }
 }

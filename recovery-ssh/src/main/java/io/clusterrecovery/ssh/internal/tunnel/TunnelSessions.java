@@ -1,11 +1,10 @@
 package io.clusterrecovery.ssh.internal.tunnel;
 
 import io.clusterrecovery.ssh.internal.connection.Connection;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.function.Supplier;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The sessions of a tunnel: one for each connection through it, as long as these are few.
@@ -13,48 +12,44 @@ import java.util.function.Supplier;
  * <p>In the library a reader that is slow here holds up its whole session, the answers to others
  * included. So no two connections share one until there are as many sessions as are made at most.
  */
-public final class TunnelSessions implements AutoCloseable {
+final class TunnelSessions implements AutoCloseable {
   static final int MOST = 8;
 
-  private final Supplier<Connection> make;
+  /** How long closing waits for connections to end. One that is still being opened does not. */
+  private static final Duration END_LIMIT = Duration.ofMillis(100);
+
+  private final SpareSessions spares;
   private final IdentityHashMap<Connection, Integer> users = new IdentityHashMap<>();
+  private boolean closed;
 
-  public TunnelSessions(Supplier<Connection> make) {
-    this.make = make;
-    users.put(make.get(), 0);
-  }
-
-  /** Connects the first of them, and so proves that the host can be reached. */
-  public void connect() {
-    boolean connected = false;
-    try {
-      all().get(0).connect();
-      connected = true;
-    } finally {
-      if (!connected) {
-        close();
-      }
-    }
+  /** Fails if the host cannot be reached. */
+  TunnelSessions(SpareSessions spares) {
+    this.spares = spares;
+    users.put(spares.takeProven(), 0);
   }
 
   /** {@return the session with the fewest users, a new one if all are in use and few} */
   synchronized Connection take() {
+    if (closed) {
+      throw new IllegalStateException("the tunnel was closed");
+    }
     Connection least =
-        users.keySet().stream().min(Comparator.comparing(this::usersOf)).orElseGet(make);
-    Connection taken = usersOf(least) > 0 && users.size() < MOST ? make.get() : least;
+        users.keySet().stream().min(Comparator.comparing(this::usersOf)).orElseGet(spares::take);
+    Connection taken = usersOf(least) > 0 && users.size() < MOST ? spares.take() : least;
     users.merge(taken, 1, Integer::sum);
     return taken;
   }
 
-  /** One that is idle stays for the next connection, others are closed. */
+  /** One that is idle stays for the next connection, others become spare. */
   void giveBack(Connection session) {
     if (isOneTooMany(session)) {
-      session.close();
+      spares.giveBack(session);
     }
   }
 
   private synchronized boolean isOneTooMany(Connection session) {
-    users.merge(session, -1, Integer::sum);
+    users.computeIfPresent(session, (same, count) -> count - 1);
+    notifyAll();
     boolean idle = usersOf(session) <= 0;
     boolean another = users.keySet().stream().anyMatch(s -> s != session && usersOf(s) == 0);
     return idle && another && users.remove(session) != null;
@@ -64,12 +59,32 @@ public final class TunnelSessions implements AutoCloseable {
     return users.getOrDefault(session, 0);
   }
 
-  private synchronized List<Connection> all() {
-    return new ArrayList<>(users.keySet());
+  /** {@return all sessions, each with the users that it still has} They are the caller's now. */
+  private synchronized IdentityHashMap<Connection, Integer> drain() {
+    closed = true;
+    long end = System.nanoTime() + END_LIMIT.toNanos();
+    try {
+      while (users.values().stream().anyMatch(count -> count > 0) && end - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    IdentityHashMap<Connection, Integer> all = new IdentityHashMap<>(users);
+    users.clear();
+    return all;
   }
 
   @Override
   public void close() {
-    all().forEach(Connection::close);
+    drain()
+        .forEach(
+            (session, left) -> {
+              if (left == 0) {
+                spares.giveBack(session);
+              } else {
+                session.close();
+              }
+            });
   }
 }

@@ -10,15 +10,22 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.ssh.Eventually;
 import io.clusterrecovery.ssh.OneHost;
 import io.clusterrecovery.ssh.SshHost;
+import io.clusterrecovery.testkit.Fault;
+import io.clusterrecovery.testkit.InjectedFault;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -149,6 +156,64 @@ class TunnelIT {
   }
 
   @Test
+  void tunnel_oneAfterTheOther_sharesALoginThatEndsWithTheHost() throws IOException {
+    Set<String> before = sshClients();
+    Set<String> seen = new HashSet<>();
+    try (SshHost host = target.ssh()) {
+      for (int i = 0; i < 12; i++) {
+        Tunnel tunnel = host.tunnel("127.0.0.1", i % 2 == 0 ? PORT : FLOOD);
+        try (Socket socket = connected(tunnel);
+            tunnel) {
+          socket.getOutputStream().write(0);
+          assertThat(socket.getInputStream().read()).isZero();
+          seen.addAll(sshClients());
+        }
+      }
+    }
+
+    seen.removeAll(before);
+    // On a busy machine, a connection can end too late for its session to be kept.
+    assertThat(seen).hasSizeBetween(1, 4);
+    Eventually.holds("all logins have ended", () -> Collections.disjoint(seen, sshClients()));
+  }
+
+  @Test
+  void tunnel_hostHasGoneSinceTheLastOne_isRefused() {
+    try (SshHost host =
+        target
+            .builder()
+            .identity(target.lab().sshKey())
+            .knownHosts(target.lab().knownHosts())
+            .connectLimit(Duration.ofSeconds(5))
+            .build()) {
+      host.tunnel("127.0.0.1", PORT).close();
+      InjectedFault cut = target.host().inject(Fault.NETWORK_CUT);
+      try (cut) {
+        assertThatThrownBy(() -> host.tunnel("127.0.0.1", PORT))
+            .isInstanceOf(RefusedException.class)
+            .extracting("code")
+            .isEqualTo(Code.HOST_UNREACHABLE);
+      }
+    }
+  }
+
+  @Test
+  void tunnel_allowedAfterItWasForbidden_works() throws IOException {
+    try (SshHost host = target.ssh()) {
+      target.inside("sed -i 's/^/no-port-forwarding /' ~core/.ssh/authorized_keys");
+      try {
+        assertThat(ForbiddenTunnels.probe(host, "127.0.0.1", PORT)).isPresent();
+      } finally {
+        target.inside("sed -i 's/^no-port-forwarding //' ~core/.ssh/authorized_keys");
+      }
+
+      try (Tunnel tunnel = host.tunnel("127.0.0.1", PORT)) {
+        assertThat(echoed(tunnel, new byte[] {7})).containsExactly(7);
+      }
+    }
+  }
+
+  @Test
   void close_tunnel_freesThePort() {
     try (SshHost host = target.ssh()) {
       Tunnel tunnel = host.tunnel("127.0.0.1", PORT);
@@ -173,6 +238,11 @@ class TunnelIT {
           .extracting("code")
           .isEqualTo(Code.HOST_UNREACHABLE);
     }
+  }
+
+  private Set<String> sshClients() {
+    return Set.copyOf(
+        target.inside("ss -tnH state established sport = :22 | awk '{print $4}'").lines().toList());
   }
 
   private static Socket connected(Tunnel tunnel) throws IOException {
