@@ -45,14 +45,20 @@ public final class JetcdClient implements EtcdClient {
   private final EndpointRoute way;
   private final URI endpoint;
   private final Client client;
+  private final MainChannel channel;
   private final @Nullable PasswordLogin login;
   private final Duration limit;
 
   private JetcdClient(
-      EndpointRoute way, Client client, @Nullable PasswordLogin login, Duration limit) {
+      EndpointRoute way,
+      Client client,
+      MainChannel channel,
+      @Nullable PasswordLogin login,
+      Duration limit) {
     this.way = way;
     this.endpoint = way.endpoint();
     this.client = client;
+    this.channel = channel;
     this.login = login;
     this.limit = limit;
   }
@@ -72,10 +78,13 @@ public final class JetcdClient implements EtcdClient {
     if (tls != null) {
       builder.sslContext(sslContext(way.endpoint(), tls));
     }
+    MainChannel channel = new MainChannel(way.endpoint());
+    // The first interceptor runs last, so a call has its token by then.
+    builder.interceptor(channel);
     if (login != null) {
       builder.interceptor(login);
     }
-    return new JetcdClient(way, builder.build(), login, limit);
+    return new JetcdClient(way, builder.build(), channel, login, limit);
   }
 
   static SslContext sslContext(URI endpoint, EtcdTls tls) {
@@ -98,7 +107,7 @@ public final class JetcdClient implements EtcdClient {
 
   @Override
   public EtcdClient withLimit(Duration least) {
-    return least.compareTo(limit) > 0 ? new JetcdClient(way, client, login, least) : this;
+    return least.compareTo(limit) > 0 ? new JetcdClient(way, client, channel, login, least) : this;
   }
 
   @Override
@@ -325,7 +334,14 @@ public final class JetcdClient implements EtcdClient {
   }
 
   private <T> T call(String name, Supplier<CompletableFuture<T>> call) {
-    return loggedIn(() -> EtcdAnswers.await(way, name, limit, call));
+    try {
+      return loggedIn(() -> EtcdAnswers.await(way, name, limit, call));
+    } catch (EtcdCallException e) {
+      if (e.kind() == EtcdCallException.Kind.NO_ANSWER) {
+        channel.doubt();
+      }
+      throw e;
+    }
   }
 
   private <T> T loggedIn(Supplier<T> call) {

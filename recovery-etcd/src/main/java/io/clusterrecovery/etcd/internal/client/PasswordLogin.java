@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.Traffic;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
@@ -100,6 +101,7 @@ public final class PasswordLogin implements ClientInterceptor {
   }
 
   private String authenticate(EndpointRoute way, Duration limit) {
+    Traffic.logEtcdConnection(way.endpoint());
     ManagedChannel channel = channel(way);
     try {
       return EtcdAnswers.await(way, CALL, limit, () -> send(channel)).getToken();

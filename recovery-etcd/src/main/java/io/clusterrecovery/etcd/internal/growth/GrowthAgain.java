@@ -14,7 +14,7 @@ import java.util.List;
 record GrowthAgain(GrowthSettings settings, ClusterCalls calls, RunContext run) {
 
   MemberGrowth of(MemberToAdd add) {
-    List<VoterReport> reports = new MembershipObserver(calls.cluster()).reports();
+    List<VoterReport> reports = new MembershipObserver(calls).reports();
     Plan.Builder plan = Plan.of("grow etcd", add.name());
     MemberStarter.Start start =
         settings.starter().prepareStart(add.joining(Stage.NEW, reports), run, plan);

@@ -244,6 +244,6 @@ public final class GrowthExecution {
   }
 
   private MembershipObserver observer() {
-    return new MembershipObserver(calls.cluster());
+    return new MembershipObserver(calls);
   }
 }

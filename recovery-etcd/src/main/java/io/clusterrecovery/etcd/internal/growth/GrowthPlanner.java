@@ -36,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -60,7 +61,13 @@ public final class GrowthPlanner {
   }
 
   public Prepared<Membership> prepared() {
-    Optional<List<VoterReport>> reports = look(this::settledReports);
+    try (ClusterCalls calls = new ClusterCalls(EtcdEndpoints.of(settings.cluster()))) {
+      return prepare(calls);
+    }
+  }
+
+  private Prepared<Membership> prepare(ClusterCalls calls) {
+    Optional<List<VoterReport>> reports = look(() -> settledReports(calls));
     List<MembershipAction> actions = reports.map(this::actions).orElse(List.of());
     List<MemberGrowth> growths = new ArrayList<>();
     List<MemberToAdd> joining = new ArrayList<>();
@@ -77,7 +84,9 @@ public final class GrowthPlanner {
       }
       look(() -> growth(add, stage, reports.orElse(List.of()), actions)).ifPresent(growths::add);
     }
-    reports.flatMap(known -> look(() -> alarms(known))).ifPresent(all -> all.forEach(plan::refuse));
+    reports
+        .flatMap(known -> look(() -> alarms(calls, known)))
+        .ifPresent(all -> all.forEach(plan::refuse));
     settings
         .guard()
         .filter(any -> !joining.isEmpty())
@@ -97,10 +106,12 @@ public final class GrowthPlanner {
 
   /** {@return a plan with only the refusals that the growth would meet without these members} */
   public Plan afterRemovalOf(Predicate<EtcdMember> removed, List<RemoteHost> fenced) {
-    look(new MembershipObserver(EtcdEndpoints.of(settings.cluster()))::reports)
-        .map(now -> MembershipForecast.without(removed, now))
-        .filter(later -> !MembershipRules.members(later).isEmpty())
-        .ifPresent(later -> forecast(later, fenced));
+    try (ClusterCalls calls = new ClusterCalls(EtcdEndpoints.of(settings.cluster()))) {
+      look(new MembershipObserver(calls)::reports)
+          .map(now -> MembershipForecast.without(removed, now))
+          .filter(later -> !MembershipRules.members(later).isEmpty())
+          .ifPresent(later -> forecast(calls, later, fenced));
+    }
     Plan all = plan.build();
     Plan.Builder refused = Plan.of(all.operation(), all.target());
     all.refusals().forEach(refused::refuse);
@@ -123,9 +134,9 @@ public final class GrowthPlanner {
         .toList();
   }
 
-  private void forecast(List<VoterReport> reports, List<RemoteHost> fenced) {
+  private void forecast(ClusterCalls calls, List<VoterReport> reports, List<RemoteHost> fenced) {
     actions(reports);
-    check(() -> alarms(reports).forEach(plan::refuse));
+    check(() -> alarms(calls, reports).forEach(plan::refuse));
     Map<String, String> machines = machines();
     for (MemberToAdd add : settings.adds()) {
       Stage stage = MembershipRules.stage(staying(reports), add);
@@ -165,7 +176,12 @@ public final class GrowthPlanner {
 
   private void checkHosts(
       HistoryGuard guard, List<MemberToAdd> joining, List<VoterReport> reports) {
-    joining.forEach(add -> tryPeers(add, reports, add.replaces().isPresent()));
+    List<CompletableFuture<List<Refusal>>> tried =
+        joining.stream()
+            .map(
+                add -> Concurrently.start(() -> askPeers(add, reports, add.replaces().isPresent())))
+            .toList();
+    tried.forEach(host -> check(() -> Concurrently.join(host).forEach(plan::refuse)));
     List<KnownHost> hosts =
         joining.stream()
             .map(add -> KnownHost.of(add.name(), KnownHost.Part.IS_NEW, add.host()))
@@ -174,15 +190,15 @@ public final class GrowthPlanner {
   }
 
   private void tryPeers(MemberToAdd add, List<VoterReport> reports, boolean beforeRemoval) {
-    check(
-        () -> {
-          JoinConnection connection =
-              new JoinConnection(add.host(), add.peerUrl(), etcdSettings(add));
-          (beforeRemoval
-                  ? connection.beforeRemoval(reports, settings.probeHosts())
-                  : connection.rejections(reports))
-              .forEach(plan::refuse);
-        });
+    check(() -> askPeers(add, reports, beforeRemoval).forEach(plan::refuse));
+  }
+
+  private List<Refusal> askPeers(
+      MemberToAdd add, List<VoterReport> reports, boolean beforeRemoval) {
+    JoinConnection connection = new JoinConnection(add.host(), add.peerUrl(), etcdSettings(add));
+    return beforeRemoval
+        ? connection.beforeRemoval(reports, settings.probeHosts())
+        : connection.rejections(reports);
   }
 
   private Map<String, String> etcdSettings(MemberToAdd add) {
@@ -231,17 +247,15 @@ public final class GrowthPlanner {
   }
 
   /** Replacing a member is a cure for its alarm, and a learner with an alarm is removed later. */
-  private List<Refusal> alarms(List<VoterReport> reports) {
+  private List<Refusal> alarms(ClusterCalls calls, List<VoterReport> reports) {
     if (reports.stream().noneMatch(VoterReport::isHealthy)) {
       return List.of();
     }
-    try (ClusterCalls calls = new ClusterCalls(EtcdEndpoints.of(settings.cluster()))) {
-      calls.learn(reports);
-      List<String> voters =
-          staying(reports).stream().filter(EtcdMember::votes).map(EtcdMember::id).toList();
-      Alarms alarms = Alarms.read(calls, run).of(voters);
-      return alarms.isEmpty() ? List.of() : List.of(alarms.refusal());
-    }
+    calls.learn(reports);
+    List<String> voters =
+        staying(reports).stream().filter(EtcdMember::votes).map(EtcdMember::id).toList();
+    Alarms alarms = Alarms.read(calls, run).of(voters);
+    return alarms.isEmpty() ? List.of() : List.of(alarms.refusal());
   }
 
   private boolean wasReplaced(MemberToAdd add, List<VoterReport> reports) {
@@ -287,8 +301,8 @@ public final class GrowthPlanner {
    * Voters learn of a change one after the other, and a new voter may not serve reads at once. So
    * the SDK looks again for a few seconds before it judges.
    */
-  private List<VoterReport> settledReports() {
-    MembershipObserver observer = new MembershipObserver(EtcdEndpoints.of(settings.cluster()));
+  private List<VoterReport> settledReports(ClusterCalls calls) {
+    MembershipObserver observer = new MembershipObserver(calls);
     Duration start = run.clock().elapsed();
     return run.await(
         Wait.named("the voters show the same member list", SETTLE_LIMIT.multipliedBy(2))

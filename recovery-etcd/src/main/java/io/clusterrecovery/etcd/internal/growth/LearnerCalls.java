@@ -82,7 +82,7 @@ final class LearnerCalls {
    * @throws RefusedException if no endpoint answers
    */
   List<VoterReport> reports() {
-    List<VoterReport> reports = new MembershipObserver(calls.cluster()).reports();
+    List<VoterReport> reports = new MembershipObserver(calls).reports();
     calls.learn(reports);
     return reports;
   }

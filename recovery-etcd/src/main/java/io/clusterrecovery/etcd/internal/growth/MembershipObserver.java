@@ -9,8 +9,10 @@ import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException.Kind;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import io.clusterrecovery.etcd.internal.client.EtcdConnections;
 import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -22,9 +24,17 @@ import java.util.Optional;
 /** Asks every voter of a cluster what it knows, all at the same time; judges nothing. */
 public final class MembershipObserver {
   private final EtcdEndpoints cluster;
+  private final EtcdConnections connections;
 
   public MembershipObserver(EtcdEndpoints cluster) {
     this.cluster = cluster;
+    this.connections = EtcdConnections.unkept(cluster);
+  }
+
+  /** Asks over the connections of an operation. */
+  MembershipObserver(ClusterCalls calls) {
+    this.cluster = calls.cluster();
+    this.connections = calls.connections();
   }
 
   /** What every voter reports, in the order of the first list that was found. */
@@ -37,8 +47,8 @@ public final class MembershipObserver {
   public List<EtcdMember> members() {
     List<EtcdCallException> failures = new ArrayList<>();
     for (URI endpoint : cluster.urls()) {
-      try (EtcdClient client = cluster.connect(endpoint)) {
-        return client.members();
+      try {
+        return connections.read(endpoint, EtcdClient::members);
       } catch (EtcdCallException e) {
         failures.add(e);
       }
@@ -75,20 +85,24 @@ public final class MembershipObserver {
     return silent(voter, String.join("; ", seen));
   }
 
-  /** Advertised URLs such as {@code https://localhost:2379} lead to another member from here. */
   private VoterReport report(EtcdMember voter, URI endpoint) {
-    try (EtcdClient client = cluster.connect(endpoint)) {
-      EndpointStatus status = client.status();
-      if (!status.memberId().equals(voter.id())) {
-        return silent(
-            voter,
-            "at %s, member %s answers instead of member %s"
-                .formatted(endpoint, status.memberId(), voter.id()));
-      }
-      return read(voter, client, status, client.members());
+    try {
+      return connections.read(endpoint, client -> ask(voter, client));
     } catch (EtcdCallException e) {
       return silent(voter, FailureText.of(e));
     }
+  }
+
+  /** Advertised URLs such as {@code https://localhost:2379} lead to another member from here. */
+  private static VoterReport ask(EtcdMember voter, EtcdClient client) {
+    EndpointStatus status = client.status();
+    if (!status.memberId().equals(voter.id())) {
+      return silent(
+          voter,
+          "at %s, member %s answers instead of member %s"
+              .formatted(client.endpoint(), status.memberId(), voter.id()));
+    }
+    return read(voter, client, status, client.members());
   }
 
   private static VoterReport silent(EtcdMember voter, String detail) {

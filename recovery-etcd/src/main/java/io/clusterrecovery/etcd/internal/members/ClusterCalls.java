@@ -5,27 +5,33 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdConnections;
 import io.clusterrecovery.etcd.internal.client.EtcdDenial;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import java.net.URI;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Questions put to whichever endpoint of a cluster answers; the one that answered last is asked
- * first, so that a dead one is not waited for each time, and stays connected. Used from one thread.
+ * first, so that a dead one is not waited for each time. Each one that answers stays connected.
+ * Used from one thread.
  */
 public final class ClusterCalls implements AutoCloseable {
   private EtcdEndpoints cluster;
-  private @Nullable EtcdClient connected;
+  private final EtcdConnections connections;
 
   public ClusterCalls(EtcdEndpoints cluster) {
     this.cluster = cluster;
+    this.connections = new EtcdConnections(cluster);
   }
 
   public EtcdEndpoints cluster() {
     return cluster;
+  }
+
+  public EtcdConnections connections() {
+    return connections;
   }
 
   /** Asks voters that are known by now too: the endpoints that were given may all be dead. */
@@ -45,11 +51,10 @@ public final class ClusterCalls implements AutoCloseable {
     String seen = "no endpoint";
     for (URI endpoint : cluster.urls()) {
       try {
-        Poll<T> answer = question.apply(client(endpoint));
+        Poll<T> answer = connections.call(endpoint, question);
         cluster = cluster.preferring(List.of(endpoint));
         return answer;
       } catch (EtcdCallException e) {
-        close();
         if (e.kind() == EtcdCallException.Kind.ACCESS_DENIED) {
           return Poll.never(
               Code.ETCD_ACCESS_DENIED,
@@ -62,23 +67,8 @@ public final class ClusterCalls implements AutoCloseable {
     return Poll.notYet(seen);
   }
 
-  private EtcdClient client(URI endpoint) {
-    EtcdClient there = connected;
-    if (there != null && there.endpoint().equals(endpoint)) {
-      return there;
-    }
-    close();
-    EtcdClient made = cluster.connect(endpoint);
-    connected = made;
-    return made;
-  }
-
   @Override
   public void close() {
-    EtcdClient there = connected;
-    connected = null;
-    if (there != null) {
-      there.close();
-    }
+    connections.close();
   }
 }

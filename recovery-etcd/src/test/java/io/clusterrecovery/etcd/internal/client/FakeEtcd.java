@@ -44,6 +44,12 @@ public final class FakeEtcd {
   /** How often a new host was asked what it has received. */
   public final AtomicInteger looks = new AtomicInteger();
 
+  /** The endpoint of each client that was made. */
+  public final List<URI> connections = Collections.synchronizedList(new ArrayList<>());
+
+  /** How many clients are not closed. */
+  public final AtomicInteger open = new AtomicInteger();
+
   public String version = "3.5.0";
 
   /** Versions that differ from that one, by member id. */
@@ -133,6 +139,8 @@ public final class FakeEtcd {
 
     FakeClient(URI endpoint) {
       this.endpoint = endpoint;
+      connections.add(endpoint);
+      open.incrementAndGet();
     }
 
     @Override
@@ -285,7 +293,9 @@ public final class FakeEtcd {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+      open.decrementAndGet();
+    }
 
     private void answer(String call) {
       if (clock.elapsed().compareTo(silentUntil) < 0 || !servedBy.containsKey(endpoint)) {

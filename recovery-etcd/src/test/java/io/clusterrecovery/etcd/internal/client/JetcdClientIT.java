@@ -224,6 +224,7 @@ class JetcdClientIT {
       own.etcdctl("user", "grant-role", "root", "root");
       own.etcdctl("auth", "enable");
       client.writeTest("with-token");
+      assertThat(client.hash(client.status().revision())).isEqualTo(client.hash(0));
       own.etcdctl("--user=root:test", "auth", "disable");
       own.etcdctl("auth", "enable");
 

@@ -56,6 +56,13 @@ class GrowthWatchTest {
   }
 
   @Test
+  void expand_healthyVoter_isConnectedToOnceForThePlanAndOnceForTheRun() {
+    run().carryOut(stallingSettings().build());
+
+    assertThat(etcd.connections).filteredOn(url -> url.getHost().equals("one.test")).hasSize(2);
+  }
+
+  @Test
   void expand_noProgressAtFirst_theSecondTryVotes() {
     etcd.inSync = false;
     etcd.atEachCall = () -> etcd.inSync |= etcd.events.contains("stopped");
