@@ -15,7 +15,10 @@ import picocli.CommandLine.Parameters;
     name = "bin/bench",
     separator = " ",
     sortOptions = false,
-    customSynopsis = "bin/bench FIGURE [--json FILE] [--rounds N] [--size MIB] [--only WORD]...",
+    customSynopsis = {
+      "bin/bench FIGURE [--json FILE] [--rounds N] [--size MIB] [--only WORD]...",
+      "                 [--round-trip MS]"
+    },
     description =
         """
 
@@ -75,6 +78,12 @@ final class BenchArguments {
       paramLabel = "WORD",
       description = "only figures with that word in their name")
   List<String> only = new ArrayList<>();
+
+  @Option(
+      names = "--round-trip",
+      paramLabel = "MS",
+      description = "for diagnose and recover: how far both sides are from the lab (default 0)")
+  int roundTrip;
 
   @Option(
       names = {"-h", "--help"},

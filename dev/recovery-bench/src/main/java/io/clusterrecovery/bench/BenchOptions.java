@@ -3,6 +3,7 @@ package io.clusterrecovery.bench;
 import static io.clusterrecovery.drill.CommandLines.within;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param json where the results go too, or null
  * @param rounds how often both sides are measured
  * @param size how large the file is, in MiB
+ * @param roundTrip between the measured programs and the lab
  */
-record BenchOptions(String figure, List<String> only, @Nullable Path json, int rounds, int size) {
+record BenchOptions(
+    String figure,
+    List<String> only,
+    @Nullable Path json,
+    int rounds,
+    int size,
+    Duration roundTrip) {
 
   /** Copies the list. */
   BenchOptions {
@@ -31,12 +39,16 @@ record BenchOptions(String figure, List<String> only, @Nullable Path json, int r
     if (given.figures.size() != 1) {
       throw new IllegalArgumentException("name one figure, not " + given.figures.size());
     }
+    if (given.roundTrip != 0 && !List.of("diagnose", "recover").contains(given.figures.get(0))) {
+      throw new IllegalArgumentException("only diagnose and recover take --round-trip");
+    }
     return new BenchOptions(
         given.figures.get(0),
         given.only,
         given.json == null ? null : given.json.toAbsolutePath(),
         within("--rounds", given.rounds, 1, 100),
-        within("--size", given.size, 1, 8192));
+        within("--size", given.size, 1, 8192),
+        Duration.ofMillis(within("--round-trip", given.roundTrip, 0, 300)));
   }
 
   /** Whether a figure of that name was asked for. */

@@ -9,7 +9,6 @@ import io.clusterrecovery.testkit.LabBuilder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -30,35 +29,48 @@ final class DiagnoseBench implements Benchmark {
     List<Measurement> measured = new ArrayList<>();
     try (Lab lab = Lab.builder().hosts("a", "b", "c").etcd(LabBuilder.ETCD_VERSION).start()) {
       if (options.wants(HEALTHY.name())) {
-        measured.add(new Duel(HEALTHY, options.rounds(), tell).alone(diagnosis(lab, "HEALTHY")));
+        measured.add(measure(lab, HEALTHY, "HEALTHY", options, tell));
       }
       if (options.wants(HANGING.name())) {
         lab.host("b").write(DF, "#!/bin/sh\nexec sleep 600\n".getBytes(UTF_8), "755");
-        measured.add(
-            new Duel(HANGING, options.rounds(), tell).alone(diagnosis(lab, "A command hangs")));
+        measured.add(measure(lab, HANGING, "A command hangs", options, tell));
         lab.host("b").run("rm", DF).orThrow();
       }
       if (options.wants(SILENT.name())) {
         lab.host("b").inject(Fault.NETWORK_CUT);
         lab.host("c").inject(Fault.NETWORK_CUT);
-        measured.add(new Duel(SILENT, options.rounds(), tell).alone(diagnosis(lab, "QUORUM_LOST")));
+        measured.add(measure(lab, SILENT, "QUORUM_LOST", options, tell));
       }
     }
     return measured;
   }
 
-  /** A round counts only if the diagnosis is right. Its exit status 1 is no failure. */
-  private static Timed diagnosis(Lab lab, String expected) {
+  private static Measurement measure(
+      Lab lab, Figure figure, String expected, BenchOptions options, Consumer<String> tell)
+      throws Exception {
+    try (Distance distance = new Distance(lab, options.roundTrip())) {
+      Measurement measured =
+          new Duel(figure.at(options.roundTrip()), options.rounds(), tell)
+              .alone(diagnosis(lab, distance, expected));
+      TrafficTable.read(lab).lines().forEach(tell);
+      return measured;
+    }
+  }
 
-    Tool shell = new Tool(Path.of("/bin/sh"), Map.of());
+  /** A round counts only if the diagnosis is right. Its exit status 1 is no failure. */
+  private static Timed diagnosis(Lab lab, Distance distance, String expected) {
+    List<String> command =
+        distance.wrap(
+            List.of(
+                "/bin/sh",
+                "-c",
+                "\"$0\" diagnose a --json --ssh-config \"$1\" || [ $? = 1 ]",
+                RecoverVersion.PROGRAM.toString(),
+                lab.sshConfig().toString()));
+    Tool tool = new Tool(Path.of(command.get(0)), TrafficTable.variables(lab));
     return Timed.seconds(
         () -> {
-          String printed =
-              shell.run(
-                  "-c",
-                  "\"$0\" diagnose a --json --ssh-config \"$1\" || [ $? = 1 ]",
-                  RecoverVersion.PROGRAM.toString(),
-                  lab.sshConfig().toString());
+          String printed = tool.run(command.stream().skip(1).toArray(String[]::new));
           if (!printed.contains(expected)) {
             throw new IllegalStateException(
                 "the diagnosis lacks '%s': %s".formatted(expected, printed));

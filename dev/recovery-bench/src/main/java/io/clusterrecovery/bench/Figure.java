@@ -1,5 +1,7 @@
 package io.clusterrecovery.bench;
 
+import java.time.Duration;
+
 /**
  * Something that is measured, and what it has to reach.
  *
@@ -7,4 +9,15 @@ package io.clusterrecovery.bench;
  * @param unit the unit of both sides, such as {@code s}
  * @param goal what it has to reach
  */
-record Figure(String name, String unit, Goal goal) {}
+record Figure(String name, String unit, Goal goal) {
+  /** {@return the same from a distance, where the goal without one does not count} */
+  Figure at(Duration roundTrip) {
+    return at(roundTrip, Goal.none());
+  }
+
+  Figure at(Duration roundTrip, Goal there) {
+    return roundTrip.isZero()
+        ? this
+        : new Figure("%s, round trip %s ms".formatted(name, roundTrip.toMillis()), unit, there);
+  }
+}

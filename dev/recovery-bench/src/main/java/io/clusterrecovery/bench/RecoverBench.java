@@ -41,30 +41,38 @@ final class RecoverBench implements Benchmark {
   @Override
   public List<Measurement> run(BenchOptions options, Consumer<String> tell) throws Exception {
     List<Measurement> results = new ArrayList<>();
+    Duration roundTrip = options.roundTrip();
     if (options.wants(WHOLE)) {
+      Goal far = roundTrip.toMillis() == 100 ? Goal.share(1.7) : Goal.none();
       results.add(
-          new Sides(USUAL_TTL)
-              .measure(new Figure(WHOLE, "s", Goal.share(1.3)), options.rounds(), tell));
+          new Sides(USUAL_TTL, roundTrip)
+              .measure(
+                  new Figure(WHOLE, "s", Goal.share(1.3)).at(roundTrip, far),
+                  options.rounds(),
+                  tell));
     }
-    Sides sides = new Sides(Duration.ZERO);
+    Sides sides = new Sides(Duration.ZERO, roundTrip);
     if (options.wants(WITHOUT_TTL)) {
 
       results.add(
-          sides.measure(new Figure(WITHOUT_TTL, "s", Goal.share(3.5)), options.rounds(), tell));
+          sides.measure(
+              new Figure(WITHOUT_TTL, "s", Goal.share(3.5)).at(roundTrip), options.rounds(), tell));
     }
     if (options.wants(API)) {
-      Duel duel = new Duel(new Figure(API, "s", Goal.share(0.5)), options.rounds(), tell);
+      Duel duel =
+          new Duel(new Figure(API, "s", Goal.share(0.5)).at(roundTrip), options.rounds(), tell);
       Timed ours =
           sides.untilApi.isEmpty()
-              ? () -> measureUntilApi(RecoverVersion.current())
+              ? () -> measureUntilApi(RecoverVersion.current(), roundTrip)
               : sides.untilApi.iterator()::next;
-      results.add(duel.between(ours, () -> measureUntilApi(RecoverVersion.released())));
+      results.add(duel.between(ours, () -> measureUntilApi(RecoverVersion.released(), roundTrip)));
     }
     return results;
   }
 
-  private static double measureUntilApi(RecoverVersion command) throws Exception {
-    try (RecoverStage stage = RecoverStage.open(Duration.ZERO)) {
+  private static double measureUntilApi(RecoverVersion command, Duration roundTrip)
+      throws Exception {
+    try (RecoverStage stage = RecoverStage.open(Duration.ZERO, roundTrip)) {
       return stage.measureUntilApi(command.plan(stage));
     }
   }
@@ -72,11 +80,14 @@ final class RecoverBench implements Benchmark {
   /** The SDK and the script, on labs whose records have one TTL. Both wait until it has passed. */
   private static final class Sides {
     private final Duration ttl;
+    private final Duration roundTrip;
     private final PhaseTable ourPhases = new PhaseTable("the SDK");
     private final PhaseTable theirPhases = new PhaseTable("the script");
     private final List<Double> untilApi = new ArrayList<>();
+    private List<String> traffic = List.of();
 
-    Sides(Duration ttl) {
+    Sides(Duration ttl, Duration roundTrip) {
+      this.roundTrip = roundTrip;
       this.ttl = ttl;
     }
 
@@ -85,21 +96,24 @@ final class RecoverBench implements Benchmark {
       Measurement both = duel.between(this::ours, this::byHand);
       ourPhases.lines().forEach(tell);
       theirPhases.lines().forEach(tell);
+      traffic.forEach(tell);
       return both;
     }
 
     private double ours() throws Exception {
-      try (RecoverStage stage = RecoverStage.open(ttl)) {
+      try (RecoverStage stage = RecoverStage.open(ttl, roundTrip)) {
         RecoverStage.Ran ran = stage.recoveredBy(RecoverVersion.current().plan(stage));
         untilApi.add(ran.untilApi());
 
-        ourPhases.addRound(Phase.ofReport(stage.report(), ran.start()));
+        List<Phase> phases = Phase.ofReport(stage.report(), ran.start());
+        ourPhases.addRound(phases);
+        traffic = stage.traffic().lines(phases, ran.start());
         return ran.seconds();
       }
     }
 
     private double byHand() throws Exception {
-      try (RecoverStage stage = RecoverStage.open(ttl)) {
+      try (RecoverStage stage = RecoverStage.open(ttl, roundTrip)) {
         RecoverStage.Ran ran = stage.recoveredBy(List.of("bash", script().toString()));
         theirPhases.addRound(Phase.ofScript(ran.printed(), ran.start()));
         return ran.seconds();

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** A fresh lab of three whose two lost masters are gone and whose two new ones are there. */
 final class RecoverStage implements AutoCloseable {
   private static final int OBJECTS = 300;
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final String SITE =
       """
       platform: systemd
@@ -45,6 +45,7 @@ final class RecoverStage implements AutoCloseable {
   private final DrillLab drill;
   private final Path folder;
   private final Duration ttl;
+  private final Distance distance;
 
   /**
    * A process that has recovered the lab.
@@ -54,14 +55,15 @@ final class RecoverStage implements AutoCloseable {
    */
   record Ran(double start, double untilApi, double seconds, String printed) {}
 
-  private RecoverStage(DrillLab drill, Path folder, Duration ttl) {
+  private RecoverStage(DrillLab drill, Path folder, Duration ttl, Distance distance) {
+    this.distance = distance;
     this.ttl = ttl;
     this.drill = drill;
     this.folder = folder;
   }
 
   /** {@return a lab whose masters' DNS records have that TTL} */
-  static RecoverStage open(Duration ttl) throws IOException {
+  static RecoverStage open(Duration ttl, Duration roundTrip) throws IOException {
     Lab lab =
         Lab.builder()
             .hosts("master-0", "master-1", "master-2")
@@ -84,7 +86,7 @@ final class RecoverStage implements AutoCloseable {
       drill.lose(line -> {});
       DrillLab.NEW.forEach(lab::create);
 
-      return new RecoverStage(drill, folder, ttl);
+      return new RecoverStage(drill, folder, ttl, new Distance(lab, roundTrip));
     } catch (IOException | RuntimeException e) {
       lab.close();
       throw e;
@@ -115,6 +117,11 @@ final class RecoverStage implements AutoCloseable {
         "--new=" + words(DrillLab.NEW).replace(' ', ','));
   }
 
+  /** {@return the commands and connections of the run of {@code recover}} */
+  TrafficTable traffic() throws IOException {
+    return TrafficTable.read(drill.lab());
+  }
+
   /** {@return the report of the only run of {@code recover}, as JSON} */
   String report() throws IOException {
     try (Stream<Path> runs = Files.list(folder.resolve("cluster-recovery/runs"))) {
@@ -139,8 +146,11 @@ final class RecoverStage implements AutoCloseable {
   private Ran run(List<String> command, boolean toItsEnd) throws IOException, InterruptedException {
     Path output = folder.resolve("output");
     ProcessBuilder process =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        new ProcessBuilder(distance.wrap(command))
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
     process.environment().putAll(variables());
+    process.environment().putAll(TrafficTable.variables(drill.lab()));
     process
         .environment()
         .merge("PATH", drill.lab().bin().toString(), (old, bin) -> bin + ":" + old);
@@ -225,6 +235,10 @@ final class RecoverStage implements AutoCloseable {
 
   @Override
   public void close() {
-    drill.lab().close();
+    try {
+      distance.close();
+    } finally {
+      drill.lab().close();
+    }
   }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,16 @@ class BenchTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "other", "some more", "some --rounds 0", "some --size", "some -x"})
+  @ValueSource(
+      strings = {
+        "",
+        "other",
+        "some more",
+        "some --rounds 0",
+        "some --size",
+        "some -x",
+        "some --round-trip 100"
+      })
   void run_wrongUsage_ends2AndMeasuresNothing(String line) {
     List<String> arguments = line.isEmpty() ? List.of() : List.of(line.split(" ", -1));
     Benchmark never =
@@ -78,9 +88,16 @@ class BenchTest {
     BenchOptions options =
         BenchOptions.parse(
             List.of("--rounds", "7", "some", "--size", "64", "--only", "warm", "--only", "Gbit"));
-    assertThat(options).isEqualTo(new BenchOptions("some", List.of("warm", "Gbit"), null, 7, 64));
+    assertThat(options)
+        .isEqualTo(new BenchOptions("some", List.of("warm", "Gbit"), null, 7, 64, Duration.ZERO));
     assertThat(options.wants("upload, JVM warm")).isTrue();
     assertThat(options.wants("upload, second")).isFalse();
+  }
+
+  @Test
+  void parse_roundTrip_isInMilliseconds() {
+    assertThat(BenchOptions.parse(List.of("recover", "--round-trip", "100")).roundTrip())
+        .hasMillis(100);
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.clusterrecovery.testkit.internal.lab.LabRemoval;
 import io.clusterrecovery.testkit.internal.lab.StartedLab;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -56,6 +57,19 @@ public final class Lab implements AutoCloseable {
   /** {@return the folder of everything that belongs to it} */
   public Path directory() {
     return frame.directory();
+  }
+
+  /**
+   * Makes a line to a place outside, from which programs reach all addresses of the lab, as over a
+   * VPN. The hosts reach each other as before.
+   *
+   * @param megabits how many of them go over in a second, each way
+   * @param roundTrip how long there and back takes
+   * @return the line; {@link LabLine#enter()} runs a program at that place. Close it before the lab
+   * @throws LabException if it did not come up, as without {@code gcc}
+   */
+  public LabLine line(int megabits, Duration roundTrip) {
+    return LabLine.toOutside(frame.network(), megabits, roundTrip);
   }
 
   /**

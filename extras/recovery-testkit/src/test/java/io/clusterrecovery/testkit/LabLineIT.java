@@ -9,6 +9,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,19 @@ class LabLineIT {
         assertThat(System.nanoTime() - start).isGreaterThan(roundTrip.toNanos());
       }
       assertThat(Exec.ok("ip", "-o", "link", "show")).doesNotContain("line0");
+    }
+  }
+
+  @Test
+  void line_toTheOutside_reachesAHostAtItsOwnAddressWithTheDelay() {
+    Duration roundTrip = Duration.ofMillis(300);
+    try (LabLine line = lab.line(10, roundTrip)) {
+      List<String> command = new ArrayList<>(line.enter());
+      command.addAll(List.of("bash", "-c", "head -c 8 < /dev/tcp/$0/22", host.address()));
+      long start = System.nanoTime();
+
+      assertThat(Exec.ok(command.toArray(String[]::new))).isEqualTo("SSH-2.0-");
+      assertThat(System.nanoTime() - start).isGreaterThan(2 * roundTrip.toNanos());
     }
   }
 

@@ -125,6 +125,32 @@ public final class LabNetwork {
     return link;
   }
 
+  /**
+   * {@return the address of the place outside} It is in the lab's network, so hosts need no route.
+   */
+  public String outsideAddress() {
+    return address(254);
+  }
+
+  /** Makes a namespace that is not connected to the bridge; returns its file. */
+  public Path createOutside() {
+    Path file = newFile("outside_" + links.incrementAndGet());
+    Exec.ok("unshare", "--net=" + file, "ip", "link", "set", "lo", "up");
+    return file;
+  }
+
+  /** Lets this JVM's namespace pass packets on between the bridge and the device to the outside. */
+  public void routeOutside(String device) {
+    Exec.ok(
+        "sh",
+        "-ec",
+        "cd /proc/sys/net/ipv4; echo 1 > ip_forward; echo 0 > \"neigh/$0/proxy_delay\"",
+        bridge(lab));
+    batch(
+        "route add " + outsideAddress() + " dev " + device + " src " + gateway(),
+        "neigh replace proxy " + outsideAddress() + " dev " + bridge(lab));
+  }
+
   /** Pulls the cable: whoever talks to the host gets no answer, not even a refusal. */
   public void unplug(String link) {
     batch("link set " + link + " down");
