@@ -18,11 +18,13 @@ import java.util.stream.Stream;
 /** Counts the commands and connections of one process of the SDK, from its {@link Traffic} log. */
 final class TrafficTable {
   private static final Pattern LINE =
-      Pattern.compile("(?m)^(\\S+) DEBUG (command|ssh-login|etcd-connection) (\\S+) ?(.*)$");
+      Pattern.compile("(?m)^(\\S+) DEBUG (command|read|ssh-login|etcd-connection) (\\S+) ?(.*)$");
   private static final Map<String, String> KINDS =
       Map.of(
           "command",
           "commands on",
+          "read",
+          "reads in open shells on",
           "ssh-login",
           "SSH logins to",
           "etcd-connection",

@@ -18,8 +18,17 @@ public final class Traffic {
   private Traffic() {}
 
   public static void logCommand(String host, Supplier<String> name) {
+    log("command", host, name);
+  }
+
+  /** Logs a command that runs in an open shell. The start of that shell is a command. */
+  public static void logRead(String host, Supplier<String> name) {
+    log("read", host, name);
+  }
+
+  private static void log(String kind, String host, Supplier<String> name) {
     if (LOG.isDebugEnabled()) {
-      LOG.debug("command {} {}", host, Printable.line(name.get()));
+      LOG.debug("{} {} {}", kind, host, Printable.line(name.get()));
     }
   }
 

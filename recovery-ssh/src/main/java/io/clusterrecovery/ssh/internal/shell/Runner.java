@@ -9,6 +9,7 @@ import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.StillRunning;
+import io.clusterrecovery.internal.shared.Traffic;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.shell.ReadShells.Started;
 import java.io.OutputStream;
@@ -107,12 +108,14 @@ public final class Runner {
 
   /** Each change keeps its own command, so that sudo's log shows it. */
   private Started start(Task task) throws InterruptedException {
-    return readShells.isPresent()
-            && ReadOnlyWork.isActive()
-            && !task.reads()
-            && task.command().user() == Command.RunAs.ROOT
-        ? readShells.get().start(task)
-        : start(task, new Tail(), new Tail());
+    if (readShells.isPresent()
+        && ReadOnlyWork.isActive()
+        && !task.reads()
+        && task.command().user() == Command.RunAs.ROOT) {
+      Traffic.logRead(failures.host(), () -> Script.nameOf(task.command()));
+      return readShells.get().start(task);
+    }
+    return start(task, new Tail(), new Tail());
   }
 
   private Started start(Task task, Tail out, Tail err) {
