@@ -3,10 +3,12 @@ package io.clusterrecovery.drill.outages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-// Takes about 250 s: six hosts boot, and the command runs nine times.
+// Takes about 400 s: six hosts boot, and the command runs nine times.
+@Tag("full")
 class HardenedDrillIT {
   @Test
   @SuppressWarnings("SystemOut") // the screens explain a failure

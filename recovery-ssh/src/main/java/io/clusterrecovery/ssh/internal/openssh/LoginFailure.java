@@ -67,6 +67,17 @@ record LoginFailure(SshTarget target, String said, Optional<Duration> late) {
           "cannot be reached at port " + target.port(),
           ConnectionFailures.CHECK_HOST);
     }
+    SshTarget jump = target.jump();
+    if (jump != null && has("timed out during banner exchange")) {
+      return Reach.NOT_ASKED.mark(
+          new Failures(target.address())
+              .refused(
+                  Code.HOST_UNREACHABLE,
+                  "no SSH server answers at port %s through %s."
+                      .formatted(target.port(), jump.address()),
+                  ConnectionFailures.CHECK_HOST
+                      + " If the host is only slow, raise ConnectTimeout."));
+    }
     return refuse(
         Code.HOST_UNREACHABLE,
         Reach.NOT_ASKED,

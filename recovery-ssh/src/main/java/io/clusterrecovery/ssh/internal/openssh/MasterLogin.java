@@ -156,7 +156,12 @@ final class MasterLogin {
 
   /** Of each keyword the first value counts, so these come before the configuration's. */
   private ProcessBuilder program(Path socket, ConnectLimits limits, Optional<ControlSocket> jump) {
-    Duration greeting = asks || target.hasProxyCommand() ? limits.greeting() : limits.answer();
+    // ssh has one limit for the port and the greeting, so the shorter one must not undercut a
+    // configured one.
+    Duration greeting =
+        asks || target.hasProxyCommand() || target.connectTimeout().isPresent()
+            ? limits.greeting()
+            : limits.answer();
     Duration silence =
         asks ? SILENCE_WITH_QUESTIONS : Collections.max(List.of(limits.login(), KeepAlive.SILENCE));
     List<String> words =
