@@ -27,7 +27,9 @@ public final class TakenPort {
     EtcdProcesses processes = EtcdProcesses.at(host, Optional.empty());
     return processes.showsAny()
         ? Optional.empty()
-        : ofStart(host.name(), service.settings(host), processes.ports(), state.get());
+        : processes
+            .refusalIfFailed(host.name())
+            .or(() -> ofStart(host.name(), service.settings(host), processes.ports(), state.get()));
   }
 
   /**

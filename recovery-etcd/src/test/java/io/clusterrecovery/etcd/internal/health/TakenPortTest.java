@@ -1,11 +1,20 @@
 package io.clusterrecovery.etcd.internal.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
+import io.clusterrecovery.Code;
+import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.ListeningPorts;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,5 +49,23 @@ class TakenPortTest {
             TakenPort.ofStart("a", settings, new ListeningPorts(Set.of(port), Map.of()), state)
                 .isPresent())
         .isEqualTo(refused);
+  }
+
+  @Test
+  void refusal_searchWasKilled_doesNotCallThePortsFree() {
+    RemoteHost host = mock(RemoteHost.class);
+    when(host.run(any())).thenReturn(new CommandResult(137, "", "", Duration.ZERO));
+    ServiceState stopped =
+        new ServiceState(
+            ServiceState.Supervision.STOPPED,
+            "",
+            0,
+            EtcdLog.EMPTY,
+            ServiceState.Controls.NONE,
+            List.of());
+
+    assertThat(TakenPort.refusal(host, mock(EtcdService.class), () -> stopped))
+        .map(Refusal::code)
+        .hasValue(Code.COMMAND_FAILED);
   }
 }
