@@ -252,6 +252,13 @@ class HardenedHostIT {
     }
   }
 
+  @Test
+  void run_secondFactorComesTooLate_callsTheHostOn() throws IOException {
+    serve(SECOND_FACTOR, "LoginGraceTime 3");
+    target.inside("sed -i 's|/bin/echo approved|/bin/sleep 6|' /etc/pam.d/sshd");
+    assertThat(reach(host())).isEqualTo(Reach.ANSWERED);
+  }
+
   /** A second factor asks nothing here, like a push to a phone. */
   private void serve(String... options) throws IOException {
     target.inside(

@@ -10,6 +10,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.internal.shared.EditedText;
+import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,8 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -218,7 +221,7 @@ public final class ClusterReader {
           new ClusterDiscovery(target, seed, access, platforms(), Optional.ofNullable(snapshot))
               .text();
       return described(
-          parse(text, target),
+          parse(text, target, access),
           target,
           access,
           Map.of(target.substring(target.lastIndexOf('@') + 1), seed));
@@ -231,14 +234,18 @@ public final class ClusterReader {
     }
   }
 
-  private SiteDocument parse(String text, String target) {
+  private SiteDocument parse(String text, String target, HostAccess access) {
     Path name = Path.of("site.yaml");
     try {
       return SiteDocument.parse(text, name, name, platforms(), Master::isIpAddress);
     } catch (InvalidSiteException e) {
       throw new IllegalArgumentException(
           "%s does not show the address of each member. Write a site file with 'recover init %s -o site.yaml', and fill in what it lacks."
-              .formatted(target, target),
+              .formatted(
+                  target,
+                  Stream.concat(Stream.of(target), access.options().stream())
+                      .map(Quoting::ifNeeded)
+                      .collect(Collectors.joining(" "))),
           e);
     }
   }

@@ -8,6 +8,7 @@ import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.SshHostBuilder;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -169,7 +170,38 @@ record HostAccess(
    * belong to another cluster, or to the host's predecessor, so it must lead to the address.
    */
   boolean standsFor(String name, String address) {
-    return hasOwnSettings(name, address) && resolvesTo(hostName(name), address);
+    return (hasOwnSettings(name, address) || hasSharedConnection(name, address))
+        && resolvesTo(hostName(name), address);
+  }
+
+  /** The socket of a shared connection depends on the name that the person has typed. */
+  private boolean hasSharedConnection(String name, String address) {
+    if (!has(SshChoice.SYSTEM_SSH)
+        || !name.matches(ALIAS)
+        || own.apply(address) != null
+        || !configured(name).containsKey("controlpath")) {
+      return false;
+    }
+    List<String> words = command(name);
+    words.addAll(1, List.of("-O", "check"));
+    try {
+      Process ssh =
+          new ProcessBuilder(words)
+              .redirectErrorStream(true)
+              .redirectOutput(Redirect.DISCARD)
+              .start();
+      try {
+        return Concurrently.join(
+            ssh.onExit()
+                .thenApply(ended -> ended.exitValue() == 0)
+                .completeOnTimeout(false, BRIEF_LIMIT.toSeconds(), TimeUnit.SECONDS));
+      } finally {
+        ssh.destroy();
+      }
+    } catch (IOException e) {
+      // The login names a missing ssh.
+      return false;
+    }
   }
 
   /**

@@ -62,7 +62,9 @@ class PromptQuestionsIT {
                 + terminal.type(PASSWORD)
                 + terminal.type("/history");
 
-        assertThat(screen).contains("Logging in to m0", "uid=0(root)").doesNotContain("4711");
+        assertThat(screen)
+            .contains("Logging in to m0", "Logged in.", "uid=0(root)")
+            .doesNotContain("4711");
       }
     }
   }

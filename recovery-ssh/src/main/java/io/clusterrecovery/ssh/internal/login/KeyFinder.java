@@ -178,7 +178,7 @@ final class KeyFinder {
             : "the ssh-agent at " + login.agent() + " has no key for this host.");
     return refused(
         "there is no key for the login: " + String.join(" ", seen),
-        "Use a private key with identity(…), or add a key to the ssh-agent with ssh-add.",
+        "Use a private key with identity(…), or add a key to the ssh-agent with ssh-add. For a passphrase or another way to log in, use systemSsh().",
         null);
   }
 

@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
  *
  * @param said the standard error of ssh and its ProxyCommand
  * @param late the limit, if the SDK has ended ssh
+ * @param hasAsked whether the server has just wanted more for the login, and so is on
  */
-record LoginFailure(SshTarget target, String said, Optional<Duration> late) {
+record LoginFailure(SshTarget target, String said, Optional<Duration> late, boolean hasAsked) {
 
   /** {@return whether the server is trusted and wants more for the login} */
   boolean isDenied() {
@@ -52,11 +53,18 @@ record LoginFailure(SshTarget target, String said, Optional<Duration> late) {
       return refuse(
           Code.HOST_ACCESS_DENIED,
           Reach.ANSWERED,
-          "it does not accept user " + target.user(),
+          "it has refused the login of user " + target.user(),
           "Check the login with %s.".formatted(byHand)
               + (hasTerminal
                   ? ""
                   : " If ssh asks a question, run this at a terminal, or open a shared connection first (ControlMaster and ControlPath)."));
+    }
+    if (hasAsked) {
+      return refuse(
+          Code.HOST_ACCESS_DENIED,
+          Reach.ANSWERED,
+          "it wants more for the login, and has got no answer in time",
+          "Try again, and answer the questions of ssh. The SDK waits 2 minutes, and the server for its LoginGraceTime.");
     }
     if (has(
             "^ssh: connect to host .*: (Connection refused|\\w+ timed out|No route to host|Host is down)")
@@ -96,6 +104,7 @@ record LoginFailure(SshTarget target, String said, Optional<Duration> late) {
   private RefusedException refuse(Code code, Reach reach, String found, String next) {
     return (target.hasProxyCommand() ? Reach.NOT_ASKED : reach)
         .mark(
-            new Failures(target.address()).refused(code, found + ". " + SshLog.quote(said), next));
+            new Failures(target.address())
+                .refused(code, found + (said.isBlank() ? "." : ". " + SshLog.quote(said)), next));
   }
 }

@@ -59,6 +59,7 @@ final class MasterLogin {
   private final Consumer<PrivateMaster> onStart;
   private volatile boolean asks;
   private boolean hasFailed;
+  private boolean wantsMore;
   private Optional<LoginFailure> failedDialog = Optional.empty();
   private long quietUntil;
 
@@ -85,9 +86,11 @@ final class MasterLogin {
     // BatchMode does not reach a ProxyCommand, which may have questions of its own.
     asks = terminal && target.hasProxyCommand() && !hasFailed;
     hasFailed = true;
+    wantsMore = false;
     Outcome outcome = asks ? ask(limits, jump) : attempt(limits, jump);
     if (!asks && outcome.failure().filter(LoginFailure::isDenied).isPresent()) {
       asks = true;
+      wantsMore = true;
       outcome = ask(limits, jump);
     }
     if (outcome.failure().isPresent()) {
@@ -99,8 +102,16 @@ final class MasterLogin {
 
   private Outcome ask(ConnectLimits limits, Optional<ControlSocket> jump)
       throws InterruptedException {
-    Outcome outcome = Questions.ask(() -> attempt(limits, jump));
-    failedDialog = outcome.failure().filter(why -> why.isDenied() || why.late().isPresent());
+    Outcome outcome =
+        Questions.ask(
+            () -> {
+              Outcome result = attempt(limits, jump);
+              // Without a sign, a person types the secret again, into whatever reads next.
+              show(result.failure().isEmpty() ? "Logged in.\n" : "\nThe login has failed.\n");
+              return result;
+            });
+    failedDialog =
+        outcome.failure().filter(why -> wantsMore || why.isDenied() || why.late().isPresent());
     quietUntil = System.nanoTime() + QUIET_AFTER_FAILURE.toNanos();
     return outcome;
   }
@@ -129,7 +140,10 @@ final class MasterLogin {
             master.socket(),
             Optional.of(
                 new LoginFailure(
-                    target, master.said(), Optional.of(limit).filter(any -> master.isRunning()))));
+                    target,
+                    master.said(),
+                    Optional.of(limit).filter(any -> master.isRunning()),
+                    wantsMore)));
       } finally {
         if (!open) {
           master.close();

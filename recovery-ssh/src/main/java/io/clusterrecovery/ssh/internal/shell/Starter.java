@@ -29,7 +29,7 @@ public final class Starter {
   private static final Duration END_LIMIT = Duration.ofSeconds(5);
 
   private static final String CHECK_PASSWORD =
-      "Check the password for sudo. The SDK cannot answer a second question of sudo.";
+      "sudo has not accepted the password. Check it, and start again.";
 
   private final Shell shell;
   private final @Nullable Secret password;
