@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Each single command for each member, with the members' states in each order. {@code -Dsample=N}
  * runs only N cases of each command.
  */
-// Takes about 2400 s: it runs 84,000 commands.
+// Takes about 4500 s: 84,876 commands on two cores; a sample of 210 took 22 s of CPU time.
 @Tag("full")
 class EveryCommandIT {
   @ParameterizedTest

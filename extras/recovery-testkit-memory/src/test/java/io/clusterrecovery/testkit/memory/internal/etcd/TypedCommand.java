@@ -79,7 +79,7 @@ record TypedCommand(
         .isPresent();
   }
 
-  /** {@return whether the person has chosen between two clusters} */
+  /** {@return whether the person has chosen between two clusters, by name or by an advice} */
   boolean isChoice() {
     return !step.hosts("keep").isEmpty() || !step.option("chosen").isEmpty();
   }
