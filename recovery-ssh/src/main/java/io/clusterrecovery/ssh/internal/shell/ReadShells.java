@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The open root shells of a host, for commands that only read. Reads at the same time get a shell
@@ -22,6 +24,12 @@ final class ReadShells {
 
   private static final CommandLine AS_ROOT = new CommandLine("root", false);
 
+  /** With more reads at a time, a shell that gets free is usually there sooner than a new one. */
+  private static final int USUAL_SHELLS = 4;
+
+  private static final Duration FREE_SHELL_LIMIT = Duration.ofMillis(500);
+
+  private final Semaphore turns = new Semaphore(USUAL_SHELLS, true);
   private final Starter starter;
   private final SessionSlots slots;
   private final Deque<Idle> idle = new ConcurrentLinkedDeque<>();
@@ -55,11 +63,28 @@ final class ReadShells {
   record Started(Exec exec, Tail out, Tail err) {}
 
   Started start(Task task) throws InterruptedException {
+    AtomicBoolean hasTurn =
+        new AtomicBoolean(turns.tryAcquire(FREE_SHELL_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+    Runnable endTurn =
+        () -> {
+          if (hasTurn.getAndSet(false)) {
+            turns.release();
+          }
+        };
+    try {
+      return start(task, endTurn);
+    } catch (RuntimeException e) {
+      endTurn.run();
+      throw e;
+    }
+  }
+
+  private Started start(Task task, Runnable endTurn) throws InterruptedException {
     String text = AS_ROOT.text(task.command(), false);
     Idle waiting = idle.pollFirst();
     if (waiting != null) {
       slots.withdraw(waiting);
-      Started started = start(task, text, waiting.shell);
+      Started started = start(task, text, waiting.shell, endTurn);
       Exec exec = started.exec();
       boolean begun = false;
       try {
@@ -74,14 +99,24 @@ final class ReadShells {
         return started;
       }
     }
-    return start(task, text, new ReadShell(starter, task.what()));
+    return start(task, text, new ReadShell(starter, task.what()), endTurn);
   }
 
-  private Started start(Task task, String text, ReadShell shell) {
+  private Started start(Task task, String text, ReadShell shell, Runnable endTurn) {
     Tail out = new Tail();
     Tail err = new Tail();
     return new Started(
-        shell.start(task, text, out, err, usable -> release(shell, usable)), out, err);
+        shell.start(
+            task,
+            text,
+            out,
+            err,
+            usable -> {
+              release(shell, usable);
+              endTurn.run();
+            }),
+        out,
+        err);
   }
 
   private void release(ReadShell shell, boolean usable) {
