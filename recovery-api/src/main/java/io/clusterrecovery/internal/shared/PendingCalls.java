@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.shared;
 
+import io.clusterrecovery.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -13,14 +14,14 @@ public final class PendingCalls {
   private static final AtomicLong COUNT = new AtomicLong();
   private static final Map<Long, Call> OPEN = new ConcurrentHashMap<>();
 
-  private record Call(String name, long begun) {}
+  private record Call(String name, Duration begun) {}
 
   private PendingCalls() {}
 
   /** Makes a call. Its name must have no secret. */
   public static <T> T run(String name, Supplier<T> call) {
     long number = COUNT.incrementAndGet();
-    OPEN.put(number, new Call(name, System.nanoTime()));
+    OPEN.put(number, new Call(name, Clock.system().elapsed()));
     try {
       return call.get();
     } finally {
@@ -33,10 +34,10 @@ public final class PendingCalls {
    * and says more.
    */
   public static Optional<String> newestOlderThan(Duration age) {
-    long latest = System.nanoTime() - age.toNanos();
+    Duration latest = Clock.system().elapsed().minus(age);
     return OPEN.values().stream()
-        .filter(call -> latest - call.begun() >= 0)
-        .max(Comparator.comparingLong(Call::begun))
+        .filter(call -> call.begun().compareTo(latest) <= 0)
+        .max(Comparator.comparing(Call::begun))
         .map(Call::name);
   }
 }
