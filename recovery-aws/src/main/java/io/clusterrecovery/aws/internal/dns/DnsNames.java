@@ -1,6 +1,5 @@
 package io.clusterrecovery.aws.internal.dns;
 
-
 import io.clusterrecovery.internal.shared.DnsName;
 import java.util.ArrayList;
 import java.util.Collections;

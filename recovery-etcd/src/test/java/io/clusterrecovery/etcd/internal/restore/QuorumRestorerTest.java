@@ -354,6 +354,7 @@ class QuorumRestorerTest {
   /** A host with etcd under systemd, which does not run. */
   static RecordingHost survivor(String member) {
     return new RecordingHost("10.0.0.10")
+        .prints(" sh open-logs=", "data\nlog data host etcd \nlooked\n")
         .prints("/dev/tcp/", "asked\n")
         .prints("systemctl show", unit("inactive"))
         .prints("etcd-restored", facts())
