@@ -47,7 +47,7 @@ final class RecoverBench implements Benchmark {
       results.add(
           new Sides(USUAL_TTL, roundTrip)
               .measure(
-                  new Figure(WHOLE, "s", Goal.share(1.3)).at(roundTrip, far),
+                  new Figure(WHOLE, "s", Goal.share(1.4)).at(roundTrip, far),
                   options.rounds(),
                   tell));
     }

@@ -10,6 +10,7 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.drill.RecoveryRunner.Survived;
 import io.clusterrecovery.drill.outages.HardenedDrill;
+import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.OutageDrill;
 import io.clusterrecovery.drill.processes.ProcessDrill;
 import io.clusterrecovery.examples.LibraryLogs;
@@ -87,7 +88,8 @@ public final class Drill {
       return typed.totalLoss().get().run(typed, out).status();
     }
     if (typed.hardened) {
-      return (HardenedDrill.run(typed.objects, typed.reportFolder(), out)
+      Outage.Kind masters = typed.listedPlatform().parts().totalLoss().orElseThrow().kind();
+      return (HardenedDrill.run(masters, typed.objects, typed.reportFolder(), out)
               ? Exit.HELD
               : Exit.CHECK_FAILED)
           .status();

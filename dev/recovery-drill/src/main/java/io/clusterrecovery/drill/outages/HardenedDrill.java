@@ -47,9 +47,8 @@ public final class HardenedDrill {
   }
 
   /** {@return whether all checks have held} */
-  public static boolean run(int objects, Path reports, PrintStream out) {
-    return OutageLab.drill(
-        SystemdOutages.THREE_MASTERS, reports, out, lab -> new HardenedDrill(lab).run(objects));
+  public static boolean run(Outage.Kind kind, int objects, Path reports, PrintStream out) {
+    return OutageLab.drill(kind, reports, out, lab -> new HardenedDrill(lab).run(objects));
   }
 
   private List<Check> run(int objects) throws IOException {

@@ -13,6 +13,6 @@ class HardenedDrillIT {
   @Test
   @SuppressWarnings("SystemOut") // the screens explain a failure
   void run_behindEachObstacle_recoversAndLeavesNothing(@TempDir Path reports) {
-    assertThat(HardenedDrill.run(100, reports, System.out)).isTrue();
+    assertThat(HardenedDrill.run(SystemdOutages.THREE_MASTERS, 100, reports, System.out)).isTrue();
   }
 }
