@@ -2,6 +2,7 @@ package io.clusterrecovery.drill.outages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ class HardenedDrillIT {
   @Test
   @SuppressWarnings("SystemOut") // the screens explain a failure
   void run_behindEachObstacle_recoversAndLeavesNothing(@TempDir Path reports) {
+    System.setProperty("launch.root", Checkout.file("").toString());
     assertThat(HardenedDrill.run(SystemdOutages.THREE_MASTERS, 100, reports, System.out)).isTrue();
   }
 }

@@ -201,9 +201,14 @@ public final class GrowthPlanner {
         : connection.rejections(reports);
   }
 
+  /** Reads outside the map's lock, so that one host does not hold up another. */
   private Map<String, String> etcdSettings(MemberToAdd add) {
-    return etcdSettings.computeIfAbsent(
-        add.name(), any -> service().map(service -> service.settings(add.host())).orElse(Map.of()));
+    Map<String, String> known = etcdSettings.get(add.name());
+    if (known == null) {
+      known = service().map(service -> service.settings(add.host())).orElse(Map.of());
+      etcdSettings.put(add.name(), known);
+    }
+    return known;
   }
 
   private Optional<EtcdService> service() {
