@@ -27,11 +27,11 @@ final class ReadShell {
   /**
    * A shell runs a compound command only when it has read all of it. The pipes wait for each
    * process that still has the command's output open, as sshd does, so that nothing gets into the
-   * next command's output.
+   * next command's output. Each command begins in the login's directory, if root may enter that.
    */
   private static final String ROUND =
       """
-      { s=$({ { { (
+      { s=$({ { { ( cd -- "$2" 2>/dev/null
       %s
       ) 2>&4 3>&- 4>&- 5>&-; echo $? >&5; } 2>/dev/null | cat >&3; } 4>&1 | cat >&2; } 5>&1) || exit
       [ -n "$s" ] || exit; %2$s; %2$s >&2; } 3>&1
@@ -44,7 +44,7 @@ final class ReadShell {
 
   ReadShell(Starter starter, String what) {
     Task task = new Task(what, Command.of("sh", "-s", "cluster-recovery-reads").asRoot(), true);
-    shell = starter.start(task, new Output(each -> each.out), new Output(each -> each.err));
+    shell = starter.startResident(task, new Output(each -> each.out), new Output(each -> each.err));
   }
 
   /**

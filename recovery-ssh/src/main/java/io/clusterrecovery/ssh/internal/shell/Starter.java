@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Starts commands, and knows whether login shell and sudo let them begin. */
@@ -63,13 +64,27 @@ public final class Starter {
 
   /** Starts a command; if it reads its standard input, the caller has to close that. */
   Exec start(Task task, OutputStream out, Tail err) {
+    return start(task, UnaryOperator.identity(), out, err);
+  }
+
+  /**
+   * Starts a command that stays open. It runs in the root directory, so that neither it nor sudo
+   * keeps the login's directory from being unmounted. That directory becomes its last argument.
+   */
+  Exec startResident(Task task, OutputStream out, Tail err) {
+    return start(task, text -> "from=$PWD; cd / || exit\n" + text + " \"$from\"", out, err);
+  }
+
+  private Exec start(Task task, UnaryOperator<String> framing, OutputStream out, Tail err) {
     Exec rejected = passwordRejected;
     if (rejected != null && bySudo(task.command())) {
       throw notBegun(rejected);
     }
     byte[] text =
         Bootstrap.text(
-            lines.text(task.command(), task.reads(), sudoHasWorked ? "" : SudoRecording.PROBE));
+            framing.apply(
+                lines.text(
+                    task.command(), task.reads(), sudoHasWorked ? "" : SudoRecording.PROBE)));
     Traffic.logCommand(failures.host(), () -> Script.nameOf(task.command()));
     Exec exec = new Exec(shell, task, Bootstrap.line(text.length), out, err);
     boolean ready = false;

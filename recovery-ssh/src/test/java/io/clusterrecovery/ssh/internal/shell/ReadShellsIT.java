@@ -65,7 +65,19 @@ class ReadShellsIT {
     }
     Eventually.holds(
         "the shell has ended",
-        () -> !target.host().run("pgrep", "-xf", "sh -s cluster-recovery-reads").ok());
+        () -> !target.host().run("pgrep", "-xf", "sh -s cluster-recovery-reads .*").ok());
+  }
+
+  @Test
+  void run_shellIsIdle_keepsNoDirectoryBusy() {
+    try (SshHost host = build(target.user("roamer", "/bin/sh", "NOPASSWD: ALL"))) {
+      String home = read(host, "pwd").text();
+
+      assertThat(home).endsWith("/roamer");
+      assertThat(target.host().script("readlink /proc/[0-9]*/cwd; true").orThrow())
+          .contains("/")
+          .doesNotContain(home);
+    }
   }
 
   @Test
