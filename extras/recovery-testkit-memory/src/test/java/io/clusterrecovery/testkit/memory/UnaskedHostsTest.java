@@ -101,6 +101,21 @@ class UnaskedHostsTest {
   }
 
   @Test
+  void plan_unlistedHostCannotBeAsked_isRefusedWithTheReason() {
+    cluster.carryOut(withoutQuorum().lost("m1").build());
+    cluster.write("/later");
+    Path alone = cluster.saveSnapshot();
+    cluster.stopEtcd("m0");
+
+    RunbookPlan plan =
+        book(cluster.restorer("m0").fromSnapshot(alone).memberHost("m1", host("m1")))
+            .build()
+            .plan();
+
+    assertThat(plan.refusals()).anyMatch(refusal -> refusal.found().contains(REASON));
+  }
+
+  @Test
   void run_lostHostReturnsAfterThePlan_isStoppedByTheGate() {
     QuorumRestorerBuilder restorer = withoutQuorum().lostHost("m1", host("m1"));
     cluster.cutOff("m1");

@@ -2,7 +2,6 @@ package io.clusterrecovery.etcd.internal.history;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
@@ -13,6 +12,7 @@ import io.clusterrecovery.etcd.internal.status.LiveAnswer;
 import io.clusterrecovery.etcd.internal.status.StatusObservation;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.Refusals;
 import java.net.URI;
 import java.util.List;
@@ -88,7 +88,7 @@ public record HistoryObserver(StatusObserver members) {
           Optional.empty(),
           List.of(),
           Optional.empty(),
-          Optional.of(new Refusal(e.code(), e.found(), e.next())));
+          Optional.of(FailedLook.of(e)));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.history;
 
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.FailedLook;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +11,7 @@ import java.util.Optional;
  * @param history empty if the host has no data, or could not be asked
  * @param found the names that its settings and its running etcd give its member
  * @param unread why its database was not read, unless that is absent, damaged or in use
- * @param failure why the host could not be asked
+ * @param failedLook why the host could not be asked
  */
 public record HostHistory(
     String name,
@@ -18,9 +19,18 @@ public record HostHistory(
     Optional<MemberHistory> history,
     List<String> found,
     Optional<String> unread,
-    Optional<Refusal> failure) {
+    Optional<FailedLook> failedLook) {
+
+  public Optional<Refusal> failure() {
+    return failedLook.map(FailedLook::why);
+  }
+
+  /** {@return whether the request has gone out to the host, and nothing has answered} */
+  public boolean isSilent() {
+    return failedLook.filter(look -> look.reach() == FailedLook.Reach.SILENT).isPresent();
+  }
 
   HostHistory with(MemberHistory located) {
-    return new HostHistory(name, part, Optional.of(located), found, unread, failure);
+    return new HostHistory(name, part, Optional.of(located), found, unread, failedLook);
   }
 }

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.restore;
 
-import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.Snapshot;
@@ -116,7 +115,7 @@ final class RestoreHistories {
     return host.failure().isEmpty()
         || seen.named(host.name())
             .map(member -> member.host().isReached())
-            .orElse(host.failure().get().code() != Code.HOST_UNREACHABLE);
+            .orElse(!host.isSilent());
   }
 
   /** {@return the ids of the members whose data was compared, also of those that nobody lists} */

@@ -141,7 +141,12 @@ class HistoryRulesTest {
     Refusal broken = new Refusal(Code.CONNECTION_LOST, "The connection broke.", "Plan again.");
     HostHistory unseen =
         new HostHistory(
-            "b", part, Optional.empty(), List.of(), Optional.empty(), Optional.of(broken));
+            "b",
+            part,
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.of(new FailedLook(FailedLook.Reach.ANSWERED, broken)));
 
     Plan plan =
         new HistoryRules(List.of(unseen), Optional.empty())
@@ -175,7 +180,10 @@ class HistoryRulesTest {
             Optional.empty(),
             List.of(),
             Optional.of(why).filter(any -> !ofHost),
-            Optional.of(new Refusal(Code.CONNECTION_LOST, why, "Try again."))
+            Optional.of(
+                    new FailedLook(
+                        FailedLook.Reach.ANSWERED,
+                        new Refusal(Code.CONNECTION_LOST, why, "Try again.")))
                 .filter(any -> ofHost));
     return new HistoryRules(List.of(kept, unseen), Optional.of("a"))
         .decide(kept.history().orElseThrow());
