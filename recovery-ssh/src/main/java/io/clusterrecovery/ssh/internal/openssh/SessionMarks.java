@@ -31,10 +31,10 @@ final class SessionMarks extends OutputStream {
 
   /**
    * {@return the line, under a shell that turns a signal into an exit status} That shell's own
-   * message about the signal is dropped.
+   * message about the signal is dropped, and it keeps no directory busy.
    */
   static String wrap(String line) {
-    return "exec sh -c 'exec 3>&2 2>/dev/null; printf %%s \"%s\" >&3; (\"$@\" 2>&3 3>&-); s=$?; %s >&3; exit $s' sh %s"
+    return "exec sh -c 'exec 3>&2 2>/dev/null; printf %%s \"%s\" >&3; d=$PWD; cd /; (cd \"$d\" && \"$@\" 2>&3 3>&-); s=$?; %s >&3; exit $s' sh %s"
         .formatted(OPENED, EndMark.command(ENDED), line);
   }
 
