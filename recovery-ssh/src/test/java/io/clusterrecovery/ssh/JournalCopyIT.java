@@ -12,6 +12,9 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
+import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.journal.JournalCopier;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +64,23 @@ class JournalCopyIT {
       assertThat(target.inside("ls /var/lib/cluster-recovery")).doesNotContain("lock");
       target.inside("rm -r " + copy);
     }
+  }
+
+  @Test
+  void copy_isShorterThanTheStoredOne_replacesItOnlyIfItDiffers() {
+    String script = HostScripts.load(JournalCopier.class, "copy-journal.sh");
+    List<String> stored = new ArrayList<>();
+    try (SshHost host = target.ssh()) {
+      for (String text : List.of("one two", "one", "six")) {
+        host.run(
+            HostScripts.sh(script, "/run/late-copy", "" + text.length())
+                .asRoot()
+                .stdin(Secret.of(text)));
+        stored.add(target.inside("cat /run/late-copy/journal").strip());
+      }
+    }
+
+    assertThat(stored).containsExactly("one two", "one two", "six");
   }
 
   private Runbook runbook(SshHost host, Path journal, boolean crashing) {

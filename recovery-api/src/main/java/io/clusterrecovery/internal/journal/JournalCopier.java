@@ -10,6 +10,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
 import java.util.List;
@@ -96,7 +97,9 @@ public final class JournalCopier implements AutoCloseable {
     try (Secret secret = Secret.of(content)) {
       List<String> arguments = List.of(folder(run), String.valueOf(content.length));
       Command copy = HostScripts.command("/bin/sh", "cluster-recovery", SCRIPT, arguments);
-      CommandResult result = host.run(copy.asRoot().stdin(secret).limit(LIMIT));
+      // Like a read, a copy may be ended or repeated. So it needs no command of its own.
+      CommandResult result =
+          ReadOnlyWork.run(() -> host.run(copy.asRoot().stdin(secret).limit(LIMIT)));
       if (!result.succeeded()) {
         throw new StepFailedException(
             Code.COMMAND_FAILED,

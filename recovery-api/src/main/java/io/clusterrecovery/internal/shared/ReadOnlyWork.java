@@ -4,8 +4,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Marks work that changes nothing, such as the making of a plan. A host may end the commands of
- * such work at an interrupt; any other command may change the host, and must run to its end.
+ * Marks work that changes nothing of the cluster, such as the making of a plan. A host may end the
+ * commands of such work at an interrupt, or repeat them; any other command may change the host, and
+ * must run to its end.
  *
  * <p>The mark covers the threads that the work starts, until the work returns.
  */

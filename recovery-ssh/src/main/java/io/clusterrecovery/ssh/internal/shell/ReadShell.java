@@ -48,7 +48,7 @@ final class ReadShell {
   }
 
   /**
-   * Starts a command that reads no input.
+   * Starts a command whose text has all of its input.
    *
    * @param onRelease is told whether the shell can run another one
    */

@@ -1,8 +1,11 @@
 package io.clusterrecovery.ssh.internal.shell;
 
+import io.clusterrecovery.Command;
+import io.clusterrecovery.Secret;
 import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.ssh.internal.SessionSlots;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -21,6 +24,9 @@ final class ReadShells {
 
   /** After this, the host may be gone. A new session tells that apart from a command that hangs. */
   private static final Duration BEGIN_LIMIT = Duration.ofSeconds(2);
+
+  /** More bytes could not reach a distant host within {@link #BEGIN_LIMIT}. */
+  private static final int LONGEST_INPUT = 256 << 10;
 
   private static final CommandLine AS_ROOT = new CommandLine("root", false);
 
@@ -62,6 +68,24 @@ final class ReadShells {
    */
   record Started(Exec exec, Tail out, Tail err) {}
 
+  static boolean canRun(Command command) {
+    return command.user() == Command.RunAs.ROOT && input(command).length <= LONGEST_INPUT;
+  }
+
+  /** The input goes with the text. printf is a builtin, so no process has it as an argument. */
+  private static String text(Command command) {
+    return command.stdin() == null
+        ? AS_ROOT.text(command, false)
+        : "printf %%s '%s' | base64 -d 2>/dev/null | (\n%s\n)"
+            .formatted(
+                Base64.getEncoder().encodeToString(input(command)), AS_ROOT.text(command, true));
+  }
+
+  private static byte[] input(Command command) {
+    Secret stdin = command.stdin();
+    return stdin == null ? new byte[0] : stdin.reveal();
+  }
+
   Started start(Task task) throws InterruptedException {
     AtomicBoolean hasTurn =
         new AtomicBoolean(turns.tryAcquire(FREE_SHELL_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
@@ -80,7 +104,7 @@ final class ReadShells {
   }
 
   private Started start(Task task, Runnable endTurn) throws InterruptedException {
-    String text = AS_ROOT.text(task.command(), false);
+    String text = text(task.command());
     Idle waiting = idle.pollFirst();
     if (waiting != null) {
       slots.withdraw(waiting);

@@ -108,10 +108,7 @@ public final class Runner {
 
   /** Each change keeps its own command, so that sudo's log shows it. */
   private Started start(Task task) throws InterruptedException {
-    if (readShells.isPresent()
-        && ReadOnlyWork.isActive()
-        && !task.reads()
-        && task.command().user() == Command.RunAs.ROOT) {
+    if (readShells.isPresent() && ReadOnlyWork.isActive() && ReadShells.canRun(task.command())) {
       Traffic.logRead(failures.host(), () -> Script.nameOf(task.command()));
       return readShells.get().start(task);
     }

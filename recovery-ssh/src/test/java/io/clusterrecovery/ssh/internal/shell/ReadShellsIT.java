@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.Secret;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
@@ -16,11 +17,15 @@ import io.clusterrecovery.ssh.SshHostBuilder;
 import io.clusterrecovery.ssh.Sshd;
 import io.clusterrecovery.ssh.internal.Warnings;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads share a root shell, with JSch and with the system's ssh. */
@@ -66,6 +71,26 @@ class ReadShellsIT {
     Eventually.holds(
         "the shell has ended",
         () -> !target.host().run("pgrep", "-xf", "sh -s cluster-recovery-reads .*").ok());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "200000, true", "300000, false"})
+  void run_withInput_getsEachByteAndSharesTheSessionUnlessItIsLong(int length, boolean shared) {
+    byte[] input = new byte[length];
+    new Random(1).nextBytes(input);
+    try (SshHost host = open(22)) {
+      String session = read(host, SESSION).text();
+
+      List<String> lines =
+          ReadOnlyWork.run(
+                  () -> host.run(root(SESSION + "; base64 -w0; echo .").stdin(Secret.of(input))))
+              .out()
+              .lines()
+              .toList();
+
+      assertThat(lines.get(0).equals(session)).isEqualTo(shared);
+      assertThat(lines.get(1)).isEqualTo(Base64.getEncoder().encodeToString(input) + ".");
+    }
   }
 
   @Test
