@@ -3,6 +3,8 @@ package io.clusterrecovery.cli;
 import io.clusterrecovery.internal.shared.Questions;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.ssh.SshHost;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.util.Optional;
 
 /** The command's options for SSH, as settings of the prompt. This class is not API. */
@@ -39,5 +41,12 @@ public final class PromptAccess {
   /** {@return a host as the SSH configuration describes it} */
   public SshHost host(String name) {
     return options.host(name);
+  }
+
+  /** Shows what a long diagnosis or plan waits for, and returns the action that ends this. */
+  @SuppressWarnings("SystemOut") // a prompt is read where it is printed
+  public static Runnable showWaits() {
+    return new WaitingLine(new PrintWriter(System.err, true, Charset.defaultCharset()), false)
+        .showWhileWaiting();
   }
 }

@@ -35,23 +35,42 @@ final class WaitingLine {
 
   /** Does the work, and shows the line each second at a terminal, and every 20 s in a log. */
   <T> T showDuring(Supplier<T> work) {
-    ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("waiting-line"));
-    Future<?> ticks =
-        timer.scheduleWithFixedDelay(
-            this::show, terminal ? 3 : 20, terminal ? 1 : 20, TimeUnit.SECONDS);
     Questions.setOwner(
         () -> {
           pause(true);
           return () -> pause(false);
         });
+    Runnable stop = start(this::show);
     try {
       return work.get();
     } finally {
+      stop.run();
+    }
+  }
+
+  /**
+   * Shows the line only while the SDK waits, for code that may do other things. Returns the action
+   * that ends this.
+   */
+  Runnable showWhileWaiting() {
+    return start(
+        () -> {
+          if (!Questions.isAsking() && PendingCalls.newestOlderThan(SLOW_CALL).isPresent()) {
+            show();
+          }
+        });
+  }
+
+  private Runnable start(Runnable tick) {
+    ScheduledExecutorService timer =
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("waiting-line"));
+    Future<?> ticks =
+        timer.scheduleWithFixedDelay(tick, terminal ? 3 : 20, terminal ? 1 : 20, TimeUnit.SECONDS);
+    return () -> {
       ticks.cancel(false);
       timer.shutdown();
       end();
-    }
+    };
   }
 
   synchronized void show() {

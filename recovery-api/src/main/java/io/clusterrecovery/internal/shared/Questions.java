@@ -32,6 +32,11 @@ public final class Questions {
     owner = frontEnd;
   }
 
+  /** {@return whether a dialog has the terminal now} */
+  public static boolean isAsking() {
+    return TURN.isLocked();
+  }
+
   /** Runs a dialog, after the earlier ones have ended. */
   public static <T> T ask(Dialog<T> dialog) throws InterruptedException {
     TURN.lockInterruptibly();

@@ -2,6 +2,7 @@ package io.clusterrecovery.cli.prompt;
 
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.cli.PromptAccess;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
 import jdk.jshell.execution.DirectExecutionControl;
@@ -24,9 +25,11 @@ final class PromptExecution extends DirectExecutionControl {
   @Override
   protected String invoke(Method typed) throws Exception {
     begin(Thread.currentThread());
+    Runnable hideWaits = PromptAccess.showWaits();
     try {
       return shown(typed.invoke(null));
     } finally {
+      hideWaits.run();
       begin(null);
       PromptCompletion.answered();
       // What is typed next was not interrupted.
