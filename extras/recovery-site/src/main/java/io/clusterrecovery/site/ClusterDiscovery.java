@@ -411,7 +411,7 @@ final class ClusterDiscovery {
                   new Master(name, address),
                   called,
                   roles,
-                  ssh.equals(address) ? targetOf(name, address) : ssh,
+                  ssh.equals(address) && !ssh.equals(target) ? targetOf(name, address) : ssh,
                   member.peerUrls().stream().findFirst(),
                   Optional.empty()));
         });
