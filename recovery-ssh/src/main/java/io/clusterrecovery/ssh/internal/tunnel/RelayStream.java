@@ -8,6 +8,7 @@ import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Quietly;
+import io.clusterrecovery.ssh.internal.TunnelFailures;
 import io.clusterrecovery.ssh.internal.tunnel.RelayFrames.Frame;
 import java.io.IOException;
 import java.io.InputStream;
@@ -122,12 +123,7 @@ final class RelayStream {
 
   private RecoveryException refused(String said) {
     return NO_SERVER.matcher(said).find()
-        ? Reach.SILENT.mark(
-            failures.refused(
-                Code.TUNNEL_REFUSED,
-                "it cannot connect to " + target + ".",
-                "Check on that host that the name resolves and that a server listens at this"
-                    + " address."))
+        ? new TunnelFailures(failures, target).unanswered(null)
         : Reach.NOT_ASKED.mark(
             failures.refused(
                 Code.TUNNEL_REFUSED,
@@ -138,11 +134,6 @@ final class RelayStream {
   }
 
   private RecoveryException lost() {
-    return Reach.NOT_ASKED.mark(
-        failures.failed(
-            Code.CONNECTION_LOST,
-            "the connection broke during a transfer through the tunnel to " + target + ".",
-            "how much of the data arrived",
-            "Connect to the tunnel again."));
+    return Reach.NOT_ASKED.mark(new TunnelFailures(failures, target).lost(null));
   }
 }
