@@ -6,6 +6,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockingDetails;
 
 import io.clusterrecovery.Command;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
@@ -34,7 +35,7 @@ import org.mockito.invocation.Invocation;
  * Counts what the SDK asks of one host. Each call costs a distant operator at least one round trip,
  * which a lab does not show as time. A job and a transfer count as one call.
  */
-// Takes about 50 s: etcd on three hosts is diagnosed, loses two of them, and is restored.
+// Takes about 70 s: etcd on three hosts is diagnosed, loses two of them, is restored and grows.
 class CommandBudgetIT {
   @RegisterExtension
   static final LabExtension LAB =
@@ -47,7 +48,10 @@ class CommandBudgetIT {
   /**
    * Has room for the 15 calls of a full look, which follows a short one that a busy host misses.
    */
-  private static final int RUN = 85;
+  private static final int RUN = 100;
+
+  /** For plan and run. Has room for 20 calls that watch a slow start. */
+  private static final int NEW_HOST = 72;
 
   private static final Set<String> COUNTED =
       Set.of("run", "read", "start", "find", "upload", "download");
@@ -57,12 +61,15 @@ class CommandBudgetIT {
   @Test
   void recovery_twoOfThreeHostsLost_staysWithinItsBudgets(Lab lab) {
     SoftAssertions budgets = new SoftAssertions();
-    try (RemoteHost ssh = SshHost.fromConfig("a", lab.sshConfig()).build()) {
+    Master joining = new Master("d", lab.create("d").address());
+    try (RemoteHost ssh = SshHost.fromConfig("a", lab.sshConfig()).build();
+        RemoteHost newSsh = SshHost.fromConfig("d", lab.sshConfig()).build()) {
+      RemoteHost newHost = mock(RemoteHost.class, delegatesTo(newSsh));
       RemoteHost host = mock(RemoteHost.class, delegatesTo(ssh));
       try (ClusterDescription cluster =
           ClusterDescription.reader()
               .sshConfig(lab.sshConfig())
-              .hosts(Map.of("a", host))
+              .hosts(Map.of("a", host, "d", newHost, joining.address(), newHost))
               .discover("a")) {
         budgets.assertThat(takeCalls(host)).as("discovery").hasSizeBetween(1, DISCOVERY);
 
@@ -75,10 +82,16 @@ class CommandBudgetIT {
                 "cd /etc/etcd/pki && etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://127.0.0.1:2379 put later yes")
             .orThrow();
         List.of("b", "c").forEach(name -> lab.host(name).powerOff());
+        for (String name : List.of("a", "d")) {
+          lab.host(name)
+              .script("echo %s etcd-1.lab.test >>/etc/hosts".formatted(joining.address()))
+              .orThrow();
+        }
         clearInvocations(host);
         Runbook book =
             ClusterRestore.of(cluster)
                 .lost("b", "c")
+                .masters(joining)
                 .restoring(restore -> restore.fromSnapshot(snapshot))
                 .build()
                 .runbook(folder.resolve("journal"))
@@ -89,6 +102,7 @@ class CommandBudgetIT {
 
         book.runJustPlanned(plan).orThrow();
         budgets.assertThat(takeCalls(host)).as("run").hasSizeBetween(1, RUN);
+        budgets.assertThat(takeCalls(newHost)).as("new host").hasSizeBetween(1, NEW_HOST);
       }
     }
     budgets.assertAll();

@@ -5,6 +5,7 @@ import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a client needs to be trusted by etcd, and to trust it. */
@@ -136,9 +136,9 @@ public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles {
 
     @Override
     public List<PemBytes> read() {
-      return Stream.of(ca, certificate, key)
-          .map(path -> PemBytes.of("'%s' on %s".formatted(path, host.name()), read(path)))
-          .toList();
+      return Concurrently.map(
+          List.of(ca, certificate, key),
+          path -> PemBytes.of("'%s' on %s".formatted(path, host.name()), read(path)));
     }
 
     @Override

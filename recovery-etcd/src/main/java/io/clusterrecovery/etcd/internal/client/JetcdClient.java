@@ -11,6 +11,7 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KeyValue;
+import io.etcd.jetcd.Maintenance;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.cluster.Member;
 import io.etcd.jetcd.kv.GetResponse;
@@ -113,7 +114,7 @@ public final class JetcdClient implements EtcdClient {
   @Override
   public EndpointStatus status() {
     StatusResponse answer =
-        call("status", () -> client.getMaintenanceClient().statusMember(way.target()));
+        call("status", () -> maintenanceOnMainChannel().statusMember(way.target()));
     return new EndpointStatus(
         Long.toHexString(answer.getHeader().getClusterId()),
         Long.toHexString(answer.getHeader().getMemberId()),
@@ -276,7 +277,7 @@ public final class JetcdClient implements EtcdClient {
 
   @Override
   public KeyHash hash(long revision) {
-    var answer = call("hash", () -> client.getMaintenanceClient().hashKV(way.target(), revision));
+    var answer = call("hash", () -> maintenanceOnMainChannel().hashKV(way.target(), revision));
     return new KeyHash(answer.getCompacted(), answer.getHash());
   }
 
@@ -342,6 +343,11 @@ public final class JetcdClient implements EtcdClient {
       }
       throw e;
     }
+  }
+
+  private Maintenance maintenanceOnMainChannel() {
+    channel.capture(client.getMaintenanceClient()::listAlarms);
+    return client.getMaintenanceClient();
   }
 
   private <T> T loggedIn(Supplier<T> call) {

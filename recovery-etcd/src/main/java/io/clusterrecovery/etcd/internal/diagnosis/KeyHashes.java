@@ -5,13 +5,17 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.KeyHash;
+import io.clusterrecovery.etcd.internal.client.EtcdConnections;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.internal.shared.Concurrently;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /**
  * The hashes of the serving members' keys, at the newest revision that all of them have. A hash
@@ -47,11 +51,34 @@ record KeyHashes(Map<String, KeyHash> byHost, Map<String, String> omitted) {
               .formatted(bytes >> 20));
     }
     long revision = serving.stream().mapToLong(one -> one.status().revision()).min().orElseThrow();
+    List<EtcdConnections> open =
+        serving.stream()
+            .map(one -> new EtcdConnections(one.etcd().withLimit(alsoLarge ? LARGE_LIMIT : LIMIT)))
+            .toList();
+    try {
+      return hash(serving, open, revision);
+    } finally {
+      open.forEach(EtcdConnections::close);
+    }
+  }
+
+  /** All connections are made at the same time, because each one takes several round trips. */
+  private static KeyHashes hash(List<Member> serving, List<EtcdConnections> open, long revision) {
+    List<CompletableFuture<EtcdClient.EndpointStatus>> connected =
+        IntStream.range(0, open.size())
+            .mapToObj(
+                i ->
+                    Concurrently.start(
+                        () -> open.get(i).call(serving.get(i).etcd().first(), EtcdClient::status)))
+            .toList();
     Map<String, KeyHash> hashes = new HashMap<>();
-    for (Member member : serving) {
-      EtcdEndpoints etcd = member.etcd().withLimit(alsoLarge ? LARGE_LIMIT : LIMIT);
-      try (EtcdClient client = etcd.connect(etcd.first())) {
-        hashes.put(member.host(), client.hash(revision));
+    for (int i = 0; i < serving.size(); i++) {
+      Member member = serving.get(i);
+      try {
+        Concurrently.join(connected.get(i));
+        hashes.put(
+            member.host(),
+            open.get(i).call(member.etcd().first(), client -> client.hash(revision)));
       } catch (EtcdCallException | RecoveryException e) {
         return omit(member, "it gave no hash: " + FailureText.of(e));
       }

@@ -82,6 +82,7 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
     Optional<Cause> expired =
         HostCauses.certificates(name, CertificateDates.of(host, files), service.certificateCure());
 
+    boolean held = ControllerHold.isThere(host);
     StatusObservation seen = Concurrently.join(examined);
     ServiceState state = renamed(seen.service().get(), name);
     HostCauses rules = new HostCauses(name, printed, state);
@@ -94,7 +95,7 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             rules.disk(),
             open ? rules.slowDisk() : rules.takenPort(),
             answer.filter(LiveAnswer::quorum).flatMap(live -> rules.noSpace(live, client)),
-            ControllerHold.isThere(host) ? Optional.of(rules.held()) : Optional.<Cause>empty())
+            held ? Optional.of(rules.held()) : Optional.<Cause>empty())
         .forEach(cause -> cause.ifPresent(causes::add));
 
     return new Seen(

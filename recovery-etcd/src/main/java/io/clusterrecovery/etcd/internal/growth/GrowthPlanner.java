@@ -73,8 +73,10 @@ public final class GrowthPlanner {
     List<MemberToAdd> joining = new ArrayList<>();
     List<MemberToAdd> unfinished = new ArrayList<>();
     Map<String, String> machines = reports.isPresent() ? machines() : Map.of();
-    for (MemberToAdd add : settings.adds()) {
-      Stage stage = stage(reports, add);
+    for (NewHost host : settings.adds().stream().map(add -> ask(add, reports, actions)).toList()) {
+      MemberToAdd add = host.add();
+      Stage stage = host.stage();
+      reports.ifPresent(known -> plan.fact("member " + add.name(), stage.toString()));
       if (stage != Stage.VOTER) {
         unfinished.add(add);
       }
@@ -82,7 +84,7 @@ public final class GrowthPlanner {
         look(() -> identity(add, staying(reports.orElse(List.of())), machines))
             .ifPresent(reached -> joining.add(add));
       }
-      look(() -> growth(add, stage, reports.orElse(List.of()), actions)).ifPresent(growths::add);
+      look(host.growth()).ifPresent(growths::add);
     }
     reports
         .flatMap(known -> look(() -> alarms(calls, known)))
@@ -181,12 +183,20 @@ public final class GrowthPlanner {
             .map(
                 add -> Concurrently.start(() -> askPeers(add, reports, add.replaces().isPresent())))
             .toList();
-    tried.forEach(host -> check(() -> Concurrently.join(host).forEach(plan::refuse)));
+
     List<KnownHost> hosts =
         joining.stream()
             .map(add -> KnownHost.of(add.name(), KnownHost.Part.IS_NEW, add.host()))
             .toList();
-    check(() -> guard.check(EtcdEndpoints.of(settings.cluster()), hosts, plan));
+    Supplier<Plan> compared =
+        Concurrently.supply(
+            () -> {
+              Plan.Builder own = Plan.of("compare", settings.cluster().toString());
+              guard.check(EtcdEndpoints.of(settings.cluster()), hosts, own);
+              return own.build();
+            });
+    tried.forEach(host -> check(() -> Concurrently.join(host).forEach(plan::refuse)));
+    look(compared).ifPresent(plan::addAll);
   }
 
   private void tryPeers(MemberToAdd add, List<VoterReport> reports, boolean beforeRemoval) {
@@ -331,14 +341,32 @@ public final class GrowthPlanner {
         && settings.adds().stream().anyMatch(add -> add.isListedAs(voter) && !add.replaces(voter));
   }
 
+  /**
+   * A host that is being asked.
+   *
+   * @param growth waits for the starter, and adds its findings to the plan
+   */
+  private record NewHost(MemberToAdd add, Stage stage, Supplier<MemberGrowth> growth) {}
+
   /** Where the members are not known, data on a new host may be right, and is not judged. */
-  private Stage stage(Optional<List<VoterReport>> reports, MemberToAdd add) {
-    if (reports.isEmpty()) {
-      return Stage.VOTER;
-    }
-    Stage stage = MembershipRules.stage(staying(reports.get()), add);
-    plan.fact("member " + add.name(), stage.toString());
-    return stage;
+  private NewHost ask(
+      MemberToAdd add, Optional<List<VoterReport>> reports, List<MembershipAction> actions) {
+    Stage stage =
+        reports.map(known -> MembershipRules.stage(staying(known), add)).orElse(Stage.VOTER);
+    Plan.Builder own = Plan.of("start", add.name());
+    Supplier<MemberGrowth> work = () -> growth(add, stage, reports.orElse(List.of()), actions, own);
+    // A caller's own starter need not be thread-safe.
+    Supplier<MemberGrowth> growth = service().isPresent() ? Concurrently.supply(work) : work;
+    return new NewHost(
+        add,
+        stage,
+        () -> {
+          try {
+            return growth.get();
+          } finally {
+            plan.addAll(own.build());
+          }
+        });
   }
 
   private List<EtcdMember> staying(List<VoterReport> reports) {
@@ -382,13 +410,17 @@ public final class GrowthPlanner {
   }
 
   private MemberGrowth growth(
-      MemberToAdd add, Stage stage, List<VoterReport> reports, List<MembershipAction> actions) {
-    JoiningMember joining = add.joining(stage, reports);
-    MemberStarter.Start start = settings.starter().prepareStart(joining, run, plan);
+      MemberToAdd add,
+      Stage stage,
+      List<VoterReport> reports,
+      List<MembershipAction> actions,
+      Plan.Builder own) {
+    MemberStarter.Start start =
+        settings.starter().prepareStart(add.joining(stage, reports), run, own);
     if (stage == Stage.NEW || stage == Stage.UNSTARTED) {
-      NewEtcdRules.of(add, reports).refusals(start).forEach(plan::refuse);
+      NewEtcdRules.of(add, reports).refusals(start).forEach(own::refuse);
     }
-    start.clearing().ifPresent(plan::change);
+    start.clearing().ifPresent(own::change);
     return MemberGrowth.of(add, stage, start, actions);
   }
 }

@@ -7,7 +7,6 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
-import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.growth.LearnerProgress.Sight;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;
@@ -46,7 +45,7 @@ final class GrowthWatch {
     this.stallLimit = settings.stallLimit();
     this.run = run;
     this.catchUp = new LearnerProgress(stallLimit, now());
-    this.monitor = new LearnerMonitor(EtcdEndpoints.of(settings.cluster()), growth.start());
+    this.monitor = new LearnerMonitor(steps.connections(), growth.start());
     this.check = new LearnerCheck(settings, growth, run.clock());
   }
 
@@ -109,6 +108,9 @@ final class GrowthWatch {
           "etcd on %s has started as '%s', not as '%s'.".formatted(host(), member.name(), name()),
           "Give the same name in etcd's --name and to the SDK. Then run the step again.");
     }
+    // A new member may answer only after seconds, so the voters are asked afterwards.
+    Optional<EtcdClient.EndpointStatus> own =
+        growth.start().promotes() ? Optional.empty() : monitor.status(member);
     List<VoterReport> reports;
     try {
       reports = steps.reports();
@@ -124,7 +126,7 @@ final class GrowthWatch {
       return Poll.notYet("the tool that started the member will promote it");
     }
     // The SDK could not verify a voter that it does not reach.
-    Optional<EtcdClient.EndpointStatus> own = monitor.status(member);
+
     if (own.isEmpty()) {
       return unanswered(member, reports);
     }

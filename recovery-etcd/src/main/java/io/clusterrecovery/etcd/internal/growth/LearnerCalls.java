@@ -10,6 +10,7 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.client.EtcdConnections;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import java.net.URI;
@@ -50,6 +51,10 @@ final class LearnerCalls {
     this.calls = calls;
     this.growth = growth;
     this.run = run;
+  }
+
+  EtcdConnections connections() {
+    return calls.connections();
   }
 
   /** Adds the member; etcd refuses for some seconds after an earlier one has joined. */

@@ -5,7 +5,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
-import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
+import io.clusterrecovery.etcd.internal.client.EtcdConnections;
 import io.clusterrecovery.internal.shared.Concurrently;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,14 +26,14 @@ final class LearnerMonitor {
   /** What one look may hold up at most. */
   private static final Duration PATIENCE = Duration.ofMillis(500);
 
-  private final EtcdEndpoints cluster;
+  private final EtcdConnections connections;
   private final MemberStarter.Start start;
   private @Nullable CompletableFuture<Seen> pending;
   private @Nullable Duration asked;
   private Seen last = new Seen(Optional.empty(), OptionalLong.empty(), OptionalLong.empty());
 
-  LearnerMonitor(EtcdEndpoints cluster, MemberStarter.Start start) {
-    this.cluster = cluster;
+  LearnerMonitor(EtcdConnections connections, MemberStarter.Start start) {
+    this.connections = connections;
     this.start = start;
   }
 
@@ -92,8 +92,8 @@ final class LearnerMonitor {
   /** {@return what the member says of itself now; empty if it does not answer} */
   Optional<EtcdClient.EndpointStatus> status(EtcdMember member) {
     for (var url : member.clientUrls()) {
-      try (EtcdClient client = cluster.connect(url)) {
-        EtcdClient.EndpointStatus status = client.status();
+      try {
+        EtcdClient.EndpointStatus status = connections.call(url, EtcdClient::status);
         if (status.memberId().equals(member.id())) {
           return Optional.of(status);
         }

@@ -12,11 +12,13 @@ import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Forcing;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A planned restore of {@link StandardMethod}, from a snapshot or from the survivor's own data. */
 record StandardRestore(
@@ -78,8 +80,10 @@ record StandardRestore(
 
   /** Adds refusals to the plan, and returns whether the runtime can start etcd. */
   private static boolean checkStart(CheckedHost survivor, DataFate fate, Plan.Builder plan) {
+    Supplier<List<Refusal>> asked =
+        Concurrently.supply(() -> survivor.etcd().startRefusals(!survivor.swap().isDone()));
     DataMounts.judge(survivor.host(), survivor.paths().dataDir(), fate, plan);
-    List<Refusal> refusals = survivor.etcd().startRefusals(!survivor.swap().isDone());
+    List<Refusal> refusals = asked.get();
     refusals.forEach(plan::refuse);
     return refusals.isEmpty();
   }

@@ -8,14 +8,17 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.MethodDescriptor;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class MainChannelTest {
   private final MainChannel channel = new MainChannel(FakeEtcd.ONE);
 
   @Test
-  void interceptCall_statusAndHash_useTheMainChannelWhileItIsOpenAndNotDoubted() {
-    assertSent(MaintenanceGrpc.getStatusMethod(), "first", "first");
+  void interceptCall_statusAndHash_useTheMainChannelUntilItIsDoubted() {
+    channel.capture(() -> CompletableFuture.completedFuture(call(KVGrpc.getRangeMethod(), "main")));
+
+    assertSent(MaintenanceGrpc.getStatusMethod(), "first", "main");
     assertSent(KVGrpc.getRangeMethod(), "main", "main");
     assertSent(MaintenanceGrpc.getStatusMethod(), "second", "main");
     assertSent(MaintenanceGrpc.getHashKVMethod(), "third", "main");
@@ -26,6 +29,10 @@ class MainChannelTest {
   }
 
   private void assertSent(MethodDescriptor<?, ?> method, String offered, String used) {
+    assertThatThrownBy(() -> call(method, offered)).hasMessage(used);
+  }
+
+  private ClientCall<?, ?> call(MethodDescriptor<?, ?> method, String offered) {
     Channel next =
         new Channel() {
           @Override
@@ -39,7 +46,6 @@ class MainChannelTest {
             return offered;
           }
         };
-    assertThatThrownBy(() -> channel.interceptCall(method, CallOptions.DEFAULT, next))
-        .hasMessage(used);
+    return channel.interceptCall(method, CallOptions.DEFAULT, next);
   }
 }
