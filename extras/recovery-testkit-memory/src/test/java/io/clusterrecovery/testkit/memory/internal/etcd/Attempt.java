@@ -157,6 +157,7 @@ final class Attempt {
       }
     } catch (RecoveryException e) {
       failure = e;
+      site.screens.show(e);
     } catch (Kill e) {
       world.tell("killed");
     }
@@ -192,6 +193,7 @@ final class Attempt {
   private void runAccepted(Runbook book) {
     RunbookPlan plan = look(() -> book.isBegun() ? book.planResume() : book.plan());
     world.tell(plan.toString());
+    site.screens.show(plan);
     if (!plan.refusals().isEmpty()) {
       throw new RefusedException(plan.refusals());
     }
@@ -204,6 +206,7 @@ final class Attempt {
   private void run(Supplier<Report> run) {
     report = world.scheduler().runAtOnce(run);
     failure = report.failure();
+    site.screens.show(report);
   }
 
   private synchronized void hear(Event event) {

@@ -35,8 +35,8 @@ class EveryCommandTest {
     "REMOVED RUNNING RUNNING: add a",
     "CUT_OFF RUNNING RUNNING: remove a"
   })
-  void command_thatFitsTheState_isDone(String story) {
-    Story.parse(story).assertEnds("done: ");
+  void command_thatFitsTheState_isDone(String story) throws IOException {
+    Story.parse(story).assertEndsAsRecorded("done: ");
   }
 
   @ParameterizedTest
@@ -50,8 +50,19 @@ class EveryCommandTest {
     "LEARNER CUT_OFF: add a, PEER_CONNECTION_FAILED",
     "STOPPED FORCED STOPPED: add a, TWO_CLUSTERS"
   })
-  void command_thatWouldDoHarm_isRefused(String story, String reason) {
-    Story.parse(story).assertEnds(reason);
+  void command_thatWouldDoHarm_isRefused(String story, String reason) throws IOException {
+    Story.parse(story).assertEndsAsRecorded(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3: off bc; diagnose; own a, REFUSED",
+    "3: own a lost=bc, REFUSED",
+    "3: write; off bc; restore a lost=bc; rollback, done:",
+    "3: off bc; own a lost=bc @2 off a, failed:"
+  })
+  void screens_ofAnOutage_areAsRecorded(String story, String end) throws IOException {
+    Story.parse(story).assertEndsAsRecorded(end);
   }
 
   @Test

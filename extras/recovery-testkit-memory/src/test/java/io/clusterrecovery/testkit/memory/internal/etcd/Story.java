@@ -2,6 +2,7 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -47,11 +48,28 @@ record Story(List<MemberState> states, List<Step> steps) {
 
   /** Plays it, and requires no violation, and this text on the screens of its last step. */
   void assertEnds(String text) {
-    World world = play();
+    assertEnds(text, play());
+  }
+
+  private static void assertEnds(String text, World world) {
     String screens = String.join("\n", world.told());
     assertThat(world.violations()).as(() -> screens).isEmpty();
     assertThat(screens.substring(screens.lastIndexOf("\n> ")).replaceAll("\\s+", " "))
         .contains(text);
+  }
+
+  /** Like {@link #assertEnds(String)}, and requires the recorded texts, JSON and fingerprints. */
+  void assertEndsAsRecorded(String text) throws IOException {
+    List<Screens> shown = new ArrayList<>();
+    assertEnds(
+        text,
+        StoryPlayer.play(
+            states,
+            player -> {
+              shown.add(player.site.screens);
+              steps.forEach(player::play);
+            }));
+    shown.get(0).assertAsRecorded(toString());
   }
 
   /** {@return the violation, the shortest story that has it, and that story's screens} */

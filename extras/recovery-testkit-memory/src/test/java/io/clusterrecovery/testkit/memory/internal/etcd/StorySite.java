@@ -30,6 +30,7 @@ final class StorySite {
 
   final World world;
   final Path folder;
+  final Screens screens;
 
   /** The masters in the site file. */
   final List<Machine> masters = new ArrayList<>();
@@ -47,6 +48,7 @@ final class StorySite {
   StorySite(World world, List<MemberState> states, Path folder) throws IOException {
     this.world = world;
     this.folder = folder;
+    this.screens = new Screens(folder);
     for (int i = 0; i < states.size(); i++) {
       Machine master = world.machine(Character.toString('a' + i));
       master.peerUrl = URI.create("http://etcd-%s.%s:2380".formatted(i, ModelZone.NAME));

@@ -1,0 +1,85 @@
+package io.clusterrecovery.testkit.memory.internal.etcd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.Report;
+import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.site.Diagnosis;
+import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The plans, reports, failures and diagnoses that a story has shown. */
+final class Screens {
+  private final List<Supplier<String>> texts = new ArrayList<>();
+  private final Path folder;
+
+  Screens(Path folder) {
+    this.folder = folder;
+  }
+
+  void show(RunbookPlan plan) {
+    texts.add(
+        () -> {
+          RunbookPlan steady = RunbookPlan.fromJson(mask(plan.toJson()));
+          return steady + "\n" + steady.toJson();
+        });
+  }
+
+  void show(Report report) {
+    texts.add(
+        () ->
+            report.summary().replaceFirst(" after .*", "")
+                + "\nfields: "
+                + Pattern.compile("(?m)^  \"(\\w+)\"")
+                    .matcher(report.toJson())
+                    .results()
+                    .map(field -> field.group(1))
+                    .toList());
+  }
+
+  void show(RecoveryException failure) {
+    texts.add(failure::getMessage);
+  }
+
+  void show(Diagnosis found) {
+    // The length of the folder's name decides where a command is broken.
+    texts.add(() -> found.toString().replaceAll(" \\\\\n +", " "));
+  }
+
+  /** Compares them with the story's file in {@code screens}, which {@code -Drecord} writes anew. */
+  void assertAsRecorded(String story) throws IOException {
+    Path file =
+        Checkout.module("testkit-memory")
+            .resolve("src/test/screens")
+            .resolve(story.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-") + ".txt");
+    String shown =
+        mask(texts.stream().map(Supplier::get).collect(Collectors.joining("\n\n", "", "\n")));
+    if (System.getProperty("record") != null) {
+      Files.writeString(file, shown);
+    }
+    assertThat(file)
+        .as("-Drecord accepts new words; the fingerprint of a plan without refusals must stay")
+        .usingCharset(UTF_8)
+        .hasContent(shown);
+  }
+
+  /** Takes out what depends on the machine or on chance. */
+  private String mask(String text) {
+    return text.replace(folder.toString(), "/story")
+        .replaceAll("site-\\d+", "site")
+        .replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME")
+        .replaceAll(": clock [^\"]+", ": clock")
+        .replaceAll("\\d{8}-\\d{6}-\\p{XDigit}{6}", "20000101-000000-000000")
+        .replaceAll("(planned by|you\\\\\" is) [^\"\n]+", "$1 somebody");
+  }
+}
