@@ -3,7 +3,7 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.shared.Plans;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Durations;
 import java.io.PrintStream;
@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Prints how a run goes on, in lines of 80 columns. A log gets each step, each change, and each
@@ -32,6 +33,7 @@ public final class ConsoleProgress implements EventListener {
   private final Deque<String> said = new ArrayDeque<>();
   private final Warnings warnings = new Warnings();
   private Instant start = Instant.EPOCH;
+  private Presenter presenter = Presenter.of(Presenter.JAVA);
   private boolean detailed;
   private boolean skipped;
   private boolean knowsOfQuestions;
@@ -78,9 +80,21 @@ public final class ConsoleProgress implements EventListener {
     return this;
   }
 
+  /**
+   * {@return this listener, which prints in other words}
+   *
+   * @param words gets each sentence before its lines are broken, and can put a front end's options
+   *     in place of Java calls
+   */
+  public synchronized ConsoleProgress withWords(UnaryOperator<String> words) {
+    presenter = Presenter.of(words);
+    return this;
+  }
+
   /** Leaves out the warnings of a plan that you have printed on the same screen. */
   public synchronized void skipWarningsOf(RunbookPlan printed) {
     printed.plans().forEach(warnings::skip);
+    presenter = Presenter.of(presenter.words()).knowing(printed.plans());
   }
 
   /** Does the same for the plan of one operation. */
@@ -108,12 +122,16 @@ public final class ConsoleProgress implements EventListener {
     }
     if (event instanceof Event.StepStarted e) {
       said.clear();
-      step = e.step();
-      warnings.beginStep(step);
-      detail(e, e.step());
-      begin(e, e.step());
+      if (warnings.beginStep(e.step())) {
+        presenter = Presenter.of(presenter.words());
+      }
+      step = presenter.rename(e.step());
+      if (!presenter.hides(step)) {
+        detail(e, step);
+        begin(e, step);
+      }
     } else if (event instanceof Event.StepFinished e) {
-      doing.remove(e.step());
+      doing.remove(presenter.rename(e.step()));
       step = "";
       live.hide();
       ended(e);
@@ -132,12 +150,13 @@ public final class ConsoleProgress implements EventListener {
 
   /** The changes are told when they are made. A report or an exception has the refusals too. */
   private void planned(Event.Planned event) {
+    presenter = presenter.knowing(List.of(event.plan()));
     skipped = Plans.isSkipped(event.plan());
     betweenChanges(event);
     if (detailed && !step.isEmpty()) {
-      PlanSummary.refusals(List.of(event.plan())).forEach(this::print);
+      new PlanSummary(presenter).refusals(List.of(event.plan())).forEach(this::print);
     }
-    warnings.takeNew(event.plan()).forEach(this::print);
+    warnings.takeNew(event.plan(), presenter).forEach(this::print);
   }
 
   private void work(Event event) {
@@ -180,7 +199,7 @@ public final class ConsoleProgress implements EventListener {
   private void show(Event event, String work) {
     String named = step + ": " + work;
     boolean alone = showsDetails() || work.equals(step) || named.length() > LiveLine.ROOM;
-    live.show(since(event), alone ? work : named);
+    live.show(since(event), presenter.word(alone ? work : named));
   }
 
   /** An operation outside of a runbook has no step whose line could stand for its changes. */
@@ -226,16 +245,21 @@ public final class ConsoleProgress implements EventListener {
     long percent = p.total() == 0 ? 100 : 100 * p.bytes() / p.total();
     if (p.bytes() >= p.total()) {
       showCurrentWork(event);
-      detail(event, "  copied %s to %s".formatted(p.file(), p.host()));
+      detail(event, "  copied %s to %s".formatted(p.file(), presenter.word(p.host())));
     } else {
-      show(event, "copying %s to %s, %s %%".formatted(p.file(), p.host(), percent));
+      show(event, "copying %s to %s, %s %%".formatted(p.file(), presenter.word(p.host()), percent));
     }
   }
 
   private void ended(Event.StepFinished event) {
+    if (presenter.hides(event.step()) && event.outcome() == Outcome.UNCHANGED) {
+      return;
+    }
     String unchanged = skipped ? "SKIPPED" : "OK";
     String outcome = event.outcome() == Outcome.UNCHANGED ? unchanged : event.outcome().toString();
-    String text = "%s: %s after %s".formatted(event.step(), outcome, Durations.words(event.took()));
+    String text =
+        "%s: %s after %s"
+            .formatted(presenter.rename(event.step()), outcome, Durations.words(event.took()));
     boolean well = event.outcome() == Outcome.DONE || event.outcome() == Outcome.UNCHANGED;
     if (!well) {
       tellWhatWasSaid();
@@ -256,7 +280,7 @@ public final class ConsoleProgress implements EventListener {
   }
 
   private void tellWhatWasSaid() {
-    said.forEach(text -> print("          | " + text));
+    said.forEach(text -> print("          | " + presenter.words().apply(text)));
     said.clear();
   }
 
@@ -269,7 +293,7 @@ public final class ConsoleProgress implements EventListener {
   private void line(Event event, String text) {
     int indent = text.length() - text.stripLeading().length();
     String before = "%8s  %s".formatted(seconds(since(event)), " ".repeat(indent));
-    print(Wrapped.of(before, text));
+    print(presenter.wrap(before, text));
   }
 
   private void print(String text) {

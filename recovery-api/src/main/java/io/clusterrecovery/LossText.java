@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class LossText {
     }
     int more = names.size() - MOST_NAMES;
     if (more > 0 && counts.isEmpty()) {
-      shown.add("%s more, see details()".formatted(more));
+      shown.add("%s more, see %s".formatted(more, Setting.DETAILS));
     }
     return shown;
   }

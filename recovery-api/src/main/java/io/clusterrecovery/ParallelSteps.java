@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.Causes;
-import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ record ParallelSteps(String operation, List<List<RunbookStep<Boolean>>> chains)
     head.changes().forEach(plan::change);
     head.refusals().forEach(plan::refuse);
     head.forced().forEach(plan::forced);
-    OpenTasks.notesForOuterPlan(head).forEach(plan::note);
+    PlanNotes.forOuterPlan(head).forEach(plan::note);
   }
 
   private boolean act(RunContext run) {

@@ -3,6 +3,8 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.text.Fingerprint;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +44,6 @@ public record Plan(
   static final String REMAINS = "remains to do";
 
   private static final String VOUCHED = "you vouch that";
-  private static final String TAKES = "The changes take ";
 
   /** Copies the lists. */
   public Plan {
@@ -92,12 +93,7 @@ public record Plan(
 
   /** {@return how long the changes usually take, as {@link Builder#takes} has it} */
   Optional<String> time() {
-    return changes.isEmpty()
-        ? Optional.empty()
-        : notes.stream()
-            .filter(note -> note.startsWith(TAKES))
-            .map(note -> note.substring(TAKES.length()))
-            .findFirst();
+    return changes.isEmpty() ? Optional.empty() : PlanNotes.TIME.in(this).stream().findFirst();
   }
 
   List<String> values(String name) {
@@ -149,7 +145,7 @@ public record Plan(
 
   @Override
   public String toString() {
-    return PlanSummary.of(this);
+    return new PlanSummary(Presenter.of(Presenter.JAVA).knowing(List.of(this))).of(this);
   }
 
   /** Collects a plan. Not thread-safe. */
@@ -238,7 +234,7 @@ public record Plan(
      * @param time such as {@code about 30 s, and the upload of 2 GiB}
      */
     public Builder takes(String time) {
-      return note(TAKES + time);
+      return note(PlanNotes.TIME.of(time));
     }
 
     /** Adds a note. */

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.util.Optional;
 
 /**
@@ -7,13 +8,13 @@ import java.util.Optional;
  * two people who see the same world get plans with the same fingerprint.
  */
 final class PlanMaker {
-  private static final String NOTE = "planned by ";
 
   private PlanMaker() {}
 
   /** {@return the plan with notes that name the person} */
   static Plan named(Plan plan, String person) {
-    Plan.Builder named = Plan.of(plan.operation(), plan.target()).addAll(plan).note(NOTE + person);
+    Plan.Builder named =
+        Plan.of(plan.operation(), plan.target()).addAll(plan).note(PlanNotes.MAKER.of(person));
     if (!plan.vouched().isEmpty()) {
       named.note("\"you\" is " + person);
     }
@@ -22,14 +23,7 @@ final class PlanMaker {
 
   /** {@return the person who made the plan, if a note says so} */
   static Optional<String> of(Plan plan) {
-    return plan.notes().stream()
-        .filter(PlanMaker::names)
-        .map(note -> note.substring(NOTE.length()))
-        .findFirst();
-  }
-
-  static boolean names(String note) {
-    return note.startsWith(NOTE);
+    return PlanNotes.MAKER.in(plan).stream().findFirst();
   }
 
   /** {@return what a person accepts, with the name of another person who made the plan} */

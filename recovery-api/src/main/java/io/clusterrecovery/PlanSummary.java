@@ -1,15 +1,14 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.FailedLook;
-import io.clusterrecovery.internal.shared.UnaskedWitness;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.internal.text.ChangeSentence;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A plan as somebody reads it who has to decide: first what counts, then the changes. {@link
@@ -34,29 +33,34 @@ final class PlanSummary {
     SHORT
   }
 
-  private PlanSummary() {}
+  private final Presenter presenter;
 
-  static String of(Plan plan) {
+  PlanSummary(Presenter presenter) {
+    this.presenter = presenter;
+  }
+
+  String of(Plan plan) {
     List<String> lines = first(List.of(plan));
     lines.add(Printable.line("Plan: %s, %s".formatted(plan.operation(), plan.target())));
     lines.addAll(decisive(List.of(plan), true, Length.FULL));
-    plan.time().ifPresent(time -> lines.add(Wrapped.of("  takes    ", time)));
+    plan.time().ifPresent(time -> lines.add(presenter.wrap("  takes    ", time)));
     lines.addAll(changes(plan, "  "));
-    return RemainingTasks.after(String.join("\n", lines), plan.remaining());
+    return presenter.addTasks(String.join("\n", lines), plan.remaining());
   }
 
-  static String of(RunbookPlan plan) {
+  String of(RunbookPlan plan) {
     List<String> lines = head(plan, Length.FULL);
-    lines.addAll(time(plan.steps()));
-    for (int i = 0; i < plan.steps().size(); i++) {
-      RunbookPlan.Ahead ahead = plan.steps().get(i);
+    List<RunbookPlan.Ahead> steps = plan.shownSteps(presenter);
+    lines.addAll(time(steps));
+    for (int i = 0; i < steps.size(); i++) {
+      RunbookPlan.Ahead ahead = steps.get(i);
       Plan own = ahead.plan();
       String number = "%s. ".formatted(i + 1);
       if (own == null) {
         lines.add(
-            Wrapped.of(
+            presenter.wrap(
                 number,
-                ahead.step()
+                presenter.rename(ahead.step())
                     + ": will "
                     + StepIntents.of(plan, ahead.step())
                         .orElseGet(() -> undescribed(ahead.scope()))));
@@ -65,28 +69,28 @@ final class PlanSummary {
         lines.addAll(changes(own, "   "));
       }
     }
-    if (plan.plans().size() < plan.steps().size()) {
+    if (plan.plans().size() < steps.size()) {
       lines.add("A step with \"will\" chooses its exact changes when its turn comes.");
     }
-    return RemainingTasks.after(String.join("\n", lines), plan.remaining());
+    return presenter.addTasks(String.join("\n", lines), plan.remaining());
   }
 
   /** {@return the plan without paths, single changes and times} */
-  static String outline(RunbookPlan plan) {
+  String outline(RunbookPlan plan) {
     List<String> lines = head(plan, Length.SHORT);
     // Steps that will not run would only push the refusals off the screen.
     if (plan.refusals().isEmpty()) {
-      lines.addAll(StepOutline.of(plan));
+      lines.addAll(StepOutline.of(plan, presenter));
     }
-    return RemainingTasks.after(String.join("\n", lines), plan.remaining());
+    return presenter.addTasks(String.join("\n", lines), plan.remaining());
   }
 
-  private static List<String> head(RunbookPlan plan, Length length) {
+  private List<String> head(RunbookPlan plan, Length length) {
     List<Plan> plans = plan.plans();
     List<String> lines = first(plans);
     String maker = plan.maker().map(person -> ", planned by " + person).orElse("");
     lines.add(Printable.line("Runbook '%s'%s".formatted(plan.runbook(), maker)));
-    lines.addAll(decisive(plans, plans.size() == plan.steps().size(), length));
+    lines.addAll(decisive(plans, plans.size() == plan.shownSteps(presenter).size(), length));
     return lines;
   }
 
@@ -97,16 +101,16 @@ final class PlanSummary {
   }
 
   /** {@return what a person must not miss: refusals and warnings} */
-  private static List<String> first(List<Plan> plans) {
+  private List<String> first(List<Plan> plans) {
     List<String> lines = new ArrayList<>(refusals(plans));
     Warnings warnings = new Warnings();
-    plans.forEach(plan -> lines.addAll(warnings.takeNew(plan)));
+    plans.forEach(plan -> lines.addAll(warnings.takeNew(plan, presenter)));
     return lines;
   }
 
-  static List<String> refusals(List<Plan> plans) {
+  List<String> refusals(List<Plan> plans) {
     return all(plans, Plan::refusals).stream()
-        .map(refusal -> Wrapped.of("REFUSED: ", refusal))
+        .map(refusal -> presenter.wrap("REFUSED: ", refusal))
         .toList();
   }
 
@@ -115,21 +119,19 @@ final class PlanSummary {
    *
    * @param whole whether each step has a plan
    */
-  private static List<String> decisive(List<Plan> plans, boolean whole, Length length) {
+  private List<String> decisive(List<Plan> plans, boolean whole, Length length) {
     List<String> lines = new ArrayList<>();
     add("  journal  ", all(plans, plan -> plan.values(Resumption.FACT)), lines);
     all(plans, plan -> plan.values(PROBLEM))
-        .forEach(problem -> lines.add(Wrapped.of("  problem  ", problem)));
+        .forEach(problem -> lines.add(presenter.wrap("  problem  ", problem)));
     String label = "  lost     ";
     List<String> losses = all(plans, plan -> plan.values(LOSS));
     for (String loss : length == Length.FULL ? LossText.lines(losses) : LossText.amounts(losses)) {
-      lines.add(Wrapped.of(label, loss));
+      lines.add(presenter.wrap(label, loss));
       label = " ".repeat(label.length());
     }
     // A loss that grows while a person reads the plan is a note, and so not in the fingerprint.
-    all(plans, Plan::notes).stream()
-        .filter(note -> note.startsWith(LOSS + ": "))
-        .forEach(note -> lines.add(Wrapped.of("  lost     ", note.substring(LOSS.length() + 2))));
+    all(plans, PlanNotes.LOSS::in).forEach(loss -> lines.add(presenter.wrap("  lost     ", loss)));
     add("  joins    ", all(plans, plan -> plan.values(Participants.NEW)), lines);
     lines.addAll(names(plans, length));
     List<Change> changes = plans.stream().flatMap(plan -> plan.changes().stream()).toList();
@@ -139,21 +141,18 @@ final class PlanSummary {
         lines.add("           later steps may make changes that cannot be undone");
       }
     }
-    testimonies(plans, length).forEach(said -> lines.add(Wrapped.of("  witness  ", said)));
-    all(plans, Plan::notes).stream()
-        .filter(note -> note.startsWith(FailedLook.NOTE))
-        .forEach(
-            note -> lines.add(Wrapped.of("  unseen   ", note.substring(FailedLook.NOTE.length()))));
+    testimonies(plans, length).forEach(said -> lines.add(presenter.wrap("  witness  ", said)));
+    all(plans, PlanNotes.UNSEEN::in).forEach(why -> lines.add(presenter.wrap("  unseen   ", why)));
     add("  you say  ", all(plans, Plan::vouched), lines);
     add("  forced   ", all(plans, Plan::forced), lines);
     return lines;
   }
 
-  private static List<String> names(List<Plan> plans, Length length) {
+  private List<String> names(List<Plan> plans, Length length) {
     List<String> nodes = all(plans, plan -> plan.values(NAMES));
     int shown = length == Length.FULL ? nodes.size() : Math.min(nodes.size(), MOST_NODES);
     List<String> lines = new ArrayList<>();
-    nodes.subList(0, shown).forEach(node -> lines.add(Wrapped.of("  names    ", node)));
+    nodes.subList(0, shown).forEach(node -> lines.add(presenter.wrap("  names    ", node)));
     if (shown < nodes.size()) {
       lines.add("           the details have the names of all %s nodes".formatted(nodes.size()));
     }
@@ -165,31 +164,17 @@ final class PlanSummary {
    * that does not know, and names one that could not be asked only once.
    */
   private static List<String> testimonies(List<Plan> plans, Length length) {
-    List<String> shown = new ArrayList<>();
-    Set<String> unasked = new HashSet<>();
-    for (String said : all(plans, plan -> plan.values(TESTIMONY))) {
-      String whole = withReason(said, plans);
-      int source = said.indexOf(", ") + 2;
-      if (length == Length.FULL || !said.endsWith(": unknown")) {
-        shown.add(whole);
-      } else if (UnaskedWitness.isIn(whole.substring(source))
-          && unasked.add(said.substring(source))) {
-        shown.add(whole.substring(source));
-      }
-    }
-    return shown;
-  }
-
-  /** The reason of a witness that does not know is a note, so that it is not in the fingerprint. */
-  private static String withReason(String testimony, List<Plan> plans) {
-    return all(plans, Plan::notes).stream()
-        .filter(note -> note.startsWith(testimony + " ("))
-        .findFirst()
-        .orElse(testimony);
+    Stream<String> all = all(plans, plan -> plan.values(TESTIMONY)).stream();
+    return length == Length.FULL
+        ? all.map(said -> PlanNotes.withReason(said, plans)).toList()
+        : Stream.concat(
+                all.filter(said -> !StoredTexts.isUnknownTestimony(said)),
+                PlanNotes.UNASKED.byKey(plans).values().stream())
+            .toList();
   }
 
   /** Some steps cannot be planned before others have results, so their time is unknown. */
-  private static List<String> time(List<RunbookPlan.Ahead> steps) {
+  private List<String> time(List<RunbookPlan.Ahead> steps) {
     List<String> known = new ArrayList<>();
     int later = 0;
     for (RunbookPlan.Ahead ahead : steps) {
@@ -208,10 +193,10 @@ final class PlanSummary {
           "the time of %s is not known yet"
               .formatted(later == 1 ? "1 later step" : later + " later steps"));
     }
-    return List.of(Wrapped.of("  takes    ", String.join("; ", known)));
+    return List.of(presenter.wrap("  takes    ", String.join("; ", known)));
   }
 
-  private static String undo(List<Change> changes, Length length) {
+  private String undo(List<Change> changes, Length length) {
     String which = length == Length.FULL ? "listed change" : "change that is planned so far";
     if (changes.size() > 1
         && changes.stream().allMatch(change -> change.undo() == Change.Undo.IMPOSSIBLE)) {
@@ -225,12 +210,12 @@ final class PlanSummary {
             .collect(Collectors.joining("; "));
     return forGood.isEmpty()
         ? "  undo     each %s can be undone".formatted(which)
-        : Wrapped.of("  no undo  ", forGood);
+        : presenter.wrap("  no undo  ", forGood);
   }
 
-  private static void add(String label, List<String> texts, List<String> lines) {
+  private void add(String label, List<String> texts, List<String> lines) {
     if (!texts.isEmpty()) {
-      lines.add(Wrapped.of(label, String.join("; ", texts)));
+      lines.add(presenter.wrap(label, String.join("; ", texts)));
     }
   }
 
@@ -242,14 +227,14 @@ final class PlanSummary {
         .toList();
   }
 
-  private static List<String> changes(Plan plan, String indent) {
+  private List<String> changes(Plan plan, String indent) {
     if (plan.changes().isEmpty()) {
       return List.of(indent + PlanTable.nothing(plan));
     }
     return plan.changes().stream().map(change -> line(change, indent)).toList();
   }
 
-  private static String line(Change change, String indent) {
-    return Wrapped.of(indent + "- ", ChangeSentence.of(change));
+  private String line(Change change, String indent) {
+    return presenter.wrap(indent + "- ", ChangeSentence.of(change));
   }
 }

@@ -1,9 +1,11 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.shared.TextTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** A plan as a person reads it. */
@@ -12,23 +14,28 @@ final class PlanTable {
 
   static String of(Plan plan) {
     return RemainingTasks.after(
-        warnings(plan.warnings()) + table(plan, OpenTasks.notesForPeople(plan)), plan.remaining());
+        warnings(plan.warnings(), Presenter.JAVA)
+            + table(plan, Presenter.JAVA, PlanNotes.forPeople(plan)),
+        plan.remaining());
   }
 
-  static String warnings(List<String> warnings) {
-    return warnings.stream().map(w -> line("WARNING: " + w)).collect(Collectors.joining());
+  static String warnings(List<String> warnings, UnaryOperator<String> words) {
+    return warnings.stream()
+        .map(w -> line("WARNING: " + words.apply(w)))
+        .collect(Collectors.joining());
   }
 
   /** {@return the plan without what the plan of the runbook says once for all steps} */
-  static String inRunbook(Plan plan) {
+  static String inRunbook(Plan plan, UnaryOperator<String> words) {
     return table(
         plan,
-        OpenTasks.notesForPeople(plan).stream()
-            .filter(n -> !PlanMaker.names(n) && !StepIntents.isOne(n))
+        words,
+        PlanNotes.forPeople(plan).stream()
+            .filter(n -> !PlanNotes.MAKER.isKindOf(n) && !PlanNotes.INTENT.isKindOf(n))
             .toList());
   }
 
-  private static String table(Plan plan, List<String> notes) {
+  private static String table(Plan plan, UnaryOperator<String> words, List<String> notes) {
     StringBuilder text = new StringBuilder();
     text.append(
         line(
@@ -36,10 +43,10 @@ final class PlanTable {
                 .formatted(plan.operation(), plan.target(), plan.fingerprint())));
     plan.facts().stream()
         .filter(f -> !f.name().equals(Plan.WARNING) && !f.name().equals(Plan.REMAINS))
-        .forEach(f -> text.append(line("  found   " + f)));
-    plan.forced().forEach(f -> text.append(line("  forced  " + f)));
-    notes.forEach(n -> text.append(line("  note    " + n)));
-    plan.refusals().forEach(r -> text.append(line("  REFUSED " + r)));
+        .forEach(f -> text.append(line("  found   " + words.apply(f.toString()))));
+    plan.forced().forEach(f -> text.append(line("  forced  " + words.apply(f))));
+    notes.forEach(n -> text.append(line("  note    " + words.apply(n))));
+    plan.refusals().forEach(r -> text.append(line("  REFUSED " + words.apply(r.toString()))));
     text.append(plan.changes().isEmpty() ? "  " + nothing(plan) : table(plan.changes()));
     return text.toString().stripTrailing();
   }

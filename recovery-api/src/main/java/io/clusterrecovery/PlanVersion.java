@@ -1,6 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Plans;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,6 @@ final class PlanVersion {
    */
   static final String OWN = "6";
 
-  private static final String OTHER =
-      "made by another version of the SDK: you can read this plan, but make a new plan to run";
   private static final String NEXT =
       "Make a new plan and read it. Accept the new plan if it is correct.";
 
@@ -41,12 +40,12 @@ final class PlanVersion {
       return plan;
     }
     List<String> notes = new ArrayList<>(plan.notes());
-    notes.add(OTHER);
+    notes.add(PlanNotes.OTHER_VERSION.of(""));
     return Plans.with(plan, plan.facts(), notes);
   }
 
   static boolean isOther(Plan plan) {
-    return plan.notes().contains(OTHER);
+    return PlanNotes.OTHER_VERSION.isIn(plan);
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ final class PostponedPlan {
         .forEach(
             why ->
                 postponed.note(
-                    "%s%s: %s %s".formatted(FailedLook.NOTE, step, why.found(), why.next())));
+                    PlanNotes.UNSEEN.of("%s: %s %s".formatted(step, why.found(), why.next()))));
     return postponed.build();
   }
 

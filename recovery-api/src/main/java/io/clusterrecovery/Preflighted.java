@@ -1,7 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.ForwardingStep;
-import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,7 +52,7 @@ record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks, List<F
       notes.add(
           "also checked before the first change: %s, %s"
               .formatted(other.operation(), other.target()));
-      notes.addAll(OpenTasks.notesForOuterPlan(other));
+      notes.addAll(PlanNotes.forOuterPlan(other));
     }
     return new Plan(
         own.operation(),

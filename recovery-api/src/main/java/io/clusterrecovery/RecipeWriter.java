@@ -6,6 +6,7 @@ import io.clusterrecovery.RecoverySettings.Made;
 import io.clusterrecovery.RecoverySettings.Told;
 import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Plans;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class RecipeWriter<R> {
   /** Parts that are about new masters by name, and may change nothing else. */
   static final Set<RecoveryPart> OF_ONE = Set.of(RecoveryPart.GROWTH, RecoveryPart.APPROVAL);
-
-  private static final String RELEASE = "release the controllers";
 
   private final RecoverySettings<R> recovery;
   private final Runbook.Builder book;
@@ -107,9 +106,9 @@ final class RecipeWriter<R> {
     if (recovery.restore() instanceof PausableRestore<R> restore) {
       Set<String> hosts =
           restore.hosts().stream().map(RemoteHost::name).collect(Collectors.toSet());
-      book.step(RELEASE, hosts, results -> release(restore));
+      book.step(Plans.RELEASE, hosts, results -> release(restore));
       book.describe(
-          RELEASE,
+          Plans.RELEASE,
           "start the controllers on %s, if they are held"
               .formatted(String.join(", ", new TreeSet<>(hosts))));
     }

@@ -2,7 +2,7 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.RecoverySettings.Given;
 import io.clusterrecovery.RecoverySettings.Made;
-import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Plans;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ record RecoveryLooks<R>(RecoverySettings<R> recovery) {
       Plan seen = step.prepare(run).plan();
       List<Fact> facts =
           seen.facts().stream().filter(fact -> !fact.name().equals(Plan.REMAINS)).toList();
-      Plan plan = Plans.with(seen, facts, OpenTasks.notesForPeople(seen));
+      Plan plan = Plans.with(seen, facts, PlanNotes.forPeople(seen));
       return new Prepared<>(plan, acting -> plan);
     }
   }

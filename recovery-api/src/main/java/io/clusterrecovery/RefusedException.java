@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
  * An operation that did not start: nothing was changed. Contains all reasons, not only the first.
  */
 public final class RefusedException extends RecoveryException {
+  static final String UNCHANGED = "Refused, nothing was changed.";
+
   private static final long serialVersionUID = 1L;
 
   private final transient List<Refusal> refusals;
@@ -45,6 +47,6 @@ public final class RefusedException extends RecoveryException {
   private static String message(List<Refusal> refusals) {
     return refusals.stream()
         .map(Refusal::toString)
-        .collect(Collectors.joining("\n  ", "Refused, nothing was changed.\n  ", ""));
+        .collect(Collectors.joining("\n  ", UNCHANGED + "\n  ", ""));
   }
 }

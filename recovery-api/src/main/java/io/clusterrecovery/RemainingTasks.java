@@ -1,18 +1,12 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Prints what remains to do, in the same way for each plan, result and report. */
 public final class RemainingTasks {
-  private static final String HEADING = "What remains to do:";
-  private static final String ITEM = "  - ";
-  private static final Pattern SECTION =
-      Pattern.compile("(?:^|\n)" + HEADING + "((?:\n  [- ] .*)++)\n?$");
 
   private RemainingTasks() {}
 
@@ -26,23 +20,29 @@ public final class RemainingTasks {
     }
     String before = text.isEmpty() ? "" : text + "\n";
     return tasks.stream()
-        .map(task -> Wrapped.of(ITEM, task))
-        .collect(Collectors.joining("\n", before + HEADING + "\n", ""));
+        .map(task -> Wrapped.of(StoredTexts.TASK, task))
+        .collect(Collectors.joining("\n", before + StoredTexts.TASKS + "\n", ""));
   }
 
-  /** {@return the tasks at the end of a text from {@link #after}} */
+  /**
+   * {@return the tasks at the end of a text from {@link #after}}
+   *
+   * @deprecated take the tasks from {@code remaining()} of the plan, report or result
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // the target is internal
   public static List<String> in(String text) {
-    Matcher section = SECTION.matcher(text);
-    return section.find()
-        ? Stream.of(section.group(1).split("\n" + ITEM, -1))
-            .skip(1)
-            .map(task -> task.replaceAll("\n +", " "))
-            .toList()
-        : List.of();
+    return StoredTexts.tasksIn(text);
   }
 
-  /** {@return a text from {@link #after} without its tasks} */
+  /**
+   * {@return a text from {@link #after} without its tasks}
+   *
+   * @deprecated take the tasks from {@code remaining()} of the plan, report or result
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // the target is internal
   public static String without(String text) {
-    return SECTION.matcher(text).replaceFirst("");
+    return StoredTexts.withoutTasks(text);
   }
 }

@@ -7,6 +7,8 @@ import io.clusterrecovery.internal.report.ReportBundle;
 import io.clusterrecovery.internal.report.ReportDecisions;
 import io.clusterrecovery.internal.report.ReportPage;
 import io.clusterrecovery.internal.report.ReportTasks;
+import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.TextTable;
 import io.clusterrecovery.internal.shared.Wrapped;
 import io.clusterrecovery.internal.text.DecisionText;
@@ -18,10 +20,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,34 +152,27 @@ public record Report(
     return this;
   }
 
-  /** {@return this report as JSON} */
+  /**
+   * {@return this report as JSON} Its {@code refusals} have code, finding and advice of the
+   * failure.
+   */
   public String toJson() {
-    return Json.writePretty(
-        new Told(
-            runbook,
-            run,
-            outcome,
-            decisions(),
-            steps,
-            waits,
-            forced,
-            timeShares(),
-            timeline,
-            remaining()));
+    Map<String, Object> told = new LinkedHashMap<>();
+    told.put("runbook", runbook);
+    told.put("run", run);
+    told.put("outcome", outcome);
+    told.put("decisions", decisions());
+    told.put("steps", steps);
+    told.put("waits", waits);
+    told.put("forced", forced);
+    told.put("timeShares", timeShares());
+    told.put("timeline", timeline);
+    if (failure != null) {
+      told.put("refusals", Refusals.reasons(failure));
+    }
+    told.put("remaining", remaining());
+    return Json.writePretty(told);
   }
-
-  /** What of a report is part of its JSON. */
-  private record Told(
-      String runbook,
-      String run,
-      Outcome outcome,
-      List<Decision> decisions,
-      List<Step> steps,
-      List<Waited> waits,
-      List<String> forced,
-      List<TimeShare> timeShares,
-      List<Moment> timeline,
-      List<String> remaining) {}
 
   /**
    * {@return this report as one HTML page} The page loads nothing and runs no script, so you can
@@ -200,22 +199,19 @@ public record Report(
   }
 
   /** A step that refused has changed nothing; the steps and attempts before it may have. */
-  private String ending(RecoveryException failure) {
-    if (!(failure instanceof RefusedException refused) || !hasChanges()) {
-      return Objects.toString(failure.getMessage(), failure.found());
-    }
-    return refused.refusals().stream()
-        .map(Refusal::toString)
-        .collect(Collectors.joining("\n  ", changedBeforeRefusal() + "\n  ", ""));
+  private String ending(RecoveryException failure, Presenter presenter) {
+    List<String> lines =
+        failure instanceof RefusedException refused && hasChanges()
+            ? FailureLines.of(changedBeforeRefusal(), refused.refusals())
+            : FailureLines.of(failure);
+    return IntStream.range(0, lines.size())
+        .mapToObj(i -> presenter.wrap(i == 0 ? "" : "  ", Printable.line(lines.get(i))))
+        .collect(Collectors.joining("\n"));
   }
 
-  /** The advice of a failure gets a line of its own. */
-  private static String wrapped(String message) {
-    return message
-        .replaceAll(" (Changed so far|Begun, with unknown result|Next): ", "\n  $1: ")
-        .lines()
-        .map(line -> Wrapped.of(line.startsWith(" ") ? "  " : "", line))
-        .collect(Collectors.joining("\n"));
+  private Presenter presenter(UnaryOperator<String> words) {
+    return Presenter.of(words)
+        .knowing(steps.stream().flatMap(step -> Stream.ofNullable(step.plan())).toList());
   }
 
   private String changedBeforeRefusal() {
@@ -235,11 +231,22 @@ public record Report(
    * stopped, and what remains to do}
    */
   public String summary() {
+    return summaryIn(Presenter.JAVA);
+  }
+
+  /**
+   * {@return {@link #summary()} in other words}
+   *
+   * @param words gets each sentence before its lines are broken, and can put a front end's options
+   *     in place of Java calls
+   */
+  public String summaryIn(UnaryOperator<String> words) {
+    Presenter presenter = presenter(words);
     Duration took = Duration.ofMillis(steps.stream().mapToLong(Step::millis).sum());
     String text = "Runbook '%s': %s after %s.".formatted(runbook, outcome, Durations.words(took));
     if (failure != null) {
       // The failed step may have broken what earlier ones had reached.
-      text += "\n" + wrapped(ending(failure));
+      text += "\n" + ending(failure, presenter);
     } else if (outcome == Outcome.DONE) {
       String reached =
           hasChanges()
@@ -247,23 +254,42 @@ public record Report(
               : Achievements.withoutChanges(steps);
       text += reached.isEmpty() ? "" : "\n" + Wrapped.of("", reached);
     }
-    return RemainingTasks.after(Printable.lines(text), remaining());
+    return presenter.addTasks(Printable.lines(text), remaining());
   }
 
   @Override
   public String toString() {
+    return textIn(Presenter.JAVA);
+  }
+
+  /**
+   * {@return {@link #toString()} in other words}
+   *
+   * @param words gets each sentence before its lines are broken, and can put a front end's options
+   *     in place of Java calls
+   */
+  public String textIn(UnaryOperator<String> words) {
+    Presenter presenter = presenter(words);
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("step", "outcome", "took", "changes"));
     for (Step s : steps) {
+      if (presenter.hides(s.name()) && s.outcome() == Outcome.UNCHANGED) {
+        continue;
+      }
       String took = Durations.words(Duration.ofMillis(s.millis()));
-      rows.add(List.of(s.name(), s.outcome().toString(), took, String.valueOf(s.changes().size())));
+      rows.add(
+          List.of(
+              presenter.rename(s.name()),
+              s.outcome().toString(),
+              took,
+              String.valueOf(s.changes().size())));
     }
-    String ended = failure == null ? "" : "\n" + wrapped(ending(failure));
-    String decisions = ReportDecisions.text(decisions());
+    String ended = failure == null ? "" : "\n" + ending(failure, presenter);
+    String decisions = ReportDecisions.text(decisions(), presenter);
     String time = timeShares().isEmpty() ? "" : "\ntime: " + TimeText.words(timeShares());
     String text =
         "Run %s of '%s': %s\n%s%s%s%s"
             .formatted(run, runbook, outcome, decisions, TextTable.of(rows), time, ended);
-    return RemainingTasks.after(Printable.lines(text), remaining());
+    return presenter.addTasks(Printable.lines(text), remaining());
   }
 }

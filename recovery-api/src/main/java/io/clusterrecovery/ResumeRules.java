@@ -1,6 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.Attempts;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,8 +11,8 @@ import java.util.Optional;
  */
 final class ResumeRules {
   static final String NEXT =
-      "Read the plan for the rest of the run, and accept it if it is correct: planResume() and"
-          + " resume(plan) in Java, or 'recover resume RUN --accept FINGERPRINT'.";
+      "Read the plan for the rest of the run, and accept it if it is correct: %s."
+          .formatted(Setting.ACCEPT_REST);
 
   private ResumeRules() {}
 

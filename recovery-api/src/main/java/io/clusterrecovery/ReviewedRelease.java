@@ -2,6 +2,7 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.util.List;
 
 /**
@@ -29,7 +30,7 @@ record ReviewedRelease(RecoveryStep<Boolean> release, List<RecoveryStep<?>> look
   private static void add(Plan seen, Plan.Builder reviewed) {
     seen.warnings().forEach(reviewed::warn);
     OpenTasks.of(seen).forEach(task -> OpenTasks.plan(reviewed, task));
-    OpenTasks.notesForPeople(seen).forEach(reviewed::warn);
+    PlanNotes.forPeople(seen).forEach(reviewed::warn);
     seen.refusals().forEach(refusal -> reviewed.warn(refusal.toString()));
   }
 }

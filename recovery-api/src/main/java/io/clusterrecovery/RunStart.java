@@ -6,6 +6,7 @@ import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalEntry;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.Replanning;
+import io.clusterrecovery.internal.shared.Setting;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -199,7 +200,8 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
     Journal journal = settings.openJournal();
     if (journal == null) {
       throw refused(
-          "is not set, so there is no run to resume", "Set the journal file with journal(file).");
+          "is not set, so there is no run to resume",
+          "Set the journal file with %s.".formatted(Setting.JOURNAL));
     }
     if (journal.entries().isEmpty()) {
       journal.close();
@@ -215,8 +217,7 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
 
   private static RefusedException ended(String found, @Nullable Throwable cause) {
     String next =
-        "For a new recovery, read and accept a new plan: planResume() and resume(plan) in Java, or"
-            + " 'recover run'.";
+        "For a new recovery, read and accept a new plan: %s.".formatted(Setting.ACCEPT_NEW_RUN);
     return Refusals.refused(Code.RUN_ENDED, found, next, cause);
   }
 

@@ -4,10 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.json.Json;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.text.Fingerprint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,8 +42,8 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
       return plan == null ? this : new Ahead(step, PlanVersion.read(plan, version), scope);
     }
 
-    private String text() {
-      return plan == null ? open() : PlanTable.inRunbook(plan);
+    private String text(UnaryOperator<String> words) {
+      return plan == null ? open() : PlanTable.inRunbook(plan, words);
     }
 
     /** {@return what is known of a step that cannot be planned yet} */
@@ -142,7 +144,9 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     if (before != null && now != null) {
       return before.fingerprint().equals(now.fingerprint()) ? "" : PlanDrift.between(before, now);
     }
-    return was.equals(is) ? "" : "before: %s Now: %s".formatted(was.text(), is.text());
+    return was.equals(is)
+        ? ""
+        : "before: %s Now: %s".formatted(was.text(Presenter.JAVA), is.text(Presenter.JAVA));
   }
 
   /**
@@ -198,13 +202,29 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return steps.stream().map(Ahead::step).toList();
   }
 
+  List<Ahead> shownSteps(Presenter presenter) {
+    return steps.stream()
+        .filter(ahead -> ahead.plan() != null || !presenter.hides(ahead.step()))
+        .toList();
+  }
+
   List<Plan> plans() {
     return steps.stream().flatMap(ahead -> Stream.ofNullable(ahead.plan())).toList();
   }
 
   @Override
   public String toString() {
-    return PlanSummary.of(this);
+    return textIn(Presenter.JAVA);
+  }
+
+  /**
+   * {@return {@link #toString()} in other words}
+   *
+   * @param words gets each sentence before its lines are broken, and can put a front end's options
+   *     in place of Java calls
+   */
+  public String textIn(UnaryOperator<String> words) {
+    return new PlanSummary(Presenter.of(words).knowing(plans())).of(this);
   }
 
   /**
@@ -213,24 +233,45 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
    * their paths.
    */
   public String summary() {
-    return PlanSummary.outline(this);
+    return summaryIn(Presenter.JAVA);
+  }
+
+  /**
+   * {@return {@link #summary()} in other words}
+   *
+   * @param words gets each sentence before its lines are broken, and can put a front end's options
+   *     in place of Java calls
+   */
+  public String summaryIn(UnaryOperator<String> words) {
+    return new PlanSummary(Presenter.of(words).knowing(plans())).outline(this);
   }
 
   /** {@return this plan with everything that was found for each step} */
   public String details() {
-    String maker = maker().map(person -> ", planned by " + person).orElse("");
-    String head = PlanTable.warnings(warnings()) + "Runbook '" + runbook + "'" + maker + "\n";
-    String text =
-        IntStream.range(0, steps.size())
-            .mapToObj(i -> numbered(i + 1, steps.get(i)))
-            .collect(Collectors.joining("\n", head, ""));
-    return RemainingTasks.after(Printable.lines(text), remaining());
+    return detailsIn(Presenter.JAVA);
   }
 
-  private String numbered(int number, Ahead ahead) {
+  /**
+   * {@return {@link #details()} in other words}
+   *
+   * @param words gets each sentence before its lines are broken, and can put a front end's options
+   *     in place of Java calls
+   */
+  public String detailsIn(UnaryOperator<String> words) {
+    String maker = maker().map(person -> ", planned by " + person).orElse("");
+    String head =
+        PlanTable.warnings(warnings(), words) + "Runbook '" + runbook + "'" + maker + "\n";
+    String text =
+        IntStream.range(0, steps.size())
+            .mapToObj(i -> numbered(i + 1, steps.get(i), words))
+            .collect(Collectors.joining("\n", head, ""));
+    return Presenter.of(words).addTasks(Printable.lines(text), remaining());
+  }
+
+  private String numbered(int number, Ahead ahead, UnaryOperator<String> words) {
     String intent =
-        StepIntents.of(this, ahead.step()).map(words -> "Will " + words + ".\n").orElse("");
+        StepIntents.of(this, ahead.step()).map(will -> "Will " + will + ".\n").orElse("");
     return "%s. %s\n%s"
-        .formatted(number, ahead.step(), (intent + ahead.text()).indent(3).stripTrailing());
+        .formatted(number, ahead.step(), (intent + ahead.text(words)).indent(3).stripTrailing());
   }
 }

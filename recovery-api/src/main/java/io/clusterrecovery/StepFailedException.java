@@ -1,6 +1,5 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.text.UnknownEffect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +28,7 @@ public final class StepFailedException extends RecoveryException {
       String next,
       @Nullable Throwable cause) {
     super(
-        Printable.line(
-            "%s: %s Changed so far: %s.%s Next: %s"
-                .formatted(code, found, listed(changed), UnknownEffect.sentence(unknown), next)),
+        FailureLines.message(code, found, changed, unknown, next),
         code,
         found,
         changed,

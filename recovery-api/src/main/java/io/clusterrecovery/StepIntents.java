@@ -1,17 +1,16 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * What the steps without a plan will do, in words. Notes of the first plan hold them, so that they
  * are stored with it and are no part of its fingerprint.
  */
 final class StepIntents {
-  private static final Pattern NOTE = Pattern.compile("the step '(.+?)' will (.+)", Pattern.DOTALL);
 
   private StepIntents() {}
 
@@ -25,7 +24,10 @@ final class StepIntents {
         Plan.Builder told = Plan.of(plan.operation(), plan.target()).addAll(plan);
         steps.stream()
             .filter(ahead -> ahead.plan() == null && intents.containsKey(ahead.step()))
-            .forEach(ahead -> told.note(prefix(ahead.step()) + intents.get(ahead.step())));
+            .forEach(
+                ahead ->
+                    told.note(
+                        PlanNotes.INTENT.of(ahead.step(), intents.getOrDefault(ahead.step(), ""))));
         noted.set(i, new RunbookPlan.Ahead(first.step(), told.build(), first.scope()));
         break;
       }
@@ -35,18 +37,6 @@ final class StepIntents {
 
   /** {@return what that step will do, such as "delete the node master-1"} */
   static Optional<String> of(RunbookPlan plan, String step) {
-    return plan.plans().stream()
-        .flatMap(own -> own.notes().stream())
-        .filter(note -> note.startsWith(prefix(step)))
-        .map(note -> note.substring(prefix(step).length()))
-        .findFirst();
-  }
-
-  static boolean isOne(String note) {
-    return NOTE.matcher(note).matches();
-  }
-
-  private static String prefix(String step) {
-    return "the step '%s' will ".formatted(step);
+    return Optional.ofNullable(PlanNotes.INTENT.byKey(plan.plans()).get(step));
   }
 }

@@ -1,37 +1,37 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.shared.ShortList;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The steps of a plan without refusals, each in a few words. */
 final class StepOutline {
   private static final int FEW_CHANGES = 12;
   private static final int MOST_TARGETS = 12;
 
-  /** An intent that only waits, checks or saves a file, without a second action. */
-  private static final Pattern HARMLESS =
-      Pattern.compile("(wait|check that|save) (?!.*, (and|then) (?!change nothing)).*");
-
   private StepOutline() {}
 
-  static List<String> of(RunbookPlan plan) {
+  static List<String> of(RunbookPlan plan, Presenter presenter) {
+    List<RunbookPlan.Ahead> steps = plan.shownSteps(presenter);
     List<String> lines = new ArrayList<>();
-    for (int i = 0; i < plan.steps().size(); i++) {
-      RunbookPlan.Ahead ahead = plan.steps().get(i);
+    for (int i = 0; i < steps.size(); i++) {
+      RunbookPlan.Ahead ahead = steps.get(i);
       Plan own = ahead.plan();
       String number = "%2s. ".formatted(i + 1);
       if (own == null) {
         lines.add(
-            Wrapped.of(number, ahead.step() + intent(plan, ahead).map(": "::concat).orElse("")));
+            presenter.wrap(
+                number,
+                presenter.rename(ahead.step()) + intent(plan, ahead).map(": "::concat).orElse("")));
       } else if (isSmall(plan) && own.changes().size() > 1) {
-        lines.add(Wrapped.of(number, ahead.step()));
-        own.changes().forEach(change -> lines.add(Wrapped.of("    - ", change.phrase())));
+        lines.add(presenter.wrap(number, ahead.step()));
+        own.changes().forEach(change -> lines.add(presenter.wrap("    - ", change.phrase())));
       } else {
-        lines.add(Wrapped.of(number, ahead.step() + ": " + extent(own)));
+        lines.add(Wrapped.of(number, ahead.step() + ": " + extent(own, presenter)));
       }
     }
     return lines;
@@ -47,20 +47,23 @@ final class StepOutline {
   private static Optional<String> intent(RunbookPlan plan, RunbookPlan.Ahead ahead) {
     return StepIntents.of(plan, ahead.step())
         .or(() -> Optional.of("will " + PlanSummary.undescribed(ahead.scope())))
-        .filter(words -> !HARMLESS.matcher(words).matches());
+        .filter(words -> !StoredTexts.isHarmless(words));
   }
 
-  private static String extent(Plan plan) {
+  private static String extent(Plan plan, Presenter presenter) {
     List<Change> changes = plan.changes();
     if (changes.isEmpty()) {
       return PostponedPlan.intentOf(plan).map("will try to "::concat).orElse("nothing to change");
     }
     if (changes.size() == 1) {
-      return changes.get(0).phrase();
+      return presenter.word(changes.get(0).phrase());
     }
     // A record is "NAME A in zone ID", and a target "ADDRESS in target group NAME".
     List<String> targets =
-        changes.stream().map(change -> change.on().split(" in ", 2)[0]).distinct().toList();
+        changes.stream()
+            .map(change -> presenter.word(change.on()).split(" in ", 2)[0])
+            .distinct()
+            .toList();
     return "%s changes on %s".formatted(changes.size(), ShortList.of(targets, MOST_TARGETS));
   }
 }

@@ -1,7 +1,5 @@
 package io.clusterrecovery;
 
-import io.clusterrecovery.internal.text.Durations;
-import io.clusterrecovery.internal.text.UnknownEffect;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,16 +53,12 @@ public final class TimedOutException extends RecoveryException {
       String next,
       @Nullable Throwable cause) {
     super(
-        Printable.line(
-            "%s: waited %s for: %s. Last seen: %s. Changed so far: %s.%s Next: %s"
-                .formatted(
-                    Code.WAIT_TIMED_OUT,
-                    Durations.words(limit),
-                    waitingFor,
-                    lastSeen,
-                    listed(changed),
-                    UnknownEffect.sentence(unknown),
-                    next)),
+        FailureLines.message(
+            Code.WAIT_TIMED_OUT,
+            FailureLines.waited(waitingFor, limit, lastSeen),
+            changed,
+            unknown,
+            next),
         Code.WAIT_TIMED_OUT,
         lastSeen,
         changed,

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@SuppressWarnings("deprecation") // released methods keep working
 class RemainingTasksTest {
   private static final String WIPE = "Wipe the old data of <master-1>.";
   private static final String RESTART = "Restart the API servers.";

@@ -25,7 +25,9 @@ class ReportTest {
             "forced",
             "timeShares",
             "timeline",
+            "refusals",
             "remaining");
+    assertThat(names(json.at("/refusals/0"))).containsExactly("code", "found", "next");
     assertThat(json.at("/runbook").asText()).isEqualTo("test book");
     assertThat(json.at("/outcome").asText()).isEqualTo("FAILED");
     assertThat(json.at("/forced/0").asText()).isEqualTo("acceptSnapshotWithoutChecksum");

@@ -3,7 +3,7 @@ package io.clusterrecovery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.internal.shared.Plans;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.stream.IntStream;
@@ -74,7 +74,8 @@ class SummariesTest {
     book.listener(ConsoleProgress.to(new PrintStream(log, true, UTF_8)));
     book.step("restore quorum", RESTORE);
     book.step("wait for the API", new Step(plan()));
-    book.step("wait for the nodes", new Step(plan().note(Plans.SKIPPED + "none can report.")));
+    book.step(
+        "wait for the nodes", new Step(plan().note(PlanNotes.SKIPPED.of("none can report."))));
 
     assertThat(book.build().run().summary().lines())
         .containsExactly(

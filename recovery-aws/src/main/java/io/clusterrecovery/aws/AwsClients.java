@@ -3,6 +3,7 @@ package io.clusterrecovery.aws;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -118,7 +119,8 @@ public final class AwsClients implements AutoCloseable {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    "no region is set: set AWS_REGION or the region of the profile, or call region(…)"));
+                    "no region is set: set AWS_REGION or the region of the profile, or "
+                        + Setting.SET_REGION));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.etcd.internal.diagnosis.CauseTraits;
 import java.util.List;
 
 /**
@@ -65,7 +66,14 @@ public record Cause(
     /** Another part of the control plane fails, or cannot be proven; see its {@code Link}. */
     BROKEN_LINK,
     /** A part of the control plane is starting. */
-    STARTING
+    STARTING;
+
+    /**
+     * {@return whether kubelets that wait for certificates can be readmitted before this is cured}
+     */
+    public boolean allowsReadmission() {
+      return CauseTraits.of(this).readmission() == CauseTraits.Readmission.POSSIBLE;
+    }
   }
 
   @Override

@@ -15,10 +15,12 @@ import io.clusterrecovery.etcd.internal.restore.RestoreKind;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +29,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the settings of a restore; each can be set once. Not thread-safe. */
+/**
+ * Collects the settings of a restore. A second call of {@link #healthyLimit} or {@link
+ * #oldMembersWatch} replaces the first, a flag can be repeated, and lists such as {@link #lost}
+ * grow. Any other value can be set only once. Not thread-safe.
+ */
 public final class QuorumRestorerBuilder {
   private static final Duration DEFAULT_HEALTHY_LIMIT = Duration.ofMinutes(5);
 
@@ -38,24 +44,19 @@ public final class QuorumRestorerBuilder {
   private final Set<String> unchecked = new LinkedHashSet<>();
   private final List<Witness> witnesses = new ArrayList<>();
   private final Map<String, Master> masters = new LinkedHashMap<>();
+  private final Set<Setting> overrides = EnumSet.noneOf(Setting.class);
   private boolean witnessRequired;
-  private boolean withoutChecksum;
-  private boolean snapshotsMembers;
-  private boolean newPeerUrl;
   private boolean namingLoss;
-  private boolean disarmingNoSpace;
   private long lastKnownRevision;
   private Duration oldMembersWatch = OldMembers.WATCHED;
   private Duration healthyLimit = DEFAULT_HEALTHY_LIMIT;
   private ControllerHoldPolicy holdPolicy = ControllerHoldPolicy.NEVER;
-  private boolean withoutSafetySnapshots;
   private @Nullable Path safetyFolder;
   private @Nullable Duration snapshotAge;
   private @Nullable EtcdCluster etcd;
   private @Nullable SnapshotSource snapshot;
   private boolean ownData;
   private boolean databaseCopy;
-  private boolean rewind;
   private boolean emptyHost;
   private boolean damageRequired;
   private final List<RemoteHost> apiHosts = new ArrayList<>();
@@ -128,7 +129,7 @@ public final class QuorumRestorerBuilder {
    * Under systemd and with kubeadm only. Shown in plan and report.
    */
   public QuorumRestorerBuilder rewind() {
-    this.rewind = true;
+    overrides.add(Setting.REWIND);
     return this;
   }
 
@@ -172,7 +173,7 @@ public final class QuorumRestorerBuilder {
    * from a snapshot can change the URL. Shown in plan and report.
    */
   public QuorumRestorerBuilder acceptNewPeerUrl() {
-    this.newPeerUrl = true;
+    overrides.add(Setting.NEW_PEER_URL);
     return this;
   }
 
@@ -295,7 +296,7 @@ public final class QuorumRestorerBuilder {
    * detect damage inside its values. Shown in plan and report.
    */
   public QuorumRestorerBuilder acceptSnapshotWithoutChecksum() {
-    this.withoutChecksum = true;
+    overrides.add(Setting.WITHOUT_CHECKSUM);
     return this;
   }
 
@@ -304,7 +305,7 @@ public final class QuorumRestorerBuilder {
    * joined after the snapshot are not checked. Shown in plan and report.
    */
   public QuorumRestorerBuilder acceptMemberListOfSnapshot() {
-    this.snapshotsMembers = true;
+    overrides.add(Setting.MEMBERS_OF_SNAPSHOT);
     return this;
   }
 
@@ -337,7 +338,7 @@ public final class QuorumRestorerBuilder {
    * and report.
    */
   public QuorumRestorerBuilder disarmNoSpaceAlarm() {
-    this.disarmingNoSpace = true;
+    overrides.add(Setting.DISARM_NO_SPACE);
     return this;
   }
 
@@ -397,7 +398,7 @@ public final class QuorumRestorerBuilder {
    * and report.
    */
   public QuorumRestorerBuilder withoutSafetySnapshots() {
-    this.withoutSafetySnapshots = true;
+    overrides.add(Setting.WITHOUT_SAFETY_SNAPSHOTS);
     return this;
   }
 
@@ -423,6 +424,7 @@ public final class QuorumRestorerBuilder {
       throw new IllegalStateException(
           "fromDatabaseCopy() is a source of its own: call neither fromSnapshot(file) nor fromOwnData() with it");
     }
+    boolean rewind = overrides.contains(Setting.REWIND);
     if (emptyHost && (rewind || snapshot == null)) {
       throw new IllegalStateException("onEmptyHost() needs fromSnapshot(file), and cannot rewind");
     }
@@ -435,39 +437,33 @@ public final class QuorumRestorerBuilder {
               ? "fromSnapshot(file) and fromOwnData() were both called: call only one of them"
               : "the source is missing: call fromSnapshot(file) or fromOwnData()");
     }
-    if (ownData && newPeerUrl) {
+    if (ownData && overrides.contains(Setting.NEW_PEER_URL)) {
       throw new IllegalStateException(
-          "fromOwnData() keeps the member's peer URL: call acceptNewPeerUrl() only with"
-              + " fromSnapshot(file)");
+          "%s keeps the member's peer URL: use %s only with %s"
+              .formatted(Setting.OWN_DATA, Setting.NEW_PEER_URL, Setting.SNAPSHOT.with("file")));
     }
     return new QuorumRestorer(
         new RestoreSettings(
-            survivor,
-            requireNonNull(etcd),
+            new RestoreSettings.Survivor(
+                survivor,
+                requireNonNull(etcd),
+                SetOnce.required("member(name, peerUrl)", memberName),
+                requireNonNull(peerUrl)),
+            new RestoreSettings.Others(
+                lost, memberHosts, lostHosts(), new Witnesses(witnesses, masters), witnessRequired),
+            new RestoreSettings.Platform(
+                SetOnce.required("method", method),
+                SupervisedEtcd.serviceOf(requireNonNull(method)),
+                apiHosts.isEmpty() ? List.of(survivor) : List.copyOf(apiHosts)),
             Optional.ofNullable(snapshot),
-            SetOnce.required("member(name, peerUrl)", memberName),
-            requireNonNull(peerUrl),
-            newPeerUrl,
-            SetOnce.required("method", method),
-            lost,
-            memberHosts,
-            lostHosts(),
-            new Witnesses(witnesses, masters),
-            witnessRequired,
-            withoutChecksum,
-            snapshotsMembers,
-            namingLoss,
-            disarmingNoSpace,
-            Optional.ofNullable(snapshotAge),
-            lastKnownRevision,
-            oldMembersWatch,
-            safetyFolder == null ? defaultFolder() : safetyFolder,
-            withoutSafetySnapshots,
-            healthyLimit,
-            new RestoreKind(
-                rewind, databaseCopy, damageRequired, emptyHost, Optional.ofNullable(keep)),
-            SupervisedEtcd.serviceOf(requireNonNull(method)),
-            apiHosts.isEmpty() ? List.of(survivor) : List.copyOf(apiHosts)),
+            new RestoreKind(databaseCopy, damageRequired, emptyHost, Optional.ofNullable(keep)),
+            new RestoreSettings.Overrides(overrides, Optional.ofNullable(snapshotAge)),
+            new RestoreSettings.Tuning(
+                oldMembersWatch,
+                namingLoss,
+                lastKnownRevision,
+                safetyFolder == null ? defaultFolder() : safetyFolder,
+                healthyLimit)),
         holdPolicy,
         false);
   }

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.PresenceDecision;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.RefusedRestoration;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,7 @@ public interface RestoreMethod {
     plan.refuse(
         Code.ETCD_CONFIG_UNSUPPORTED,
         "%s can restore only from a snapshot.".formatted(this),
-        "Give a snapshot with fromSnapshot(…).");
+        "Give a snapshot with %s.".formatted(Setting.SNAPSHOT));
     return new RefusedRestoration();
   }
 

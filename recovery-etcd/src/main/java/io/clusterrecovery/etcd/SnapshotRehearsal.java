@@ -24,6 +24,7 @@ import io.clusterrecovery.internal.shared.HostPrograms;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.PrivateFolder;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.Setting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -100,7 +101,7 @@ public final class SnapshotRehearsal implements RecoveryStep<RehearsalResult> {
         Plan.of(operation(), PrivateFolder.origin(settings.snapshot()) + " on " + host.name());
     host.forced().forEach(plan::forced);
     if (settings.disarmingNoSpace) {
-      plan.forced("disarmNoSpaceAlarm()");
+      plan.forced(Setting.DISARM_NO_SPACE.toString());
     }
     InspectedSnapshot inspected = SnapshotInspection.of(settings.snapshot(), hashed -> {});
     Snapshot snapshot = inspected.snapshot();

@@ -14,6 +14,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Upload;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Reconnecting;
 import io.clusterrecovery.ssh.internal.jobs.Jobs;
@@ -95,7 +96,8 @@ abstract class ShellHost implements RemoteHost {
 
   private byte[] small(String path, byte[] bytes) {
     if (bytes.length > LARGEST_READ) {
-      throw unreadable(path + " is larger than 1 MiB.", "Use download(…) for this file.");
+      throw unreadable(
+          path + " is larger than 1 MiB.", "Use %s for this file.".formatted(Setting.DOWNLOAD));
     }
     return bytes;
   }

@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,6 +88,11 @@ class AdviceTest {
             .collect(Collectors.toSet());
     String tests = String.join("\n", testSources().values());
     Map<String, String> advised = new TreeMap<>();
+    for (Setting setting : Setting.values()) {
+      CALL.matcher(setting.toString())
+          .results()
+          .forEach(call -> advised.put(call.group(1), setting.name()));
+    }
     for (String refuser : refusers()) {
       texts(refuser)
           .flatMap(text -> CALL.matcher(text).results())

@@ -13,9 +13,9 @@ import io.clusterrecovery.Outcome;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -41,7 +41,7 @@ final class ReportText {
   /** {@return the report with its failure's code, finding and advice, which only its text has} */
   static Report read(String json, String text) {
     Report report = read(json);
-    Matcher told = FAILURE.matcher(RemainingTasks.without(text));
+    Matcher told = FAILURE.matcher(StoredTexts.withoutTasks(text));
     if (report.outcome() == Outcome.DONE || !told.find()) {
       return report;
     }

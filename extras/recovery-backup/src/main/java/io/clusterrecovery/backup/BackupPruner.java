@@ -13,6 +13,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.Setting;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -203,7 +204,8 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
     /** Keeps so many of the newest good backups, at least one. */
     public Builder keep(int count) {
       if (count < 1) {
-        throw new IllegalArgumentException("keep(…) needs 1 or more, not " + count);
+        throw new IllegalArgumentException(
+            "%s needs 1 or more, not ".formatted(Setting.KEEP) + count);
       }
       this.count = SetOnce.value("keep", this.count, count);
       return this;
@@ -222,7 +224,8 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
      */
     public BackupPruner build() {
       if (count == null && within == null) {
-        throw new IllegalStateException("say which backups stay: keep(…), keepWithin(…), or both");
+        throw new IllegalStateException(
+            "say which backups stay: %s, %s, or both".formatted(Setting.KEEP, Setting.KEEP_WITHIN));
       }
       return new BackupPruner(
           backups,

@@ -8,7 +8,6 @@ import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.InvalidSiteException;
 import io.clusterrecovery.site.SiteSection;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -68,34 +67,21 @@ record BackupSettings(SiteSection section, List<String> recipients, Trust trust,
     return uid;
   }
 
-  /** {@return the message for each wrong value} */
-  static List<String> findMistakes(SiteSection section) {
-    List<Runnable> checks =
-        List.of(
-            () -> checked(section, "recipients", Envelope::recipient),
-            () -> checked(section, "signers", SigningKey::signer),
-            () -> checked(section, "files", Places::checked),
-            () -> section.optional("clusterUid").ifPresent(uid -> uid(section, uid)),
-            () ->
-                set(
-                    section,
-                    "addressingStyle",
-                    style -> S3Store.at(ANY_BUCKET).addressingStyle(style)),
-            () ->
-                set(
-                    section,
-                    "serverSideEncryption",
-                    kind -> S3Store.at(ANY_BUCKET).serverSideEncryption(kind)),
-            () -> section.optional("store").ifPresent(any -> openStore(section).close()));
-    List<String> mistakes = new ArrayList<>();
-    for (Runnable check : checks) {
-      try {
-        check.run();
-      } catch (InvalidSiteException e) {
-        mistakes.add(FailureText.of(e) + ".");
-      }
-    }
-    return mistakes;
+  /** {@return a check of each value that only this module understands} */
+  static List<Runnable> checksOf(SiteSection section) {
+    return List.of(
+        () -> checked(section, "recipients", Envelope::recipient),
+        () -> checked(section, "signers", SigningKey::signer),
+        () -> checked(section, "files", Places::checked),
+        () -> section.optional("clusterUid").ifPresent(uid -> uid(section, uid)),
+        () ->
+            set(section, "addressingStyle", style -> S3Store.at(ANY_BUCKET).addressingStyle(style)),
+        () ->
+            set(
+                section,
+                "serverSideEncryption",
+                kind -> S3Store.at(ANY_BUCKET).serverSideEncryption(kind)),
+        () -> section.optional("store").ifPresent(any -> openStore(section).close()));
   }
 
   boolean hasStore() {

@@ -24,6 +24,7 @@ import io.clusterrecovery.backup.internal.archive.SigningKey;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.OpenShift4Snapshot;
 import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.site.ClusterDescription;
 import java.io.IOException;
@@ -137,7 +138,7 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
                     .formatted(contents.files().size(), manifest.revision()))
             .change(change);
 
-    loss.ifPresent(any -> plan.forced("acceptLowerRevision()"));
+    loss.ifPresent(any -> plan.forced(Setting.LOWER_REVISION.toString()));
     Stream.concat(warnings.stream(), manifest.gaps().stream()).forEach(plan::warn);
     return new Prepared<>(
         plan.build(),

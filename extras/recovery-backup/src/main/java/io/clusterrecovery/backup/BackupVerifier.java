@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.SnapshotRehearsal;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.PrivateFolder;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import java.io.OutputStream;
@@ -163,7 +164,8 @@ public final class BackupVerifier {
               Code.SNAPSHOT_TOO_OLD,
               "The backup %s is %s old, and the limit is %s."
                   .formatted(backup.name(), Sizes.words(age), Sizes.words(maxAge.get())),
-              "Find out why no newer backup was taken. To allow this age, set maxAge(…)."));
+              "Find out why no newer backup was taken. To allow this age, set %s."
+                  .formatted(Setting.MAX_AGE)));
     }
     return maxAge
         .filter(any -> backup.stale())
@@ -231,7 +233,8 @@ public final class BackupVerifier {
     throw refused(
         Code.HOST_UNREACHABLE,
         "No master answers, so there is no host for the scratch etcd.",
-        "Name another host with servedOn(…), or leave that level out with withoutScratchEtcd().");
+        "Name another host with %s, or leave that level out with %s."
+            .formatted(Setting.SERVED_ON, Setting.WITHOUT_SCRATCH_ETCD));
   }
 
   @Override
@@ -308,7 +311,8 @@ public final class BackupVerifier {
     public BackupVerifier build() {
       if (host != null && (key == null || !serving)) {
         throw new IllegalStateException(
-            "servedOn(…) needs key(…), and does not go with withoutScratchEtcd()");
+            "%s needs %s, and does not go with %s"
+                .formatted(Setting.SERVED_ON, Setting.BACKUP_KEY, Setting.WITHOUT_SCRATCH_ETCD));
       }
       return new BackupVerifier(this);
     }

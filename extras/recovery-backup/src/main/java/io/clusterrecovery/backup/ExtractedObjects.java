@@ -3,14 +3,16 @@ package io.clusterrecovery.backup;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.backup.internal.extract.Findings;
 import io.clusterrecovery.backup.internal.extract.Purpose;
+import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.shared.Quoting;
-import io.clusterrecovery.internal.shared.Wrapped;
+import io.clusterrecovery.internal.shared.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -89,24 +91,43 @@ public final class ExtractedObjects {
 
   @Override
   public String toString() {
+    return textIn(Presenter.JAVA);
+  }
+
+  /**
+   * {@return {@link #toString()} in other words}
+   *
+   * @param words gets each sentence before its lines are broken, and can put a front end's options
+   *     in place of Java calls
+   */
+  public String textIn(UnaryOperator<String> words) {
+    Presenter presenter = Presenter.of(words);
     List<String> lines = new ArrayList<>();
     lines.add(
-        Wrapped.of("Written:  ", file.isEmpty() ? "no objects, and no file" : counts(written())));
-    leftOut().forEach(line -> lines.add(Wrapped.of("Left out: ", line)));
+        presenter.wrap(
+            "Written:  ", file.isEmpty() ? "no objects, and no file" : counts(written())));
+    leftOut().forEach(line -> lines.add(presenter.wrap("Left out: ", line)));
     if (!removedFields().isEmpty()) {
-      lines.add(Wrapped.of("Left out: ", "the fields " + String.join(", ", removedFields())));
+      lines.add(presenter.wrap("Left out: ", "the fields " + String.join(", ", removedFields())));
     }
-    notes().stream().limit(MOST_SHOWN).forEach(note -> lines.add(Wrapped.of("Note:     ", note)));
+    notes().stream()
+        .limit(MOST_SHOWN)
+        .forEach(note -> lines.add(presenter.wrap("Note:     ", note)));
     if (notes().size() > MOST_SHOWN) {
-      lines.add("There are %s notes; notes() lists all.".formatted(notes().size()));
+      lines.add(
+          presenter.word(
+              "There are %s notes; %s lists all.".formatted(notes().size(), Setting.ALL_NOTES)));
     }
     problems().stream()
         .limit(MOST_SHOWN)
-        .forEach(problem -> lines.add(Wrapped.of("PROBLEM:  ", problem)));
+        .forEach(problem -> lines.add(presenter.wrap("PROBLEM:  ", problem)));
     if (problems().size() > MOST_SHOWN) {
-      lines.add("There are %s problems; problems() lists all.".formatted(problems().size()));
+      lines.add(
+          presenter.word(
+              "There are %s problems; %s lists all."
+                  .formatted(problems().size(), Setting.ALL_PROBLEMS)));
     }
-    file.ifPresent(any -> lines.add(Wrapped.of("", nextStep())));
+    file.ifPresent(any -> lines.add(presenter.wrap("", nextStep())));
     commands().forEach(command -> lines.add("  " + Printable.line(command)));
     return String.join("\n", lines);
   }
@@ -114,11 +135,13 @@ public final class ExtractedObjects {
   private String nextStep() {
     return switch (purpose) {
       case CREATE ->
-          "An object that exists stays as it is, and gives an error such as AlreadyExists. To change such objects, extract them again with overwriteExisting(). Read the file, then create the missing objects:";
+          "An object that exists stays as it is, and gives an error such as AlreadyExists. To change such objects, extract them again with %s. Read the file, then create the missing objects:"
+              .formatted(Setting.OVERWRITE);
       case OVERWRITE ->
           "This command CHANGES OBJECTS THAT EXIST. Read the file, compare it with the cluster by 'kubectl diff -f', then apply it:";
       case READ ->
-          "This file is only for reading. To bring objects back, extract them without keepEverything().";
+          "This file is only for reading. To bring objects back, extract them without %s."
+              .formatted(Setting.EVERYTHING);
     };
   }
 

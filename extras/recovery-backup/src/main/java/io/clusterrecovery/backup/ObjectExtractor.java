@@ -22,6 +22,7 @@ import io.clusterrecovery.backup.internal.extract.Selection;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.PrivateFolder;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -146,7 +147,8 @@ public final class ObjectExtractor {
   private ObjectExtractor choose(Purpose wanted) {
     if (purpose != Purpose.CREATE && purpose != wanted) {
       throw new IllegalArgumentException(
-          "overwriteExisting() does not go with keepEverything(), whose file is only for reading");
+          "%s does not go with %s, whose file is only for reading"
+              .formatted(Setting.OVERWRITE, Setting.EVERYTHING));
     }
     purpose = wanted;
     return this;
@@ -221,7 +223,7 @@ public final class ObjectExtractor {
       throw refused(
           Code.BACKUP_KEY_WRONG,
           "%s is encrypted.".formatted(file),
-          "Give the private key with ageKey(…).");
+          "Give the private key with %s.".formatted(Setting.AGE_KEY));
     }
     ArchiveReader reader =
         new ArchiveReader(

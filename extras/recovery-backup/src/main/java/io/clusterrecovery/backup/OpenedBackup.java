@@ -20,6 +20,7 @@ import io.clusterrecovery.backup.internal.setup.EmptyHosts;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.etcd.SnapshotSource;
 import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.ClusterRestore;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -84,7 +85,7 @@ public final class OpenedBackup implements SnapshotSource {
         "backup",
         "%s, taken at %s from %s".formatted(fetched.name(), manifest.time(), manifest.member()));
     if (fetched.stored().backup().problem().isPresent()) {
-      plan.forced("acceptUnsignedBackup()");
+      plan.forced(Setting.UNSIGNED_BACKUP.toString());
     } else {
       plan.fact("signed by", fetched.stored().signed().orElseThrow().signer());
     }

@@ -2,6 +2,7 @@ package io.clusterrecovery.backup;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -163,7 +164,8 @@ record SenderRules(
                     Code.ETCD_DATA_LOST,
                     found,
                     LOST
-                        + "If you have restored older data on purpose, take one backup with acceptLowerRevision()."));
+                        + "If you have restored older data on purpose, take one backup with %s."
+                            .formatted(Setting.LOWER_REVISION)));
   }
 
   private Optional<String> wentBack(String backup, long revision) {

@@ -110,8 +110,8 @@ public final class SiteBackupFinder implements BackupFinder {
   }
 
   @Override
-  public List<String> findMistakes(SiteSection backup) {
-    return BackupSettings.findMistakes(backup);
+  public List<Runnable> checksOf(SiteSection backup) {
+    return BackupSettings.checksOf(backup);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.clusterrecovery.backup.internal.archive.ArchiveReader;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.etcd.KubernetesContents;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -23,7 +24,8 @@ record Trust(Optional<String> clusterUid, List<String> signers) {
   private static final String OWN_BACKUP =
       "Use a backup of this cluster: 'recover backup list' shows them.";
   private static final String FORCE =
-      " If you know where the backup comes from, restore it with acceptUnsignedBackup().";
+      " If you know where the backup comes from, restore it with %s."
+          .formatted(Setting.UNSIGNED_BACKUP);
 
   /**
    * What the signature file shows.

@@ -98,7 +98,7 @@ final class BackupVerifyCommand extends BackupSubcommand {
     }
   }
 
-  private static Facts facts(BackupVerdict verdict) {
+  private Facts facts(BackupVerdict verdict) {
     Facts facts =
         new Facts()
             .add(
@@ -145,7 +145,7 @@ final class BackupVerifyCommand extends BackupSubcommand {
                 facts
                     .add("code", "code", why.code())
                     .add("found", "found", why.found())
-                    .add("next", "next", OptionWords.of(why.next())));
+                    .add("next", "next", output.words().apply(why.next())));
     return facts;
   }
 

@@ -79,13 +79,13 @@ final class DiagnoseCommand implements Callable<Integer> {
       if (output.json) {
         output.out().println(Facts.json(json(found)));
       } else {
-        output.out().println(OptionWords.of(found.toString()));
+        output.out().println(found.textIn(output.words()));
       }
       return found.isHealthy() ? 0 : FOUND;
     }
   }
 
-  private static Json json(Diagnosis found) {
+  private Json json(Diagnosis found) {
     return new Json(
         found.situation(),
         found.summary(),
@@ -98,7 +98,7 @@ final class DiagnoseCommand implements Callable<Integer> {
                         one.etcd(),
                         one.data(),
                         one.revision().isPresent() ? one.revision().getAsLong() : null,
-                        one.evidence().stream().map(OptionWords::of).toList()))
+                        one.evidence().stream().map(output.words()).toList()))
             .toList(),
         found.causes().stream()
             .map(
@@ -107,7 +107,7 @@ final class DiagnoseCommand implements Callable<Integer> {
                         one.kind(),
                         one.host(),
                         one.evidence(),
-                        OptionWords.of(one.cure()),
+                        output.words().apply(one.cure()),
                         one.commands()))
             .toList(),
         found.advice().stream()
@@ -116,7 +116,7 @@ final class DiagnoseCommand implements Callable<Integer> {
                     new Way(
                         one.action(),
                         one.needs(),
-                        OptionWords.of(one.text()),
+                        output.words().apply(one.text()),
                         one.hosts(),
                         one.lost(),
                         found.commands(one)))

@@ -105,19 +105,19 @@ final class ExtractCommand implements Callable<Integer> {
     RestoreOptions.when(everything, extractor::keepEverything);
     RestoreOptions.when(overwrite, extractor::overwriteExisting);
     ExtractedObjects result = extractor.writeTo(file);
-    output.out().println(output.json ? json(result) : OptionWords.of(result.toString()));
+    output.out().println(output.json ? json(result) : result.textIn(output.words()));
     return result.isComplete() ? 0 : 1;
   }
 
-  private static String json(ExtractedObjects result) {
+  private String json(ExtractedObjects result) {
     return new Facts()
         .field("file", result.file().map(Path::toString).orElse(null))
         .field("complete", result.isComplete())
         .field("written", result.written())
-        .field("leftOut", result.leftOut().stream().map(OptionWords::of).toList())
+        .field("leftOut", result.leftOut().stream().map(output.words()).toList())
         .field("removedFields", result.removedFields())
-        .field("notes", result.notes().stream().map(OptionWords::of).toList())
-        .field("problems", result.problems().stream().map(OptionWords::of).toList())
+        .field("notes", result.notes().stream().map(output.words()).toList())
+        .field("problems", result.problems().stream().map(output.words()).toList())
         .field("commands", result.commands())
         .json();
   }

@@ -1,14 +1,12 @@
 package io.clusterrecovery.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.ConsoleProgress;
+import io.clusterrecovery.internal.shared.Vocabulary;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -22,6 +20,10 @@ final class Output {
   @Option(names = "--json", description = "Print JSON.")
   boolean json;
 
+  Vocabulary words() {
+    return new RecoverVocabulary(command);
+  }
+
   PrintWriter out() {
     return escaping(command.commandLine().getOut());
   }
@@ -33,20 +35,9 @@ final class Output {
   /** {@return what shows the progress to people; with JSON, not where programs read} */
   ConsoleProgress progress() {
     PrintStream to = json ? System.err : System.out;
-    // Texts go to the other stream as texts, so that its encoding counts.
-    PrintStream stream =
-        new PrintStream(to, true, UTF_8) {
-          @Override
-          public void print(@Nullable String text) {
-            to.print(text);
-          }
 
-          @Override
-          public void println(@Nullable String text) {
-            to.println(OptionWords.of(String.valueOf(text)));
-          }
-        };
-    return Terminal.isThere() ? ConsoleProgress.terminal(stream) : ConsoleProgress.to(stream);
+    return (Terminal.isThere() ? ConsoleProgress.terminal(to) : ConsoleProgress.to(to))
+        .withWords(words());
   }
 
   /** Does work that only reads, and tells people meanwhile what it waits for. */
@@ -62,7 +53,7 @@ final class Output {
 
   /** Prints a document of JSON, with its advice in the words of the command. */
   void printJson(String document) {
-    out().println(inOptionWords(Facts.parse(document)));
+    out().println(wordAdvice(Facts.parse(document), words()));
   }
 
   /** Prints the failure for a program, if one has asked for JSON. */
@@ -72,13 +63,17 @@ final class Output {
 
   static void printFailure(Failure failure, boolean json, CommandLine command) {
     if (json) {
-      escaping(command.getOut()).println(inOptionWords(Facts.parse(Facts.json(failure))));
+      escaping(command.getOut())
+          .println(
+              wordAdvice(
+                  Facts.parse(Facts.json(failure)),
+                  new RecoverVocabulary(command.getCommandSpec())));
     }
   }
 
-  private static String inOptionWords(JsonNode document) {
+  private static String wordAdvice(JsonNode document, Vocabulary words) {
     for (JsonNode refusal : document.findParents("next")) {
-      ((ObjectNode) refusal).put("next", OptionWords.of(refusal.path("next").asText()));
+      ((ObjectNode) refusal).put("next", words.apply(refusal.path("next").asText()));
     }
     return Facts.json(document);
   }

@@ -1,12 +1,17 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Outcome;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.internal.shared.Vocabulary;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that show more of a plan and its run. */
 final class PlanDetail {
+  @Spec(Spec.Target.MIXEE)
+  CommandSpec command = CommandSpec.create();
+
   @Option(
       names = "--details",
       description = "Show each change with its paths, in the plan and in the run.")
@@ -23,18 +28,17 @@ final class PlanDetail {
   }
 
   String of(RunbookPlan plan) {
+    Vocabulary words = new RecoverVocabulary(command);
     if (verbose) {
-      return OptionWords.of(plan.details());
+      return plan.detailsIn(words);
     }
-    return OptionWords.of(details ? plan.toString() : summary(plan));
-  }
-
-  private static String summary(RunbookPlan plan) {
-    String hint =
-        plan.refusals().isEmpty()
+    if (details) {
+      return plan.textIn(words);
+    }
+    return plan.summaryIn(words)
+        + (plan.refusals().isEmpty()
             ? "\nWith --details, the plan has the single changes and their paths."
-            : "";
-    return RemainingTasks.after(RemainingTasks.without(plan.summary()) + hint, plan.remaining());
+            : "");
   }
 
   /** Prints a plan that nobody is asked about, and returns the exit status. */

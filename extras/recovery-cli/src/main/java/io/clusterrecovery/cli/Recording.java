@@ -7,11 +7,11 @@ import io.clusterrecovery.ConsoleProgress;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.internal.shared.Presenter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -155,12 +155,15 @@ final class Recording {
    */
   int show(StoredRun run, Report report, String next) {
     if (output.json) {
-      output.printJson(RunJson.of(report.toJson(), run, report.failure(), next));
+      output.printJson(RunJson.of(report.toJson(), run, next));
       tell(report.remaining());
     } else {
       output
           .out()
-          .println(OptionWords.of(detail.showsWholeRun() ? report.toString() : report.summary()));
+          .println(
+              detail.showsWholeRun()
+                  ? report.textIn(output.words())
+                  : report.summaryIn(output.words()));
     }
     reported = true;
     return held ? HELD : report.exitStatus();
@@ -208,7 +211,7 @@ final class Recording {
 
   private void tell(List<String> tasks) {
     if (!tasks.isEmpty()) {
-      screen().println(RemainingTasks.after("", tasks));
+      screen().println(Presenter.of(output.words()).addTasks("", tasks));
     }
   }
 

@@ -12,6 +12,7 @@ import io.clusterrecovery.cli.site.SiteFileException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.StandardOutput;
+import io.clusterrecovery.internal.shared.Vocabulary;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -132,6 +133,7 @@ public final class Recover {
   }
 
   private static int failed(Exception e, CommandLine command) {
+    Vocabulary words = new RecoverVocabulary(command.getCommandSpec());
     boolean usage =
         e instanceof SiteFileException
             || e instanceof IllegalArgumentException
@@ -140,13 +142,13 @@ public final class Recover {
     Failure failure =
         e instanceof RecoveryException known
             ? new Failure(outcome, Refusals.reasons(known), null)
-            : new Failure(outcome, List.of(), OptionWords.of(FailureText.of(e)));
+            : new Failure(outcome, List.of(), words.apply(FailureText.of(e)));
     PrintWriter err = command.getErr();
     Optional.ofNullable(failure.error())
         .ifPresent(error -> err.println(wrapped("recover: ", error)));
     for (Refusal reason : failure.refusals()) {
-      err.println(wrapped(reason.code() + ": ", reason.found()));
-      err.println(wrapped("Next: ", OptionWords.of(reason.next())));
+      err.println(wrapped(reason.code() + ": ", words.apply(reason.found())));
+      err.println(wrapped("Next: ", words.apply(reason.next())));
     }
     Output.printFailure(
         failure, command.getParseResult().matchedOptionValue("--json", false), command);

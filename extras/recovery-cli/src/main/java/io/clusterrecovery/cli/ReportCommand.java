@@ -53,13 +53,12 @@ final class ReportCommand implements Callable<Integer> {
         .orTasks(
             report.remaining(),
             () -> {
-              output
-                  .out()
-                  .println(
-                      output.json
-                          ? Facts.json(
-                              Facts.parse(RunJson.of(report.json(), run, null, report.next())))
-                          : OptionWords.of(report.text()));
+              if (output.json) {
+                output.printJson(RunJson.of(report.json(), run, report.next()));
+              } else {
+                // Earlier releases have stored the words for Java.
+                output.out().println(RecoverVocabulary.GENERAL.apply(report.text()));
+              }
               return 0;
             });
   }

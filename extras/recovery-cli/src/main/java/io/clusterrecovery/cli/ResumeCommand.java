@@ -88,7 +88,7 @@ final class ResumeCommand implements Callable<Integer> {
         return recording.show(run, Recording.Part.RECOVERY, report);
       }
       if (acceptance.interactive()) {
-        recording.screen().printf("%n%s%n%n", failure.found());
+        recording.screen().printf("%n%s%n%n", output.words().apply(failure.found()));
         return decide(run, recovery, recording);
       }
       RunbookPlan rest = plan(recovery, recording);

@@ -78,7 +78,7 @@ final class RollbackCommand implements Callable<Integer> {
       }
       RunId undone = requireBegun(run);
       Optional<String> rest = CloudRollback.command(run);
-      book.step("roll back", recovery.restorer().undoingRun(undone));
+      book.step("roll back", recovery.masterNames().addTo(recovery.restorer().undoingRun(undone)));
       // A rollback can be interrupted too.
       boolean begun = book.build().isBegun();
       RunbookPlan plan = begun ? book.build().planResume() : book.build().plan();

@@ -66,6 +66,6 @@ public final class RunArguments {
 
   /** {@return the text with options and site keys in place of Java calls} */
   public static String reword(String text) {
-    return OptionWords.of(text);
+    return RecoverVocabulary.GENERAL.apply(text);
   }
 }

@@ -2,10 +2,7 @@ package io.clusterrecovery.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.internal.shared.Refusals;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The JSON of a stored run: its report, and what a script needs to go on. */
 final class RunJson {
@@ -18,12 +15,8 @@ final class RunJson {
    *
    * @param next the command that continues the run; "" if there is none
    */
-  static String of(String report, StoredRun run, @Nullable RecoveryException failure, String next) {
-    ObjectNode json = named((ObjectNode) Facts.parse(report), run, next);
-    if (failure != null) {
-      json.set("refusals", JSON.valueToTree(Refusals.reasons(failure)));
-    }
-    return json.toString();
+  static String of(String report, StoredRun run, String next) {
+    return named((ObjectNode) Facts.parse(report), run, next).toString();
   }
 
   static String interrupted(StoredRun run, String next, List<String> tasks) {

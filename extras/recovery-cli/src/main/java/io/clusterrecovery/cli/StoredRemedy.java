@@ -4,9 +4,12 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.cli.StoredRun.Asked;
 import io.clusterrecovery.etcd.QuorumRestorer;
+import io.clusterrecovery.internal.shared.MasterNames;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.InvalidSiteException;
@@ -14,6 +17,7 @@ import io.clusterrecovery.site.Remedy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The remedy of a stored run, as it was asked for, with its connections. */
 final class StoredRemedy implements AutoCloseable {
@@ -133,6 +137,16 @@ final class StoredRemedy implements AutoCloseable {
 
   QuorumRestorer restorer() {
     return remedy.restorer().orElseThrow();
+  }
+
+  /** {@return the names that the run's own plan has given to the hosts} */
+  MasterNames masterNames() {
+    return new MasterNames(
+        PlanNotes.MASTER.byKey(
+            RunHistory.read(run.journal()).accepted().stream()
+                .flatMap(plan -> plan.steps().stream())
+                .flatMap(step -> Stream.ofNullable(step.plan()))
+                .toList()));
   }
 
   @Override

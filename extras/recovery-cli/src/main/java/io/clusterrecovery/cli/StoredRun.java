@@ -204,7 +204,7 @@ record StoredRun(Path folder) {
   /** Keeps a report in the forms that people and programs read. */
   void keep(Recording.Part part, Report report) throws IOException {
     String name = part.files;
-    write(name + ".txt", report + System.lineSeparator());
+    write(name + ".txt", report.textIn(RecoverVocabulary.GENERAL) + System.lineSeparator());
     write(name + ".json", report.toJson());
     write(name + ".html", report.toHtml());
   }

@@ -9,6 +9,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunHistory.State;
 import io.clusterrecovery.cli.Recording.Part;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ record StoredRunReport(StoredRun run) {
     if (isRolledBack()) {
       return is(Part.ROLLBACK, State.FINISHED) ? "rolled back" : "rolled back in part";
     }
-    return report(Part.RECOVERY, "txt", Report::toString)
+    return report(Part.RECOVERY, "txt", StoredRunReport::word)
         .flatMap(text -> text.lines().findFirst())
         .orElse(is(Part.RECOVERY, State.NOT_BEGUN) ? "not begun" : "not ended");
   }
@@ -50,13 +51,13 @@ record StoredRunReport(StoredRun run) {
    */
   String text() throws IOException {
     Part last = last();
-    String report = required(last, "txt", Report::toString).stripTrailing();
+    String report = required(last, "txt", StoredRunReport::word).stripTrailing();
     String before = "";
     if (last == Part.ROLLBACK) {
       before =
           "Run %s was %s.\n\n".formatted(run.name(), headline())
-              + report(Part.RECOVERY, "txt", Report::toString)
-                  .map(recovery -> RemainingTasks.without(recovery).stripTrailing() + "\n\n")
+              + report(Part.RECOVERY, "txt", StoredRunReport::word)
+                  .map(recovery -> StoredTexts.withoutTasks(recovery).stripTrailing() + "\n\n")
                   .orElse("");
     }
     String page =
@@ -65,7 +66,7 @@ record StoredRunReport(StoredRun run) {
             : "";
     String again = next().isEmpty() ? "" : "\nTo continue: " + next();
     return RemainingTasks.after(
-            before + RemainingTasks.without(report) + page, RemainingTasks.in(report))
+            before + StoredTexts.withoutTasks(report) + page, StoredTexts.tasksIn(report))
         + again;
   }
 
@@ -141,5 +142,9 @@ record StoredRunReport(StoredRun run) {
     } catch (RefusedException unusable) {
       return Optional.empty();
     }
+  }
+
+  private static String word(Report report) {
+    return report.textIn(RecoverVocabulary.GENERAL);
   }
 }

@@ -150,7 +150,7 @@ class RecoverOpenShift4IT {
     assertThat(tasks(typed)).contains("ingress").doesNotContain("optional step");
     typed.recover("report");
     typed.recover("report", typed.out().split(" ", 2)[0]);
-    assertThat(typed.out()).containsPattern("take a fresh backup +DONE");
+    assertThat(typed.out()).containsPattern("keep a fresh snapshot +DONE");
     assertThat(typed.nodes(survivor))
         .containsPattern("master-0 +Ready")
         .containsPattern("master-3 +Ready")

@@ -116,6 +116,6 @@ final class SiteFolder implements ClusterSite.Directory {
 
   @Override
   public String reword(String text) {
-    return ManyWords.of(text);
+    return new ManyVocabulary().apply(text);
   }
 }

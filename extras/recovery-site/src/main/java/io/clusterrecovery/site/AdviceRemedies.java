@@ -33,7 +33,7 @@ record AdviceRemedies(
   private static final Duration USUAL_AGE = Duration.ofHours(23);
 
   /** What a restore of the snapshot has to accept. */
-  private record Accepted(boolean memberList, boolean withoutChecksum, OptionalLong days) {}
+  record Accepted(boolean memberList, boolean withoutChecksum, OptionalLong days) {}
 
   Optional<Remedy> remedy(Advice advice, EtcdDiagnosis found) {
     if (advice.needs() == Advice.Need.HOST || advice.needs() == Advice.Need.SNAPSHOT) {
@@ -52,7 +52,7 @@ record AdviceRemedies(
   }
 
   /** {@return a member of the cluster that a person keeps by letting a dropped host join} */
-  private static Optional<String> kept(Advice advice, EtcdDiagnosis found) {
+  static Optional<String> kept(Advice advice, EtcdDiagnosis found) {
     return found.members().stream()
         .filter(
             any ->
@@ -95,7 +95,7 @@ record AdviceRemedies(
   }
 
   /** A reinstalled host takes its own place, so it comes first. */
-  private static List<String> gone(Advice advice) {
+  static List<String> gone(Advice advice) {
     return Stream.concat(advice.reinstalled().stream(), advice.lost().stream()).toList();
   }
 
@@ -110,7 +110,7 @@ record AdviceRemedies(
     }
   }
 
-  private Accepted accepted(Advice advice, EtcdDiagnosis found) {
+  Accepted accepted(Advice advice, EtcdDiagnosis found) {
     Optional<Snapshot> given =
         found.snapshot().filter(any -> advice.needs() != Advice.Need.SNAPSHOT);
     Optional<Duration> age =
@@ -191,11 +191,16 @@ record AdviceRemedies(
     return options;
   }
 
+  /** {@return the given snapshot, if the advice can use it} */
+  Optional<Path> fileFor(Advice advice) {
+    return snapshot.filter(
+        any -> advice.needs() != Advice.Need.SNAPSHOT && !advice.hosts().isEmpty());
+  }
+
   private List<String> snapshotOptions(Advice advice, Accepted accepted) {
     List<String> options = new ArrayList<>(List.of("--snapshot"));
     options.addAll(
-        snapshot
-            .filter(any -> advice.needs() != Advice.Need.SNAPSHOT && !advice.hosts().isEmpty())
+        fileFor(advice)
             .map(file -> List.of(file.toString()))
             .or(() -> backup.map(newest -> List.of(newest.name(), "--age-key", "FILE")))
             .orElse(List.of("FILE")));

@@ -67,10 +67,10 @@ public interface BackupFinder {
   }
 
   /**
-   * {@return a sentence with file and line for each wrong value in a site's section {@code backup}}
-   * Asks no host and no store.
+   * {@return checks of the site file's section {@code backup}} Each throws {@link
+   * InvalidSiteException} for a wrong value, and none asks the store.
    */
-  default List<String> findMistakes(SiteSection backup) {
+  default List<Runnable> checksOf(SiteSection backup) {
     return List.of();
   }
 }

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.ApiTunnel;
 import io.clusterrecovery.k8s.KubeAccess;
 import io.kubernetes.client.openapi.ApiClient;
@@ -62,6 +63,14 @@ final class ClusterConnections implements AutoCloseable {
 
   WaitLimits limits() {
     return caller.limits();
+  }
+
+  /** {@return the name that a master's host has in plans and failures} Opens no host. */
+  String nameOf(Master master) {
+    return Optional.ofNullable(targets.get(master))
+        .map(hosts::get)
+        .map(RemoteHost::name)
+        .orElse(master.address());
   }
 
   HostAccess access() {
@@ -263,7 +272,7 @@ final class ClusterConnections implements AutoCloseable {
                     Code.ETCD_ACCESS_DENIED,
                     "The site file names etcd's user '%s', and no password was given."
                         .formatted(user),
-                    "Give it with etcdPassword(secret)."));
+                    "Give it with %s.".formatted(Setting.ETCD_PASSWORD)));
   }
 
   /** The files that the site names, or the platform's, unless this host has others of its own. */

@@ -5,8 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.internal.shared.MasterNames;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A control plane as it stays from one year to the next: its platform, its hosts, and how they are
@@ -25,6 +28,7 @@ public final class ClusterDescription implements AutoCloseable {
   private final SiteDocument site;
   private final String source;
   private final ClusterConnections connections;
+  private @Nullable List<String> warnings;
 
   ClusterDescription(SiteDocument site, String source, ClusterConnections connections) {
     this.site = site;
@@ -101,8 +105,11 @@ public final class ClusterDescription implements AutoCloseable {
    * {@return a sentence with file and line for each value that is wrong or has no effect} Such a
    * value stops only an operation that needs it. {@link #read} logs these warnings.
    */
-  public List<String> warnings() {
-    return SiteKeys.findWarnings(site);
+  public synchronized List<String> warnings() {
+    if (warnings == null) {
+      warnings = SiteKeys.findWarnings(site);
+    }
+    return warnings;
   }
 
   /** {@return the text of a site file that describes this cluster} */
@@ -114,6 +121,11 @@ public final class ClusterDescription implements AutoCloseable {
   public <T extends AutoCloseable> T closeLater(T resource) {
     connections.closeLater(requireNonNull(resource, "resource"));
     return resource;
+  }
+
+  MasterNames masterNames() {
+    return MasterNames.of(
+        hosts().stream().map(host -> Map.entry(connections.nameOf(host.master()), host.name())));
   }
 
   SiteDocument site() {

@@ -8,6 +8,7 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,7 +176,8 @@ public final class ClusterRestore {
     if (firstMaster != null && survivor == null && lost.containsAll(cluster.etcdHosts())) {
       if (replacingMachines || fresh.isEmpty()) {
         throw new IllegalArgumentException(
-            "all masters of the site are lost. Give the empty hosts with masters(…); etcd is restored on the first one");
+            "all masters of the site are lost. Give the empty hosts with %s; etcd is restored on the first one"
+                .formatted(Setting.NEW_MASTERS));
       }
       SiteAssembly.requireDistinct(fresh, List.of());
       RecoverySiteBuilder site =
@@ -260,8 +262,10 @@ public final class ClusterRestore {
       throw new IllegalArgumentException(
           left.isEmpty()
               ? "all masters of the site are lost, so there is none to restore on. Empty hosts need a backup with the cluster's keys, as 'recover backup take' makes it"
-              : "these masters are left: %s. Choose one with survivor(…); 'recover diagnose' says whether you need a restore, and on which"
-                  .formatted(String.join(", ", left.stream().map(ClusterHost::name).toList())));
+              : "these masters are left: %s. Choose one with %s; 'recover diagnose' says whether you need a restore, and on which"
+                  .formatted(
+                      String.join(", ", left.stream().map(ClusterHost::name).toList()),
+                      Setting.SURVIVOR));
     }
     return left.get(0);
   }
@@ -277,18 +281,19 @@ public final class ClusterRestore {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "a backup of the platform '%s' has one file. Leave out staticResources(…)"
-                            .formatted(cluster.platform().name())));
+                        "a backup of the platform '%s' has one file. Leave out %s"
+                            .formatted(cluster.platform().name(), Setting.STATIC_RESOURCES)));
   }
 
   private void requireNewMasters(List<ClusterHost> staying) {
     if (replacingMachines && !fresh.isEmpty()) {
-      throw new IllegalArgumentException("give masters(…) or replacingMachines(), not both");
+      throw new IllegalArgumentException(
+          "give %s or %s, not both".formatted(Setting.NEW_MASTERS, Setting.REPLACE_MACHINES));
     }
     if (replacingMachines && !cluster.platform().hasMachines()) {
       throw new IllegalArgumentException(
-          "masters of the platform '%s' have no Machines to replace. Give new masters with masters(…)"
-              .formatted(cluster.platform().name()));
+          "masters of the platform '%s' have no Machines to replace. Give new masters with %s"
+              .formatted(cluster.platform().name(), Setting.NEW_MASTERS));
     }
     SiteAssembly.requireDistinct(fresh, staying);
   }

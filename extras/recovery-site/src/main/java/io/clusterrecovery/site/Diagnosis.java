@@ -6,8 +6,12 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.internal.shared.Presenter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * What is wrong with a control plane, and the ways out. {@link #toString()} is the screen of {@code
@@ -124,8 +128,44 @@ public final class Diagnosis {
 
   @Override
   public String toString() {
+    return textIn(Presenter.JAVA);
+  }
+
+  /**
+   * {@return {@link #toString()} in other words}
+   *
+   * @param words gets each sentence before its lines are broken, and can put a front end's options
+   *     in place of Java calls
+   */
+  public String textIn(UnaryOperator<String> words) {
+    return text(words, this::shellLines);
+  }
+
+  /**
+   * {@return {@link #toString()} with each remedy in Java, for a {@link ClusterOperations} named
+   * {@code cluster}}
+   */
+  public String textForPrompt() {
+    AdviceCalls calls = new AdviceCalls(remedies, found);
+    return text(
+        Presenter.JAVA, advice -> calls.linesOf(advice).orElseGet(() -> shellLines(advice)));
+  }
+
+  private List<String> shellLines(Advice advice) {
+    return remedies.commands(advice, found).stream().map(DiagnosisText::command).toList();
+  }
+
+  private String text(UnaryOperator<String> words, Function<Advice, List<String>> commands) {
+    ClusterDescription cluster = remedies.cluster();
+    // The reader of the site file has shown its warnings.
+    List<String> news = notes.stream().filter(note -> !cluster.warnings().contains(note)).toList();
     return new DiagnosisText(
-            headline(), found, chain, notes, advice -> remedies.commands(advice, found))
+            headline(),
+            found,
+            chain,
+            news,
+            commands,
+            new Presenter(words, cluster.masterNames(), Map.of()))
         .text();
   }
 }

@@ -5,6 +5,8 @@ import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.internal.shared.TextTable;
 import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.ArrayList;
@@ -25,7 +27,8 @@ record DiagnosisText(
     EtcdDiagnosis found,
     Chain chain,
     List<String> notes,
-    Function<Advice, List<List<String>>> commands) {
+    Function<Advice, List<String>> commands,
+    Presenter presenter) {
   private static final int WIDTH = 80;
 
   String text() {
@@ -33,7 +36,7 @@ record DiagnosisText(
     blocks.add(
         Stream.of(headline, found.summary())
             .distinct()
-            .map(line -> Wrapped.hanging("", line, ""))
+            .map(line -> Wrapped.hanging("", presenter.word(line), ""))
             .collect(Collectors.joining("\n")));
     if (chain.hasKubernetes()) {
       blocks.addAll(chainTables(chain.seenHosts()));
@@ -73,30 +76,28 @@ record DiagnosisText(
         .filter(cause -> !isInLink(cause.host(), cause.evidence()))
         .forEach(cause -> lines.add(about(cause.host(), cause.evidence())));
     for (Link link : chain.links()) {
-      link.evidence().stream()
-          .limit(1)
-          .forEach(line -> lines.add(paragraph(link.host() + ": " + line)));
+      link.evidence().stream().limit(1).forEach(line -> lines.add(about(link.host(), line)));
       link.evidence().stream()
           .skip(1)
-          .forEach(line -> lines.add(Wrapped.hanging("  ", line, "    ")));
+          .forEach(line -> lines.add(Wrapped.hanging("  ", presenter.word(line), "    ")));
     }
     notes.forEach(note -> lines.add(paragraph(note)));
     return String.join("\n", lines);
   }
 
   private boolean isInLink(String host, String evidence) {
-    String words = evidence.replaceFirst(", \\d+ restarts$", "");
+    String words = StoredTexts.withoutRestarts(evidence);
     return chain.links().stream()
         .anyMatch(
             link -> link.host().equals(host) && String.join(" ", link.evidence()).contains(words));
   }
 
-  private static String about(String host, String line) {
+  private String about(String host, String line) {
     return paragraph(FailedLook.about(host, line));
   }
 
-  private static String paragraph(String line) {
-    return Wrapped.hanging("", line, "  ");
+  private String paragraph(String line) {
+    return Wrapped.hanging("", presenter.word(line), "  ");
   }
 
   private String table() {
@@ -128,9 +129,12 @@ record DiagnosisText(
 
   private String advice(Advice advice) {
     return Stream.concat(
-            Stream.of(Wrapped.hanging("", advice.text(), "")),
-            commands.apply(advice).stream()
-                .map(words -> String.join(" \\\n", Wrapped.lines("  ", words, "    ", WIDTH - 2))))
+            Stream.of(Wrapped.hanging("", presenter.word(advice.text()), "")),
+            commands.apply(advice).stream())
         .collect(Collectors.joining("\n"));
+  }
+
+  static String command(List<String> words) {
+    return String.join(" \\\n", Wrapped.lines("  ", words, "    ", WIDTH - 2));
   }
 }

@@ -5,6 +5,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.etcd.EtcdBackup;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -38,14 +39,19 @@ record FreshBackup(RecoverySite site, SiteSettings settings) {
                     .findFirst()
                     .filter(finder -> finder.canTake(described)));
     if (taking.isEmpty()) {
-      // Journals and reports have this step by the part's title.
+      // Journals and fingerprints have this step by the part's title.
       settings
           .backups()
           .ifPresent(
               folder ->
                   recovery
                       .backup(found -> snapshot(folder))
-                      .describe(BACKUP, "save a snapshot in " + folder));
+                      .describe(BACKUP, "save a snapshot in " + folder)
+                      .check(
+                          new PlanCheck(
+                              "choose between backup and snapshot",
+                              folder.toString(),
+                              plan -> plan.note(PlanNotes.SHOWN_AS.of(BACKUP, SNAPSHOT)))));
       return;
     }
     // A store that is down must not fail a recovery.

@@ -61,7 +61,7 @@ public final class Remedy {
           "renew certificates",
           name -> {
             Runbook.Builder book = Runbook.named(name);
-            book.step(renewal.operation(), renewal);
+            book.step(renewal.operation(), cluster.masterNames().addTo(renewal));
             return book;
           },
           cluster.connect(renewal.through().name()),
@@ -88,7 +88,9 @@ public final class Remedy {
       renewals.add(renewal);
       steps.put("renew certificates: " + each.name(), renewal);
     }
-    steps.put("renew certificates: " + hosts.get(0).name(), firstStep(renewals, cluster, hosts));
+    steps.put(
+        "renew certificates: " + hosts.get(0).name(),
+        cluster.masterNames().addTo(firstStep(renewals, cluster, hosts)));
     return new Remedy(
         "renew certificates",
         name -> {

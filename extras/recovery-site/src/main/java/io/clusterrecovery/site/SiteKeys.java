@@ -85,8 +85,8 @@ final class SiteKeys {
           entry("ec2Witness", FLAG));
 
   /**
-   * {@link BackupFinder#findMistakes} checks more. Only the machine that takes backups has the
-   * signing key.
+   * {@link BackupFinder#checksOf} checks more. Only the machine that takes backups has the signing
+   * key.
    */
   static final Map<String, SiteValue> BACKUP =
       Map.ofEntries(
@@ -163,7 +163,7 @@ final class SiteKeys {
     if (name.equals("backup")) {
       ServiceLoader.load(BackupFinder.class)
           .findFirst()
-          .ifPresent(finder -> warnings.addAll(finder.findMistakes(top.section(name))));
+          .ifPresent(finder -> finder.checksOf(top.section(name)).forEach(this::attempt));
     }
   }
 

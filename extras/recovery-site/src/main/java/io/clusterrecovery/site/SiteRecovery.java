@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.SettlingStep;
 import io.clusterrecovery.internal.shared.Task;
@@ -30,6 +31,7 @@ import io.clusterrecovery.k8s.EndpointCheck;
 import io.clusterrecovery.k8s.ReleaseCheck;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -147,7 +149,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
             Stream.concat(settings.lost().stream(), layout().retired().stream())
                 .toArray(Master[]::new))
         .order(layout().stacked() ? settings.order() : RecoveryOrder.GROWTH_LAST)
-        .check(Preflight.of(hostsThere()).build())
+        .check(Preflight.of(mastersThere().map(site::host).toList()).build())
         .check(new PlanCheck("check the hosts that join", "", this::checkJoining));
     if (settings.givenOrder().isEmpty()) {
       recovery.startEarly();
@@ -245,6 +247,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                       .forEach(plan::refuse));
     }
     probeTunnels(plan);
+    masterNames().addTo(plan);
     if (layout().stacked()) {
       layout().retired().forEach(master -> plan.remains(retirementTask(master)));
     }
@@ -381,15 +384,24 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .toList();
   }
 
-  private List<RemoteHost> hostsThere() {
+  private MasterNames masterNames() {
+    return MasterNames.of(
+        Stream.concat(
+            Stream.concat(mastersThere(), settings.remaining().stream())
+                .map(master -> Map.entry(site.host(master).name(), master.name())),
+            Stream.of(layout().staying(), layout().retired(), settings.lost())
+                .flatMap(List::stream)
+                .filter(old -> mastersThere().noneMatch(now -> now.address().equals(old.address())))
+                .map(master -> Map.entry(master.address(), master.name()))));
+  }
+
+  private Stream<Master> mastersThere() {
     return Stream.of(
             List.of(settings.survivor()),
             layout().rejoining(),
             layout().apiHosts(),
             settings.masters().there())
-        .flatMap(List::stream)
-        .map(site::host)
-        .toList();
+        .flatMap(List::stream);
   }
 
   private ControlPlane api(Instant restoredAt) {

@@ -4,13 +4,13 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.internal.shared.Plans;
+import io.clusterrecovery.internal.shared.PlanNotes;
 
 /** A step that is left out, and says why. */
 record SkippedStep(String operation, String reason) implements RecoveryStep<Boolean> {
   @Override
   public Prepared<Boolean> prepare(RunContext run) {
-    String skipped = Plans.SKIPPED + reason + ".";
+    String skipped = PlanNotes.SKIPPED.of(reason + ".");
     return new Prepared<>(
         Plan.of(operation, "").note(skipped).build(),
         acting -> {

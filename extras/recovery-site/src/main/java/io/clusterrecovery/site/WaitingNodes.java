@@ -5,9 +5,7 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.internal.shared.ShortList;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -17,15 +15,6 @@ import java.util.stream.Stream;
  */
 record WaitingNodes(String asked, List<String> names) {
   private static final int NAMED = 5;
-
-  /** These can follow from silent nodes, or can wait. */
-  private static final Set<Cause.Kind> LESSER =
-      EnumSet.of(
-          Cause.Kind.BROKEN_LINK,
-          Cause.Kind.STARTING,
-          Cause.Kind.BLOCKING_WEBHOOK,
-          Cause.Kind.SLOW_DISK,
-          Cause.Kind.UNSTABLE_LEADER);
 
   /**
    * {@return the diagnosis with this cause, and with the renewal before the advice for any lesser
@@ -40,7 +29,7 @@ record WaitingNodes(String asked, List<String> names) {
         "Kubelets wait for the approval of their certificates: %s."
             .formatted(ShortList.of(names, NAMED));
     List<Advice> advice = new ArrayList<>(found.advice());
-    if (found.causes().stream().map(Cause::kind).allMatch(LESSER::contains)) {
+    if (found.causes().stream().map(Cause::kind).allMatch(Cause.Kind::allowsReadmission)) {
       advice.add(
           0,
           new Advice(

@@ -9,11 +9,13 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +61,46 @@ class SiteSchemaTest {
     assertThat(schema.validate(example + "lost: master-1\n", InputFormat.YAML)).isNotEmpty();
     assertThat(ClusterDescription.read(Files.writeString(folder.resolve("s"), example)).hosts())
         .hasSize(3);
+  }
+
+  /** A misspelt read would find the key absent, and say nothing. */
+  @Test
+  void schema_eachKey_isReadByTheProgramAndNamedInTheManual() throws IOException {
+    String program =
+        textOf(".java", "extras/recovery-site/src/main", "extras/recovery-backup/src/main");
+    String manual = textOf(".md", "docs");
+    List<String> keys = new ArrayList<>();
+    collectKeys(new ObjectMapper().readTree(SCHEMA.toFile()), keys);
+
+    assertThat(keys)
+        .contains("targetZone")
+        .filteredOn(key -> !program.contains('"' + key + '"'))
+        .as("keys that nothing reads")
+        .isEmpty();
+    assertThat(keys)
+        .filteredOn(key -> !manual.contains(key + "`") && !manual.contains(key + ":"))
+        .as("keys that the manual lacks")
+        .isEmpty();
+  }
+
+  private static void collectKeys(JsonNode schema, List<String> keys) {
+    schema.path("properties").fieldNames().forEachRemaining(keys::add);
+    schema.forEach(part -> collectKeys(part, keys));
+  }
+
+  private static String textOf(String suffix, String... folders) throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (String folder : folders) {
+      try (Stream<Path> files = Files.walk(Checkout.file(folder))) {
+        for (Path file :
+            files
+                .filter(path -> path.toString().endsWith(suffix) && !path.endsWith("SiteKeys.java"))
+                .toList()) {
+          text.append(Files.readString(file));
+        }
+      }
+    }
+    return text.toString();
   }
 
   private static void assertKeys(JsonNode section, Collection<String> keys) {

@@ -46,8 +46,8 @@ public interface ClusterSite extends AutoCloseable {
     }
 
     /**
-     * {@return a plan, report or failure for the people who read it} The SDK's advice names Java
-     * calls. A directory that takes options names these here in their place.
+     * {@return a failure, or a sentence of a plan or report, for the people who read it} The SDK's
+     * advice names Java calls. A directory that takes options names these here in their place.
      */
     default String reword(String text) {
       return text;

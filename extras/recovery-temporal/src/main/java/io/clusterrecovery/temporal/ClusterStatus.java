@@ -3,7 +3,7 @@ package io.clusterrecovery.temporal;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import io.clusterrecovery.RemainingTasks;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -69,7 +69,7 @@ public record ClusterStatus(
    * those that the recovery has ended with. {@link #said()} ends with them.
    */
   public List<String> remaining() {
-    return RemainingTasks.in(said);
+    return StoredTexts.tasksIn(said);
   }
 
   /** {@return a status without a plan} */

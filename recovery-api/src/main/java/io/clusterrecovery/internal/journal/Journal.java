@@ -8,6 +8,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.JournalStore;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.Setting;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,8 +35,8 @@ public final class Journal implements AutoCloseable {
       "Wait until that run has ended, or use another journal file.";
 
   private static final String OTHER_COPY =
-      "If a host has a copy of this journal, fetch the copy with JournalCopy.fetch(…) and resume"
-          + " from there. Otherwise start a new run with a new journal file.";
+      "If a host has a copy of this journal, %s and resume from there. Otherwise start a new run with a new journal file."
+          .formatted(Setting.FETCH_JOURNAL);
 
   /** Other lines go with the next of these: what they tell, the world tells as well. */
   private static final Set<JournalEntry.Kind> COPIED =

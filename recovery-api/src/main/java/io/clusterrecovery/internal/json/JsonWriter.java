@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.json;
 import java.lang.reflect.RecordComponent;
 import java.time.Instant;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +41,17 @@ final class JsonWriter {
       quote(name.name());
     } else if (value instanceof List<?> list) {
       between('[', ']', list.iterator(), this::write);
+    } else if (value instanceof LinkedHashMap<?, ?> ordered) {
+      between(
+          '{', '}', ordered.keySet().iterator(), key -> member(key.toString(), ordered.get(key)));
     } else if (value instanceof Record whole) {
       Iterator<RecordComponent> components =
           List.of(whole.getClass().getRecordComponents()).iterator();
-      between('{', '}', components, component -> member(whole, component));
+      between(
+          '{',
+          '}',
+          components,
+          component -> member(component.getName(), JsonRecords.value(whole, component)));
     } else {
       throw new IllegalArgumentException("cannot be written as JSON: " + value.getClass());
     }
@@ -53,10 +61,10 @@ final class JsonWriter {
     return value instanceof Long || value instanceof Integer;
   }
 
-  private void member(Record of, RecordComponent component) {
-    quote(component.getName());
+  private void member(String name, @Nullable Object value) {
+    quote(name);
     out.append(indented ? " : " : ":");
-    write(JsonRecords.value(of, component));
+    write(value);
   }
 
   private <T> void between(char open, char close, Iterator<T> items, Item<T> item) {

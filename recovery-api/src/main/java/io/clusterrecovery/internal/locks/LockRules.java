@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,8 @@ record LockRules(
     if (!resumable && lock.owner().equals(owner) && leftBehind.test(lock)) {
       return new LockAction.Take(seen);
     }
-    String unlike = takeOver == null ? "" : ", but takeOver(…) names " + takeOver;
+    String unlike =
+        takeOver == null ? "" : ", but %s names ".formatted(Setting.TAKE_OVER) + takeOver;
     String found = "%s is %s%s.".formatted(host, lock.words(), unlike);
     return refuse(found, resumable ? resume(lock) : wait(lock));
   }
@@ -68,15 +70,15 @@ record LockRules(
   private static String resume(LockEntry lock) {
     String next =
         "Ask %1$s. If that run was interrupted, resume it. Only if nobody will ever resume it, take"
-            + " the lock over with takeOver(\"%1$s\").";
-    return next.formatted(lock.owner());
+            + " the lock over with %2$s.";
+    return next.formatted(lock.owner(), Setting.TAKE_OVER.quoting(lock.owner()));
   }
 
   private static String wait(LockEntry lock) {
     String next =
         "Ask %1$s, and wait until that run has ended. Only if nothing of that run is active any"
-            + " more, take the lock over with takeOver(\"%1$s\").";
-    return next.formatted(lock.owner());
+            + " more, take the lock over with %2$s.";
+    return next.formatted(lock.owner(), Setting.TAKE_OVER.quoting(lock.owner()));
   }
 
   private static LockAction refuse(String found, String next) {

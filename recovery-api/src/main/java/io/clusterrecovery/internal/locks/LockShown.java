@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.locks;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.Map;
 import java.util.Optional;
 
@@ -39,7 +40,7 @@ final class LockShown {
   }
 
   private static String forced(String host, String from) {
-    return "takeOver(%s) of the lock on %s".formatted(from, host);
+    return "%s of the lock on %s".formatted(Setting.TAKE_OVER.with(from), host);
   }
 
   /** {@return what is worth telling of a lock that is taken so} */

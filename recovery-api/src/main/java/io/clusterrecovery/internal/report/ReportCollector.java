@@ -14,6 +14,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.TimeShare;
 import io.clusterrecovery.internal.journal.Attempts;
+import io.clusterrecovery.internal.shared.Presenter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,10 +59,15 @@ public final class ReportCollector implements EventListener {
 
   /** {@return the runbook's steps that have not succeeded} */
   public List<String> unfinished() {
+    Presenter presenter =
+        Presenter.of(Presenter.JAVA)
+            .knowing(
+                steps.values().stream().flatMap(step -> Stream.ofNullable(step.plan())).toList());
     return steps.values().stream()
         .filter(step -> step.outcome() != Outcome.DONE && step.outcome() != Outcome.UNCHANGED)
         .map(Report.Step::name)
-        .filter(names::contains)
+        .filter(name -> names.contains(name) && !presenter.hides(name))
+        .map(presenter::rename)
         .toList();
   }
 

@@ -2,6 +2,7 @@ package io.clusterrecovery.internal.report;
 
 import io.clusterrecovery.Decision;
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.text.DecisionText;
 import io.clusterrecovery.internal.text.Html;
 import java.time.Instant;
@@ -25,12 +26,15 @@ public final class ReportDecisions {
   private record Line(Instant at, String what) {}
 
   /** {@return a heading for each person, and an entry for each decision} */
-  public static String text(List<Decision> decisions) {
+  public static String text(List<Decision> decisions, Presenter presenter) {
     StringBuilder text = new StringBuilder();
     for (Person person : persons(decisions)) {
       text.append("Decisions of %s:\n".formatted(Printable.line(person.name())));
       for (Line line : person.lines()) {
-        String what = Printable.line(line.what()).replaceAll(LINE, "$1\n" + INDENT).stripTrailing();
+        String what =
+            Printable.line(presenter.word(line.what()))
+                .replaceAll(LINE, "$1\n" + INDENT)
+                .stripTrailing();
         text.append("  %s  %s\n".formatted(line.at(), what));
       }
     }

@@ -5,7 +5,7 @@ import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Report;
-import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.Html;
 import java.time.Duration;
@@ -49,7 +49,7 @@ final class ReportStepPart {
             .formatted(Html.text(plan.operation()), Html.text(plan.target()), plan.fingerprint())
         + facts(plan)
         + list("Refused", plan.refusals().stream().map(Refusal::toString).toList())
-        + list("Notes", OpenTasks.notesForPeople(plan));
+        + list("Notes", PlanNotes.forPeople(plan));
   }
 
   private static String facts(Plan plan) {

@@ -9,8 +9,6 @@ import java.util.stream.Stream;
 
 /** A look at a host that has failed: how far it came, and why it ended. */
 public record FailedLook(Reach reach, Refusal why) {
-  /** A printed plan shows the notes that begin with this. */
-  public static final String NOTE = "not seen: ";
 
   /** What a failure shows of the host. */
   public enum Reach {
@@ -90,7 +88,7 @@ public record FailedLook(Reach reach, Refusal why) {
 
   /** Shows why a look has failed. That is no fact, because its words differ from look to look. */
   public static void tell(String host, String reason, Plan.Builder plan) {
-    plan.note(NOTE + about(host, reason));
+    plan.note(PlanNotes.UNSEEN.of(about(host, reason)));
   }
 
   /** {@return the reason, beginning with the host's name} */

@@ -12,40 +12,22 @@ import java.util.stream.Stream;
  * are no part of its fingerprint.
  */
 public final class OpenTasks {
-  private static final String SUBJECTS = "subjects of a task:";
-  private static final String CLOSES = "closes the tasks about ";
 
   private OpenTasks() {}
 
   /** Adds a task to a plan. */
   public static void plan(Plan.Builder plan, Task task) {
-    plan.remains(task.text()).note(SUBJECTS + task.stored());
+    plan.remains(task.text()).note(PlanNotes.TASK.of(task.stored()));
   }
 
   /** Adds a warning that a recovery leaves out if it closes the warning's subjects. */
   public static void warn(Plan.Builder plan, Task warning) {
-    plan.warn(warning.text()).note(SUBJECTS + warning.stored());
+    plan.warn(warning.text()).note(PlanNotes.TASK.of(warning.stored()));
   }
 
   /** Says in a plan that its step will close the tasks of other steps about a subject. */
   public static void willClose(Plan.Builder plan, String subject) {
-    plan.note(CLOSES + subject);
-  }
-
-  /** {@return the notes of a plan, without those in which this class stores subjects} */
-  public static List<String> notesForPeople(Plan plan) {
-    return plan.notes().stream().filter(note -> !isNote(note)).toList();
-  }
-
-  /** {@return the notes of a plan for an outer plan} Those for people name their operation. */
-  public static List<String> notesForOuterPlan(Plan plan) {
-    return plan.notes().stream()
-        .map(note -> isNote(note) ? note : plan.operation() + ": " + note)
-        .toList();
-  }
-
-  private static boolean isNote(String note) {
-    return note.startsWith(SUBJECTS) || note.startsWith(CLOSES);
+    plan.note(PlanNotes.CLOSES.of(subject));
   }
 
   /** {@return the tasks of a plan} */
@@ -58,7 +40,7 @@ public final class OpenTasks {
    */
   public static List<String> after(List<Plan> plans) {
     Predicate<String> closed =
-        subject -> plans.stream().anyMatch(plan -> plan.notes().contains(CLOSES + subject));
+        subject -> plans.stream().anyMatch(plan -> PlanNotes.CLOSES.in(plan).contains(subject));
     return plans.stream()
         .flatMap(plan -> of(plan).stream())
         .flatMap(task -> task.without(closed).stream())
@@ -80,10 +62,10 @@ public final class OpenTasks {
             .toList();
     List<String> notes =
         Stream.concat(
-                plan.notes().stream().filter(note -> !note.startsWith(SUBJECTS)),
+                plan.notes().stream().filter(note -> !PlanNotes.TASK.isKindOf(note)),
                 noted(plan)
                     .flatMap(task -> task.without(closed).stream())
-                    .map(rest -> SUBJECTS + rest.stored()))
+                    .map(rest -> PlanNotes.TASK.of(rest.stored())))
             .toList();
     return Plans.with(plan, facts, notes);
   }
@@ -106,8 +88,6 @@ public final class OpenTasks {
   }
 
   private static Stream<Task> noted(Plan plan) {
-    return plan.notes().stream()
-        .filter(note -> note.startsWith(SUBJECTS))
-        .map(note -> Task.read(note.substring(SUBJECTS.length())));
+    return PlanNotes.TASK.in(plan).stream().map(Task::read);
   }
 }

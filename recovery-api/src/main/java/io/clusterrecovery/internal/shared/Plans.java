@@ -6,14 +6,15 @@ import java.util.List;
 
 /** Makes changed copies of a plan. */
 public final class Plans {
-  /** Begins the note of a step that is left out. */
-  public static final String SKIPPED = "Skipped, because ";
+
+  /** The name of the step that ends a hold. Journals have it. */
+  public static final String RELEASE = "release the controllers";
 
   private Plans() {}
 
   /** {@return whether the step is left out, so that its success proves nothing} */
   public static boolean isSkipped(Plan plan) {
-    return plan.satisfied() && plan.notes().stream().anyMatch(note -> note.startsWith(SKIPPED));
+    return plan.satisfied() && PlanNotes.SKIPPED.isIn(plan);
   }
 
   /** {@return the plan with other facts and notes} */

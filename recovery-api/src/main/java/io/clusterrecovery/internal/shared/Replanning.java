@@ -30,8 +30,9 @@ public final class Replanning {
     return ACCEPTED.get().stream().flatMap(plan -> plan.facts().stream()).toList();
   }
 
-  /** {@return the warnings among these facts} */
-  public static List<String> acceptedWarnings() {
-    return ACCEPTED.get().stream().flatMap(plan -> plan.warnings().stream()).toList();
+  /** {@return whether the accepted plans have advised this setting} */
+  public static boolean wasAdvised(Setting setting) {
+    return ACCEPTED.get().stream()
+        .anyMatch(plan -> PlanNotes.ADVISED.in(plan).contains(setting.name()));
   }
 }

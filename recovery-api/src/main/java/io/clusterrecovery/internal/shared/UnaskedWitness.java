@@ -7,16 +7,11 @@ public final class UnaskedWitness {
   /** The source in place of a witness that has given no testimony. */
   public static final String UNNAMED = "a witness";
 
-  private static final String MARK = "could not be asked: ";
+  static final String MARK = "could not be asked: ";
 
   private UnaskedWitness() {}
 
   public static Testimony testimony(String source, String reason) {
     return Testimony.unknown(source).because(MARK + reason.replaceFirst("\\.$", ""));
-  }
-
-  /** {@return whether a testimony, as a plan stores it, is such a one} */
-  public static boolean isIn(String testimony) {
-    return testimony.startsWith(UNNAMED + ":") || testimony.contains(MARK);
   }
 }

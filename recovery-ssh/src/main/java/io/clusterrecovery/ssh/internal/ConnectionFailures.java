@@ -2,6 +2,7 @@ package io.clusterrecovery.ssh.internal;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.internal.shared.Setting;
 
 /** Tells failures that pass when a host, or the one through which it is reached, is back. */
 public final class ConnectionFailures {
@@ -10,7 +11,8 @@ public final class ConnectionFailures {
       "Check that the host is running, that the address is correct, and that no firewall blocks the port.";
 
   /** The advice wherever JSch differs from ssh. */
-  public static final String USE_SYSTEM_SSH = "Connect with the system's ssh: use systemSsh().";
+  public static final String USE_SYSTEM_SSH =
+      "Connect with the system's ssh: use %s.".formatted(Setting.SYSTEM_SSH);
 
   private ConnectionFailures() {}
 

@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.Setting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,8 @@ public record TunnelFailures(Failures failures, String target) {
         failures.refused(
             Code.TUNNEL_REFUSED,
             "its SSH server forbids a tunnel to " + target + ".",
-            "Use withoutForwarding(), which connects through a command on the host. Or allow forwarding in sshd's configuration (DisableForwarding, AllowTcpForwarding, PermitOpen).",
+            "Use %s, which connects through a command on the host. Or allow forwarding in sshd's configuration (DisableForwarding, AllowTcpForwarding, PermitOpen)."
+                .formatted(Setting.NO_FORWARDING),
             cause));
   }
 

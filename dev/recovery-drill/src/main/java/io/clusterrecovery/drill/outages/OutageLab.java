@@ -5,13 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Poll;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.LabTools;
 import io.clusterrecovery.drill.OperatorShell;
 import io.clusterrecovery.drill.Tool;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import java.io.IOException;
@@ -63,7 +63,7 @@ public final class OutageLab implements AutoCloseable {
   record Typed(int status, String screen) {
     /** {@return the tasks with which the screen ends} */
     List<String> tasks() {
-      return RemainingTasks.in(screen.stripTrailing());
+      return StoredTexts.tasksIn(screen.stripTrailing());
     }
   }
 

@@ -54,10 +54,10 @@ final class ProcessRecovery {
             .leaving(masters.address(1), masters.address(2))
             .build());
     book.step(
-        "take a fresh backup",
+        "keep a fresh snapshot",
         Set.of(backups.toString()),
         grown -> EtcdBackup.of(masters.cluster(0), backups));
     return book.describe("grow etcd", "add master-3, master-4 to etcd")
-        .describe("take a fresh backup", "save a snapshot in " + backups);
+        .describe("keep a fresh snapshot", "save a snapshot in " + backups);
   }
 }

@@ -37,9 +37,7 @@ class ExternalEtcdIT {
 
       assertThat(run.status()).isZero();
       assertThat(run.screen().replaceAll("\\s+", " "))
-          .contains(
-              "stop kube-controller-manager, and keep other hosts from the API on "
-                  + lab.lab().host("master-2").address());
+          .contains("stop kube-controller-manager, and keep other hosts from the API on master-2");
       assertThat(lab.lab().host("master-2").script(API_SERVER).orThrow()).isNotEqualTo(before);
       assertThat(lab.etcdctl("master-1").run("member", "list").lines()).hasSize(2);
       assertThat(lab.kubectl("master-2", "get", "configmaps")).contains("before-outage");

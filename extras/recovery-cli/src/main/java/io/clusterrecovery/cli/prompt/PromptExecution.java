@@ -3,6 +3,7 @@ package io.clusterrecovery.cli.prompt;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.cli.PromptAccess;
+import io.clusterrecovery.site.Diagnosis;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
 import jdk.jshell.execution.DirectExecutionControl;
@@ -43,7 +44,9 @@ final class PromptExecution extends DirectExecutionControl {
    */
   @SuppressWarnings("SystemOut") // a prompt is read where it is printed
   private static String shown(@Nullable Object value) {
-    String text = Printable.lines(valueString(value));
+    String text =
+        Printable.lines(
+            value instanceof Diagnosis found ? found.textForPrompt() : valueString(value));
     if (value == null
         || (text.length() <= LONGEST && !text.contains("\n"))
         || !value.getClass().getName().startsWith("io.clusterrecovery.")) {

@@ -1,6 +1,7 @@
 package io.clusterrecovery.temporal.internal;
 
 import io.clusterrecovery.RemainingTasks;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.temporal.ClusterStatus;
 import io.clusterrecovery.temporal.ClusterStatus.State;
 import io.temporal.activity.ActivityOptions;
@@ -120,7 +121,7 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
         break;
       }
     }
-    String text = RemainingTasks.without(ended.said());
+    String text = StoredTexts.withoutTasks(ended.said());
     int left = Math.max(0, room - RemainingTasks.after("", tasks).length());
     String said =
         RemainingTasks.after(text.substring(0, Math.min(left, text.length())) + rest, tasks);

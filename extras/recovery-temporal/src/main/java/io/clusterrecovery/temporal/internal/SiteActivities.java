@@ -4,13 +4,14 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunHistory.State;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.Running;
+import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.temporal.Approval;
 import io.clusterrecovery.temporal.ClusterSite;
 import io.temporal.activity.Activity;
@@ -40,8 +41,9 @@ public final class SiteActivities implements RecoveryActivities {
       """
       WARNING: Other workers cannot reach the journal of this cluster: it is a file of
                one worker, or there is none. If that worker fails, no other one can
-               continue the recovery. Keep the journal in a database.
-      """;
+               continue the recovery. %s.
+      """
+          .formatted(Setting.SHARE_JOURNAL);
 
   private final ClusterSite.Directory sites;
 
@@ -73,14 +75,8 @@ public final class SiteActivities implements RecoveryActivities {
   private <T> T attempt(String cluster, Supplier<T> work) {
     try {
       return work.get();
-    } catch (ActivityCompletionException e) {
+    } catch (ActivityCompletionException | ApplicationFailure e) {
       throw e;
-    } catch (ApplicationFailure e) {
-      throw ApplicationFailure.newBuilder()
-          .setMessage(sites.reword(e.getOriginalMessage()))
-          .setType(e.getType())
-          .setNonRetryable(e.isNonRetryable())
-          .build();
     } catch (RuntimeException e) {
       int attempt = Activity.getExecutionContext().getInfo().getAttempt();
       String why =
@@ -113,22 +109,22 @@ public final class SiteActivities implements RecoveryActivities {
         return new Planned(true, "", "", List.of(), null, null);
       }
       requireNoRefusal(plan, history);
-      return shown(plan, book.hasJournalStore() ? "" : UNSHARED);
+      return shown(plan, book.hasJournalStore() ? "" : sites.reword(UNSHARED));
     } catch (RecoveryException e) {
-      throw stopped(e.code(), e.getMessage());
+      throw stopped(e.code(), sites.reword(String.valueOf(e.getMessage())));
     } catch (IllegalArgumentException e) {
       throw wrongRequest(e);
     }
   }
 
   /** A wrong name, option or site file is wrong in the next attempt too. */
-  private static ApplicationFailure wrongRequest(IllegalArgumentException wrong) {
-    return stopped(Code.STEP_REFUSED, FailureText.of(wrong) + ".");
+  private ApplicationFailure wrongRequest(IllegalArgumentException wrong) {
+    return stopped(Code.STEP_REFUSED, sites.reword(FailureText.of(wrong) + "."));
   }
 
   private Planned shown(RunbookPlan plan, String warning) {
-    String text = sites.reword(warning + plan);
-    String details = sites.reword(warning + plan.details());
+    String text = warning + plan.textIn(sites::reword);
+    String details = warning + plan.detailsIn(sites::reword);
     String json = plan.toJson();
     return new Planned(
         false,
@@ -145,20 +141,24 @@ public final class SiteActivities implements RecoveryActivities {
     return history.state() == State.NOT_BEGUN ? book.plan() : book.planResume();
   }
 
-  private static void requireNoRefusal(RunbookPlan plan, RunHistory history) {
+  private void requireNoRefusal(RunbookPlan plan, RunHistory history) {
     if (!plan.refusals().isEmpty()) {
       String why =
-          plan.refusals().stream().map(Refusal::toString).collect(Collectors.joining("\n"));
+          plan.refusals().stream()
+              .map(Refusal::toString)
+              .map(sites::reword)
+              .collect(Collectors.joining("\n"));
       boolean open = history.state() != State.FINISHED;
       throw stopped(
-          Code.STEP_REFUSED, RemainingTasks.after(why, open ? history.remaining() : List.of()));
+          Code.STEP_REFUSED,
+          Presenter.of(sites::reword).addTasks(why, open ? history.remaining() : List.of()));
     }
   }
 
   @Override
   public String recover(
       String cluster, @Nullable Approval approval, @Nullable List<String> options) {
-    return attempt(cluster, () -> sites.reword(reported(cluster, approval, options)));
+    return attempt(cluster, () -> reported(cluster, approval, options));
   }
 
   private String reported(
@@ -167,16 +167,16 @@ public final class SiteActivities implements RecoveryActivities {
       Report report = recovered(site, approval);
       RecoveryException failure = report.failure();
       if (failure != null) {
-        throw stopped(failure.code(), failure.code() + ": " + report);
+        throw stopped(failure.code(), failure.code() + ": " + report.textIn(sites::reword));
       }
-      return report.toString();
+      return report.textIn(sites::reword);
     } catch (RecoveryException e) {
-      throw stopped(e.code(), e.getMessage());
+      throw stopped(e.code(), sites.reword(String.valueOf(e.getMessage())));
     }
   }
 
   /** If the journal has the approved plan, an earlier attempt of this activity has begun it. */
-  private static Report recovered(ClusterSite site, @Nullable Approval approval) {
+  private Report recovered(ClusterSite site, @Nullable Approval approval) {
     Runbook book =
         Pulse.during(
             "looking again",
@@ -201,7 +201,7 @@ public final class SiteActivities implements RecoveryActivities {
   }
 
   /** What was approved is what is done, also if hours have passed. */
-  private static Running<Report> begun(Runbook book, RunHistory history, Approval approval) {
+  private Running<Report> begun(Runbook book, RunHistory history, Approval approval) {
     RunbookPlan plan = plan(book, history);
     requireNoRefusal(plan, history);
     if (!plan.fingerprint().equals(approval.fingerprint())) {
@@ -210,7 +210,7 @@ public final class SiteActivities implements RecoveryActivities {
           Code.PLAN_DRIFTED
               + ": The plan is not what was approved any more. Start the recovery again, and read"
               + " it anew. Now it is:\n"
-              + plan);
+              + plan.textIn(sites::reword));
     }
     return history.state() == State.NOT_BEGUN ? book.start(plan) : book.startResuming(plan);
   }
@@ -237,7 +237,7 @@ public final class SiteActivities implements RecoveryActivities {
   }
 
   /** Temporal does not try again: a person has to see to it first. */
-  private static ApplicationFailure stopped(Code code, @Nullable String why) {
-    return ApplicationFailure.newNonRetryableFailure(String.valueOf(why), code.name());
+  private static ApplicationFailure stopped(Code code, String why) {
+    return ApplicationFailure.newNonRetryableFailure(why, code.name());
   }
 }

@@ -243,4 +243,23 @@ class DiagnosisInMemoryTest {
   private static Diagnosis diagnose(InMemoryCluster cluster, String... masters) {
     return ClusterDiagnoser.on(cluster.description(masters)).build().diagnose();
   }
+
+  @Test
+  void textForPrompt_quorumIsLost_advisesJava(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.lose("m1", "m2");
+
+    assertThat(diagnose(cluster).textForPrompt())
+        .doesNotContain("recover run")
+        .containsIgnoringWhitespaces(
+            "ClusterRestore.of(cluster.description()).restoring(etcd -> etcd.fromOwnData()).survivor(\"m0\").lost(\"m1\", \"m2\").build().runbook(");
+  }
+
+  @Test
+  void diagnose_withHashesOfLargeDatabases_provesHealth(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    var diagnoser = ClusterDiagnoser.on(cluster.description()).hashLargeDatabases().build();
+
+    assertThat(diagnoser.diagnose().isHealthy()).isTrue();
+  }
 }

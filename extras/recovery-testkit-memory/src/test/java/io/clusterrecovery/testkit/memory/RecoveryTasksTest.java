@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.LostMastersRecovery;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -138,5 +141,13 @@ class RecoveryTasksTest {
         return master(name);
       }
     };
+  }
+
+  @Test
+  void plan_dnsTakesANameFromALostHost_settlesOnlyTheTasksAboutThatName() {
+    Plan plan = cluster.dnsUpdater().replace(master("m1").address(), "10.9.9.9").build().plan();
+
+    assertThat(PlanNotes.CLOSES.in(plan))
+        .containsExactly(TaskSubject.address("etcd-1.cluster.test"));
   }
 }

@@ -8,6 +8,7 @@ import io.clusterrecovery.aws.Target;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsFailures;
 import io.clusterrecovery.aws.internal.calls.BatchedChanges;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,8 +82,8 @@ final class BalancerCalls {
         "AWS does not accept these targets in target group %s: %s (%s)."
             .formatted(group.name(), group.in(), AwsFailures.said(invalid));
     String next =
-        "Use addresses in the VPC of the target group or instances that run in that VPC. For"
-            + " addresses outside the VPC, set availabilityZone(\"all\").";
+        "Use addresses in the VPC of the target group or instances that run in that VPC. For addresses outside the VPC, set %s."
+            .formatted(Setting.ALL_ZONES);
     return run.failure(Code.TARGET_INVALID, found, next, invalid);
   }
 

@@ -7,6 +7,7 @@ import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class BalancerPlan {
       plan.takes("some minutes: AWS checks new targets, and drains old ones");
     }
     if (settings.managedAccepted()) {
-      plan.forced("acceptManagedByCluster");
+      plan.forced(Setting.MANAGED_BY_CLUSTER.toString());
     }
     return plan.build();
   }

@@ -5,6 +5,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.aws.LoadBalancerResult;
 import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class BalancerRules {
           GroupSuitability.refusal(
               group,
               "has targets with several ports: " + ports,
-              "Set the port of the new targets with port(…)."));
+              "Set the port of the new targets with %s.".formatted(Setting.TARGET_PORT)));
       return;
     }
     int port = ports.isEmpty() ? group.port() : ports.get(0);
@@ -118,8 +119,7 @@ public final class BalancerRules {
         Code.TARGET_NOT_NAMED,
         "Target group %s would lose targets that you have not named: %s."
             .formatted(group, new TargetList(unnamed)),
-        "Use leaving(…) for the targets to deregister, and targets(…) or instances(…) for the"
-            + " targets to keep.");
+        "%s.".formatted(Setting.NAME_TARGETS));
   }
 
   private static List<Integer> portsInUse(GroupSeen group) {

@@ -2,6 +2,7 @@ package io.clusterrecovery.aws.internal.balancer;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -62,8 +63,9 @@ final class GroupSuitability {
         group,
         "needs targets of type " + group.type() + ", but none were given",
         group.type().equals("instance")
-            ? "Let the SDK find the instances by their addresses, with instancesFrom(…). Without asPort(), you can also name them with instances(…)."
-            : "Set the new targets with targets(…).");
+            ? "Let the SDK find the instances by their addresses, with %s.%s"
+                .formatted(Setting.INSTANCES_FROM, Setting.OR_NAME_INSTANCES)
+            : "Set the new targets with %s.".formatted(Setting.TARGETS));
   }
 
   static Refusal refusal(GroupSeen group, String found, String next) {

@@ -7,6 +7,7 @@ import io.clusterrecovery.Testimony;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsTestimony;
 import io.clusterrecovery.aws.internal.calls.Ip;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,8 +69,8 @@ public final class TargetTestimony {
     if (group.targetType() == TargetTypeEnum.INSTANCE) {
       if (instances == null) {
         return TargetRules.unknown(
-            "target group %s has instances as targets. Use instancesFrom(…) for such groups"
-                .formatted(name));
+            "target group %s has instances as targets. Use %s for such groups"
+                .formatted(name, Setting.INSTANCES_FROM));
       }
       ids = instances.apply(run);
     }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.aws.internal.dns;
 
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +31,13 @@ public record DnsAccepted(
   List<String> shown() {
     List<String> shown = new ArrayList<>();
     if (publicZone) {
-      shown.add("acceptPublicZone");
+      shown.add(Setting.FORCED_PUBLIC_ZONE.toString());
     }
-    new TreeSet<>(alias).forEach(name -> shown.add("acceptAlias(" + name + ")"));
+    new TreeSet<>(alias).forEach(name -> shown.add(Setting.DNS_ALIAS.with(name)));
     new TreeMap<>(routed)
-        .forEach((name, id) -> shown.add("acceptRouted(" + name + ", " + id + ")"));
-    new TreeSet<>(severalValues).forEach(name -> shown.add("acceptSeveralValues(" + name + ")"));
-    new TreeSet<>(foreign).forEach(name -> shown.add("acceptForeign(" + name + ")"));
+        .forEach((name, id) -> shown.add(Setting.DNS_ROUTED.with(name + ", " + id)));
+    new TreeSet<>(severalValues).forEach(name -> shown.add(Setting.DNS_SEVERAL_VALUES.with(name)));
+    new TreeSet<>(foreign).forEach(name -> shown.add(Setting.DNS_FOREIGN.with(name)));
     return shown;
   }
 

@@ -4,6 +4,7 @@ import io.clusterrecovery.AddressRecord;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.aws.internal.calls.Ip;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -114,7 +115,8 @@ public final class DnsRules {
           Code.ZONE_UNKNOWN,
           "Zone %s is not a private zone. It is the public zone %s."
               .formatted(zone.id(), zone.name()),
-          "Use the id of the private zone, or allow the public zone with acceptPublicZone().");
+          "Use the id of the private zone, or allow the public zone with %s."
+              .formatted(Setting.PUBLIC_ZONE));
     }
   }
 

@@ -7,9 +7,12 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsRateLimiter;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Task;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -60,16 +63,33 @@ public final class DnsStep<T> implements RecoveryStep<T> {
     DnsDecision decision = decide.apply(zone);
     return new Prepared<>(
         plan(zone, decision),
-        acting ->
-            result.apply(
-                new DnsExecution(
-                        route53,
-                        settings,
-                        zone,
-                        decision,
-                        acting.at("AWS"),
-                        calls(acting.at("AWS")))
-                    .outcome((now, edits) -> tasks(now, decision, edits))));
+        acting -> {
+          DnsOutcome outcome =
+              new DnsExecution(
+                      route53, settings, zone, decision, acting.at("AWS"), calls(acting.at("AWS")))
+                  .outcome((now, edits) -> tasks(now, decision, edits));
+          settled(zone, decision).forEach(subject -> OpenTasks.close(acting, subject));
+          return result.apply(outcome);
+        });
+  }
+
+  /**
+   * {@return the subjects of tasks about names that lead to a lost host now, and to others
+   * afterwards}
+   */
+  private List<String> settled(ZoneSeen zone, DnsDecision decision) {
+    Set<String> lost = settings.leaving().all();
+    ZoneSeen after = zone.after(decision.edits());
+    return decision.edits().stream()
+        .map(edit -> edit.id().name())
+        .distinct()
+        .filter(name -> !Collections.disjoint(zone.addressesOf(name), lost))
+        .filter(
+            name ->
+                !after.addressesOf(name).isEmpty()
+                    && Collections.disjoint(after.addressesOf(name), lost))
+        .map(TaskSubject::address)
+        .toList();
   }
 
   private List<String> tasks(ZoneSeen zone, DnsDecision decision, List<DnsEdit> edits) {
@@ -97,6 +117,7 @@ public final class DnsStep<T> implements RecoveryStep<T> {
     zone.context().warnings().forEach(plan::warn);
     tasks(zone.after(decision.edits()), decision, decision.edits())
         .forEach(task -> OpenTasks.plan(plan, Task.about(settings.subject(zone), task)));
+    settled(zone, decision).forEach(subject -> OpenTasks.willClose(plan, subject));
     note(zone, decision, plan);
     return plan.build();
   }
@@ -117,9 +138,12 @@ public final class DnsStep<T> implements RecoveryStep<T> {
                 ? ", then %s s until resolvers forget the old answers".formatted(forgetting)
                 : ""));
     if (oldTtl.compareTo(settings.limits().oldTtl()) > 0) {
-      plan.warn(
-          "Resolvers may return old answers for %s s. The run waits at most %s s for this."
-              .formatted(oldTtl.toSeconds(), settings.limits().oldTtl().toSeconds()));
+      String stale = "Resolvers may return old answers for %s s.".formatted(oldTtl.toSeconds());
+      String warning = stale + " The run waits at most %s s for this.".formatted(forgetting);
+      plan.warn(warning);
+      if (forgetting == 0) {
+        plan.note(PlanNotes.SHOWN_AS.of(warning, stale + " The run does not wait."));
+      }
     }
   }
 }

@@ -3,6 +3,7 @@ package io.clusterrecovery.aws.internal.dns;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.aws.internal.calls.Ip;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -122,8 +123,8 @@ final class EtcdIndexes {
               Code.RECORD_NOT_NAMED,
               "%s new members could take the records of %s hosts that are not members: %s."
                   .formatted(newcomers, free.size(), names),
-              "Give the addresses of all members, or give the addresses of the lost hosts with"
-                  + " lost(…)."));
+              "Give the addresses of all members, or give the addresses of the lost hosts with %s."
+                  .formatted(Setting.LOST)));
     }
     return free;
   }

@@ -2,6 +2,7 @@ package io.clusterrecovery.aws.internal.dns;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,9 +82,9 @@ final class RecordRules {
       return List.of();
     }
     String next =
-        "Change this record by hand, or choose one of its record sets with acceptRouted(\"%s\", …): %s."
+        "Change this record by hand, or choose one of its record sets with %s: %s."
             .formatted(
-                id.name(),
+                Setting.DNS_ROUTED.with("\"%s\", …".formatted(id.name())),
                 routed.stream().map(r -> r.id().setIdentifier()).collect(Collectors.joining(", ")));
     return List.of(unsupported(id, described(routed.get(0)), next));
   }
@@ -92,16 +93,16 @@ final class RecordRules {
     List<Refusal> refusals = new ArrayList<>();
     if (record.set().aliasTarget() != null && !accepted.alias().contains(id.name())) {
       String next =
-          "Change this record by hand, or allow the change with acceptAlias(\"%s\")."
-              .formatted(id.name());
+          "Change this record by hand, or allow the change with %s."
+              .formatted(Setting.DNS_ALIAS.quoting(id.name()));
       refusals.add(unsupported(id, described(record), next));
     }
     if (record.values().size() > 1
         && !id.type().equals(SRV)
         && !accepted.severalValues().contains(id.name())) {
       String next =
-          "To change only the lost values, give replace(lostAddress, newAddress) in place of this record. To set all values to one, allow the change with acceptSeveralValues(\"%s\")."
-              .formatted(id.name());
+          "To change only the lost values, %s. To set all values to one, allow the change with %s."
+              .formatted(Setting.REPLACE_ADDRESSES, Setting.DNS_SEVERAL_VALUES.quoting(id.name()));
       refusals.add(unsupported(id, described(record), next));
     }
     foreign(id, record, values).ifPresent(refusals::add);
@@ -122,10 +123,11 @@ final class RecordRules {
             "The record %s is %s, but this is not the address of a lost host (%s)."
                 .formatted(id, record.shown(), sorted(settings.lost())),
             (record.values().size() > 1
-                    ? "To keep the other hosts in the record, give replace(lostAddress, newAddress) in place of this record. "
+                    ? "To keep the other hosts in the record, %s. "
+                        .formatted(Setting.REPLACE_ADDRESSES)
                     : "")
-                + "If the record may be taken from this host, add its address to lost(…), or allow the change with acceptForeign(\"%s\")."
-                    .formatted(id.name())));
+                + "If the record may be taken from this host, %s, or allow the change with %s."
+                    .formatted(Setting.ADD_LOST_ADDRESS, Setting.DNS_FOREIGN.quoting(id.name()))));
   }
 
   private Optional<String> owner(RecordId id) {
@@ -137,8 +139,8 @@ final class RecordRules {
         Code.RECORD_NOT_NAMED,
         "The record %s is managed by another program, which would undo the change: %s."
             .formatted(id, owner),
-        "Change the record in that program, or allow the change with acceptForeign(\"%s\")."
-            .formatted(id.name()));
+        "Change the record in that program, or allow the change with %s."
+            .formatted(Setting.DNS_FOREIGN.quoting(id.name())));
   }
 
   private static Refusal byHand(RecordId id, String kind, RecordSeen record) {

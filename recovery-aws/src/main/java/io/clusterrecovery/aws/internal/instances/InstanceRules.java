@@ -3,6 +3,7 @@ package io.clusterrecovery.aws.internal.instances;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.aws.internal.calls.Ip;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -79,7 +80,7 @@ record InstanceRules(Master host, Optional<String> id, Optional<InstanceSeen> gi
   }
 
   private String unproven(List<InstanceSeen> found, Optional<Set<String>> vpcs) {
-    String setter = "instance(\"%s\", \"i-…\")".formatted(host.name());
+    String setter = Setting.INSTANCE.quoting(host.name());
     if (found.isEmpty()) {
       return "no instance has the address %s. If the instance of this host is terminated, give its id with %s"
           .formatted(host.address(), setter);

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.client;
 
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,7 +30,8 @@ public final class EtcdDenial {
       return "Check the name and the password of etcd's user.";
     }
     return isOfUser(failure)
-        ? "etcd's authentication is on, and the SDK needs a user with the role root. Give a certificate with such a common name, or name the user with user(name, password)."
+        ? "etcd's authentication is on, and the SDK needs a user with the role root. Give a certificate with such a common name, or name the user with %s."
+            .formatted(Setting.ETCD_USER)
         : otherwise;
   }
 }

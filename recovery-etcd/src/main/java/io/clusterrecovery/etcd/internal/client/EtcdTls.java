@@ -7,6 +7,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.Setting;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
@@ -117,7 +118,7 @@ public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles {
         return;
       }
       String why = Files.exists(file) ? "is not a file that can be read" : "does not exist";
-      throw refused("The file '%s', given with tls(ca, cert, key), %s.".formatted(file, why));
+      throw refused("The file '%s', given with %s, %s.".formatted(file, Setting.TLS, why));
     }
   }
 
@@ -156,8 +157,8 @@ public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles {
           .orElseThrow(
               () ->
                   refused(
-                      "The file '%s' on %s, given with tlsFrom(…), does not exist."
-                          .formatted(path, host.name())));
+                      "The file '%s' on %s, given with %s, does not exist."
+                          .formatted(path, host.name(), Setting.TLS_FROM)));
     }
 
     @Override

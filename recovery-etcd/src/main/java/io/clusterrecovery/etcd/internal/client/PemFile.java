@@ -6,6 +6,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.internal.shared.EditedText;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.Setting;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.PrivateKey;
@@ -94,7 +95,7 @@ public record PemFile(String name, List<PemObject> blocks) {
     if (password == null) {
       throw refused(
           "The private key in " + name + " is encrypted with a password.",
-          "Give the password with keyPassword(secret).",
+          "Give the password with %s.".formatted(Setting.KEY_PASSWORD),
           null);
     }
     try {

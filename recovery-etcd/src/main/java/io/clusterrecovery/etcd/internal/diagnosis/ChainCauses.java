@@ -9,10 +9,8 @@ import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.chain.Verdict;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,12 +18,6 @@ import java.util.stream.Collectors;
  * to its member, so that {@link CureRules} guards the start that its cure brings.
  */
 public final class ChainCauses {
-  static final Set<Kind> ABOVE_ETCD =
-      EnumSet.of(Kind.API_DOWN, Kind.DEAD_ENDPOINT, Kind.BROKEN_LINK, Kind.STARTING);
-
-  /** Any other known cause has better advice than a failed link of etcd. */
-  private static final Set<Kind> VAGUE =
-      EnumSet.of(Kind.NO_ACCESS, Kind.SLOW_DISK, Kind.UNSTABLE_LEADER);
 
   private final Roster roster;
   private final boolean staticPods;
@@ -100,7 +92,8 @@ public final class ChainCauses {
                 && verdict.basis() == Verdict.Basis.SYMPTOM);
     if (!(verdict.basis() == Verdict.Basis.SETUP || unnoticed)
         || !roster.hasOwnData(look)
-        || !look.causes().stream().map(Cause::kind).allMatch(VAGUE::contains)) {
+        || !look.causes().stream()
+            .allMatch(cause -> CauseTraits.of(cause).evidence() == CauseTraits.Evidence.VAGUE)) {
       return Optional.empty();
     }
     String start =

@@ -12,7 +12,6 @@ import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,32 +29,6 @@ record CureRules(ClusterLook seen, Roster roster) {
   private static final String FENCED_MINORITY =
       " If neither helps, let the host join again with 'recover replace'.";
 
-  /** These do not keep a member from working, and may only follow from a broken one. */
-  private static final Set<Kind> MINOR =
-      EnumSet.of(
-          Kind.SLOW_DISK,
-          Kind.UNSTABLE_LEADER,
-          Kind.API_DOWN,
-          Kind.BROKEN_LINK,
-          Kind.STARTING,
-          Kind.DEAD_ENDPOINT,
-          Kind.BLOCKING_WEBHOOK);
-
-  /** These describe the last minutes, so a part that is broken now comes before them. */
-  private static final Set<Kind> RECENT = EnumSet.of(Kind.SLOW_DISK, Kind.UNSTABLE_LEADER);
-
-  /** When one of these is cured, the supervisor starts etcd by itself. */
-  private static final Set<Kind> KEEPING_ETCD_DOWN =
-      EnumSet.of(
-          Kind.DISK_FULL,
-          Kind.CERTIFICATE_EXPIRED,
-          Kind.LEFTOVER,
-          Kind.RUNTIME_DOWN,
-          Kind.SWAP,
-          Kind.KUBELET_DOWN,
-          Kind.ETCD_DOWN,
-          Kind.PORT_TAKEN);
-
   /** {@return whether a cure comes before any start, replacement or restore} */
   boolean comesFirst(Cause cause) {
     if (cause.kind() == Kind.PEER_REJECTED) {
@@ -72,9 +45,16 @@ record CureRules(ClusterLook seen, Roster roster) {
                   .size()
               >= roster.needed();
     }
-    return !MINOR.contains(cause.kind())
-        && (roster.hasQuorum()
-            || seen.operator().filter(operator -> operator.needsApi(cause)).isEmpty());
+    return CauseTraits.of(cause).urgency() == CauseTraits.Urgency.FIRST
+        && (roster.hasQuorum() || !needsApi(cause));
+  }
+
+  private boolean needsApi(Cause cause) {
+    return seen.operator()
+        .filter(
+            operator ->
+                seen.members().stream().anyMatch(look -> operator.needsApi(cause, look.service())))
+        .isPresent();
   }
 
   /** {@return the causes, the most basic kind first; one that all hosts see is there once} */
@@ -84,8 +64,7 @@ record CureRules(ClusterLook seen, Roster roster) {
     seen.causes().stream()
         .filter(
             cause ->
-                !MINOR.contains(cause.kind())
-                    || RECENT.contains(cause.kind())
+                CauseTraits.of(cause).urgency() != CauseTraits.Urgency.MINOR
                     || isServed(cause.host()))
         .forEach(all::add);
     String serving = roster.reference().map(MemberLook::name).orElse("");
@@ -99,11 +78,16 @@ record CureRules(ClusterLook seen, Roster roster) {
               List.of()));
     }
     Set<Object> once = new HashSet<>();
-    Set<Kind> ofAll = EnumSet.of(Kind.NOSPACE, Kind.DEAD_ENDPOINT, Kind.BLOCKING_WEBHOOK);
     return all.stream()
-        .filter(cause -> once.add(ofAll.contains(cause.kind()) ? cause.evidence() : cause))
+        .filter(
+            cause ->
+                once.add(
+                    CauseTraits.of(cause).scope() == CauseTraits.Scope.CLUSTER
+                        ? cause.evidence()
+                        : cause))
         .sorted(
-            Comparator.comparing((Cause cause) -> RECENT.contains(cause.kind()))
+            Comparator.comparing(
+                    (Cause cause) -> CauseTraits.of(cause).urgency() == CauseTraits.Urgency.PAST)
 
                 // A wrong setting explains why the SDK cannot ask etcd.
                 .thenComparing(cause -> cause.kind() != Kind.ETCD_DOWN)
@@ -173,7 +157,7 @@ record CureRules(ClusterLook seen, Roster roster) {
    * ({@code discover-etcd-initial-cluster} in github.com/openshift/etcd).
    */
   private Cause withoutStart(Cause cause, MemberLook look) {
-    if (!KEEPING_ETCD_DOWN.contains(cause.kind())
+    if (CauseTraits.of(cause).effect() != CauseTraits.Effect.KEEPS_ETCD_DOWN
         || roster.isSound(look)
         || look.runs()
         || look.process() == ProcessState.FENCED
@@ -215,10 +199,7 @@ record CureRules(ClusterLook seen, Roster roster) {
               hosts,
               Need.NOTHING));
     }
-    if (first == Kind.CERTIFICATE_EXPIRED
-        && seen.operator()
-            .filter(operator -> same.stream().allMatch(operator::needsApi))
-            .isPresent()) {
+    if (same.stream().allMatch(this::needsApi)) {
       // Without hosts, the renewal includes the workers.
       return List.of(Advices.of(Action.RENEW, same.get(0).cure(), List.of(), Need.NOTHING));
     }

@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,8 +97,8 @@ public final class DiagnosisRules {
     return List.of(
         Advices.of(
             Action.CURE,
-            "This machine could not ask %s, so the cluster may be healthy. %s If you know that a host is off, switch it on, or name it with lost(…)."
-                .formatted(words(unasked), String.join(" ", cures)),
+            "This machine could not ask %s, so the cluster may be healthy. %s If you know that a host is off, switch it on, or name it with %s."
+                .formatted(words(unasked), String.join(" ", cures), Setting.LOST),
             Roster.names(unasked),
             Need.REPAIR));
   }
@@ -181,7 +182,9 @@ public final class DiagnosisRules {
               + (serving == 2
                   ? " Two members survive no loss: add a third with 'recover add'."
                   : "")
-              + (causes.stream().allMatch(cause -> ChainCauses.ABOVE_ETCD.contains(cause.kind()))
+              + (causes.stream()
+                      .allMatch(
+                          cause -> CauseTraits.of(cause).effect() == CauseTraits.Effect.ABOVE_ETCD)
                   ? ""
                   : " Something else is wrong.");
       case MINORITY_BROKEN ->

@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdClient.KeyHash;
 import io.clusterrecovery.etcd.internal.client.EtcdConnections;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -47,8 +48,8 @@ record KeyHashes(Map<String, KeyHash> byHost, Map<String, String> omitted) {
     if (bytes > LARGE_BYTES && !alsoLarge) {
       return omit(
           largest,
-          "a hash of its %s MiB can hold up writes. To compare them, use hashLargeDatabases()."
-              .formatted(bytes >> 20));
+          "a hash of its %s MiB can hold up writes. To compare them, use %s."
+              .formatted(bytes >> 20, Setting.HASH_LARGE_DATABASES));
     }
     long revision = serving.stream().mapToLong(one -> one.status().revision()).min().orElseThrow();
     List<EtcdConnections> open =

@@ -6,6 +6,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
+import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
 import java.util.List;
 
@@ -45,7 +46,8 @@ record Alarms(List<String> active) {
         "etcd has the active alarm %s, so it accepts no writes.".formatted(this),
         areAllNoSpace()
             ? "Raise --quota-backend-bytes of that member, or free space with 'etcdctl compact' and 'etcdctl defrag'. Then run 'etcdctl alarm disarm', and run the step again."
-            : "That member's data differs from the others'. Stop its etcd, run 'etcdctl alarm disarm', and replace the member with replace(…).");
+            : "That member's data differs from the others'. Stop its etcd, run 'etcdctl alarm disarm', and replace the member with %s."
+                .formatted(Setting.REPLACE));
   }
 
   /** {@return the refusal to promote the learner that has raised these alarms} */

@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.members.VoterReport.Health;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class MembershipObserver {
       return new Refusal(
           Code.ETCD_ACCESS_DENIED,
           "etcd does not accept this client: " + seen + ".",
-          EtcdDenial.cure(seen, "Check the certificates given with tls(ca, cert, key)."));
+          EtcdDenial.cure(seen, "Check the certificates given with %s.".formatted(Setting.TLS)));
     }
     return new Refusal(
         Code.ETCD_UNREACHABLE,

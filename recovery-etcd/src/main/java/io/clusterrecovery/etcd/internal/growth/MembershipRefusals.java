@@ -5,6 +5,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 
 /**
@@ -19,14 +20,16 @@ record MembershipRefusals(List<EtcdMember> members) {
         Code.MEMBER_ALREADY_THERE,
         "'%s' cannot be added at %s: '%s' is already a member, at %s."
             .formatted(add.name(), add.peerUrl(), by.name(), by.peerUrls()),
-        "If that member is lost, replace it with replace(…). If not, correct the name or the URL of the new member.");
+        "If that member is lost, replace it with %s. If not, correct the name or the URL of the new member."
+            .formatted(Setting.REPLACE));
   }
 
   Refusal unhealthy(VoterReport report) {
     return new Refusal(
         Code.MEMBERSHIP_UNHEALTHY,
         "Voter %s is not healthy: %s.".formatted(MemberName.label(report.voter()), report.detail()),
-        "Repair this voter before you add a member. If it is lost, replace it with replace(…) in the same run, or remove it first.");
+        "Repair this voter before you add a member. If it is lost, replace it with %s in the same run, or remove it first."
+            .formatted(Setting.REPLACE));
   }
 
   static Refusal tooFewHealthy(List<VoterReport> reports) {
@@ -40,7 +43,8 @@ record MembershipRefusals(List<EtcdMember> members) {
     return new Refusal(
         Code.MEMBERSHIP_UNHEALTHY,
         "Too few voters are healthy, so etcd has no quorum.",
-        "Start the failed voters again. If that is not possible, restore quorum with QuorumRestorer first.");
+        "Start the failed voters again. If that is not possible, restore quorum %s first."
+            .formatted(Setting.WITH_RESTORER));
   }
 
   Refusal lagging(VoterReport report, long entries) {
@@ -59,8 +63,8 @@ record MembershipRefusals(List<EtcdMember> members) {
                 MemberName.label(member),
                 member.peerUrls(),
                 member.started() ? "still a learner" : "added but never started"),
-        "Remove it with 'etcdctl member remove %s', or ask for it with add(…)."
-            .formatted(member.id()));
+        "Remove it with 'etcdctl member remove %s', or ask for it with %s."
+            .formatted(member.id(), Setting.ADD));
   }
 
   static Refusal alive(EtcdMember member, String sign) {
@@ -76,6 +80,7 @@ record MembershipRefusals(List<EtcdMember> members) {
     return new Refusal(
         Code.MEMBER_UNKNOWN,
         "There is no member '%s'. The members are %s.".formatted(failed, known),
-        "Correct the name. If that member has been removed already, use add(…) instead.");
+        "Correct the name. If that member has been removed already, use %s instead."
+            .formatted(Setting.ADD));
   }
 }

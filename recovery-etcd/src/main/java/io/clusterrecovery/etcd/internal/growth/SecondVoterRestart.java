@@ -4,6 +4,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -51,8 +52,8 @@ record SecondVoterRestart(
         failure.code(),
         "%s The cluster has 2 voters and needs both for quorum, so the new member cannot be removed either."
             .formatted(failure.found()),
-        "Start etcd on %s, then run the step again. If that is not possible, restore the survivor again with QuorumRestorer, in a new run: %s is not a member of the restored cluster."
-            .formatted(growth.add().host().name(), growth.add().name()),
+        "Start etcd on %s, then run the step again. If that is not possible, restore the survivor again %s, in a new run: %s is not a member of the restored cluster."
+            .formatted(growth.add().host().name(), Setting.WITH_RESTORER, growth.add().name()),
         failure);
   }
 

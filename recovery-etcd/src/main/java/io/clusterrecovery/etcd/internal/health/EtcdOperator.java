@@ -26,5 +26,5 @@ public interface EtcdOperator {
   String memberProcedure();
 
   /** {@return whether a cause can be cured only after etcd and the API work again} */
-  boolean needsApi(Cause cause);
+  boolean needsApi(Cause cause, ServiceState service);
 }

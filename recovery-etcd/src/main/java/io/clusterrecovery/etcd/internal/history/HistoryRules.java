@@ -6,6 +6,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
  */
 public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
   private static final String AGAIN_OR_KEEP =
-      "Plan again. If you are sure that you do not need that data, name a member of your cluster with keepClusterOf(…).";
+      "Plan again. If you are sure that you do not need that data, name a member of your cluster with %s."
+          .formatted(Setting.KEEP_CLUSTER_OF);
 
   /** {@return the refusals and warnings of a change that keeps this member's history} */
   public Plan decide(MemberHistory through) {
@@ -47,7 +49,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
       if (!named) {
         return plan.refuse(open.get()).build();
       }
-      plan.forced("keepClusterOf(\"%s\")".formatted(keep.orElseThrow()));
+      plan.forced(Setting.KEEP_CLUSTER_OF.quoting(keep.orElseThrow()));
     }
     others.forEach(
         other ->
@@ -79,8 +81,8 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                 Code.TWO_CLUSTERS,
                 "etcd on %s seems to have founded a cluster of its own. It does not list %s, and the SDK cannot log in there to compare the data."
                     .formatted(side.words(), MemberName.inWords(unlisted)),
-                "Make these hosts reachable. If the cluster on %s is the one that you want, use keepClusterOf(\"%s\")."
-                    .formatted(side.words(), through.name())));
+                "Make these hosts reachable. If the cluster on %s is the one that you want, use %s."
+                    .formatted(side.words(), Setting.KEEP_CLUSTER_OF.quoting(through.name()))));
   }
 
   /**
@@ -281,15 +283,16 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
                     Code.TWO_CLUSTERS,
                     "%s lists neither %s nor most of its peers, and no restore is recorded. If somebody has forced a new cluster, %<s may have writes that the cluster lacks."
                         .formatted(through.name(), one.name()),
-                    "To give up the data on %s, use keepClusterOf(\"%s\")."
-                        .formatted(one.name(), through.name())));
+                    "To give up the data on %s, use %s."
+                        .formatted(one.name(), Setting.KEEP_CLUSTER_OF.quoting(through.name()))));
   }
 
   private static Refusal undecided(List<Side> sides) {
     return new Refusal(
         Code.TWO_CLUSTERS,
         describe(sides),
-        "Check that these are the right hosts. Then decide which cluster has your data; 'recover diagnose' shows the way for each. Or name a member of the cluster to keep with keepClusterOf(…).");
+        "Check that these are the right hosts. Then decide which cluster has your data; 'recover diagnose' shows the way for each. Or name a member of the cluster to keep with %s."
+            .formatted(Setting.KEEP_CLUSTER_OF));
   }
 
   private static Refusal notKept(String member, List<Side> sides) {
@@ -303,8 +306,9 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
             Code.MEMBER_UNKNOWN,
             "You keep the cluster of '%s', but the SDK has found no data in use of such a member."
                 .formatted(member),
-            "Name one of these members with keepClusterOf(…): %s."
+            "Name one of these members with %s: %s."
                 .formatted(
+                    Setting.KEEP_CLUSTER_OF,
                     sides.stream()
                         .flatMap(side -> side.names().stream())
                         .collect(Collectors.joining(", "))));

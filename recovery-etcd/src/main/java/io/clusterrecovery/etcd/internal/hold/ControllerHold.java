@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,8 +148,8 @@ public final class ControllerHold {
     door.warnings().forEach(plan::warn);
     if (inherited && !wanted) {
       plan.note(
-          "An earlier run has held the controllers on %s. They wait until releaseControllers()."
-              .formatted(host.name()));
+          "An earlier run has held the controllers on %s. They wait until %s."
+              .formatted(host.name(), Setting.RELEASE_CONTROLLERS));
     }
   }
 

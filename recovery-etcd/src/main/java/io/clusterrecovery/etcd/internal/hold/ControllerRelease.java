@@ -16,6 +16,9 @@ import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Plans;
+import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.time.Duration;
 import java.util.List;
@@ -26,12 +29,11 @@ import java.util.stream.Collectors;
 public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean> {
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
   private static final Duration PACE = Duration.ofMillis(300);
-  private static final String LACKS = "the restored state lacks";
   private static final int SHOWN = 8;
 
   @Override
   public String operation() {
-    return "release the controllers";
+    return Plans.RELEASE;
   }
 
   @Override
@@ -67,14 +69,16 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
   private static void describe(HeldControllers held, Plan.Builder plan) {
     plan.fact("controllers that wait", held.isEmpty() ? "those on other hosts" : held.names());
     plan.fact("they wait since", held.since());
-    held.lost().forEach(each -> plan.fact(LACKS, each));
+    held.lost().forEach(each -> plan.fact(StoredTexts.LACKS, each));
     if (!held.lost().isEmpty()) {
       String first = held.lost().stream().limit(SHOWN).collect(Collectors.joining("; "));
       int more = held.lost().size() - SHOWN;
       plan.warn(
           "%s: %s%s"
               .formatted(
-                  LACKS, first, more > 0 ? "; and %s more, see details()".formatted(more) : ""));
+                  StoredTexts.LACKS,
+                  first,
+                  more > 0 ? "; and %s more, see %s".formatted(more, Setting.DETAILS) : ""));
     }
     plan.warn(
         "Before you release the controllers, create again what the restored state lacks. After that,"

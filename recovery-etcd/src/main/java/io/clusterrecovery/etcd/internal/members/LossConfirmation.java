@@ -10,6 +10,9 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.util.ArrayList;
@@ -43,8 +46,9 @@ public final class LossConfirmation {
             new Refusal(
                 Code.LOSS_UNCONFIRMED,
                 sentence(unconfirmed) + said(unconfirmed),
-                "Give access to their hosts with memberHost(…), or give a witness(…) that can see"
-                    + " whether they are on. requireWitness() makes this necessary."));
+                "Give access to their hosts with %s, or %s whether they are on. %s makes this necessary."
+                    .formatted(
+                        Setting.MEMBER_HOST, Setting.GIVE_WITNESS, Setting.REQUIRE_WITNESS)));
   }
 
   /**
@@ -134,6 +138,9 @@ public final class LossConfirmation {
   private static void tell(String name, Testimony said, Plan.Builder plan) {
     Testimony steady = MemberEvidence.steady(said);
     plan.fact(TESTIMONY, name + ", " + steady);
+    if (StoredTexts.isUnasked(said)) {
+      plan.note(PlanNotes.UNASKED.of(said.source(), said.toString()));
+    }
     if (!steady.equals(said)) {
       plan.note(name + ", " + said);
     }

@@ -5,6 +5,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +31,7 @@ import java.util.stream.Collectors;
  */
 public final class QuorumDecision {
   private static final String REWIND =
-      "To go back to a snapshot on purpose, use rewind() or 'recover rewind'.";
+      "To go back to a snapshot on purpose, use %s.".formatted(Setting.REWIND_OPERATION);
 
   private final List<MemberEvidence> members;
   private final boolean votersKnown;
@@ -182,14 +183,17 @@ public final class QuorumDecision {
         "etcd has quorum: "
             + signs.values().stream().map(String::valueOf).collect(Collectors.joining("; "))
             + ".",
-        "Do not restore, because a restore would lose data. Replace failed members with MemberExpander or 'recover replace'. "
+        "Do not restore, because a restore would lose data. Replace failed members %s. "
+                .formatted(Setting.WITH_REPLACEMENT)
             + REWIND);
   }
 
   private static Refusal vouchedButAlive(MemberEvidence m) {
     return new Refusal(
         Code.LOST_MEMBER_ALIVE,
-        "A member given with lost(…) still shows signs of life: " + m.seen() + ".",
+        "A member given with %s still shows signs of life: ".formatted(Setting.LOST)
+            + m.seen()
+            + ".",
         "Find out what answers there. Stop it, and make sure that it does not start again, then plan again.");
   }
 
@@ -200,9 +204,9 @@ public final class QuorumDecision {
         "A member does not answer, but its host is on: " + m.seen() + ".",
         "The survivor may be cut off from a cluster that still works. Check the network between the"
             + " masters first. If that host has just failed, wait until the witness notices. If only"
-            + " its etcd is broken, switch the host off, or give access with memberHost(\""
-            + callName(m.member())
-            + "\", …).");
+            + " its etcd is broken, switch the host off, or give access with "
+            + Setting.HOST_OF_MEMBER.quoting(callName(m.member()))
+            + ".");
   }
 
   /** Stopping it must not be what loses quorum. */
@@ -212,9 +216,10 @@ public final class QuorumDecision {
         "Another member still runs: " + m.seen() + ".",
         votersKnown && m.member().votes() && runningVotersAreEnough()
             ? "Start etcd on the survivor too. Together the members are a majority, so you do not need a restore."
-            : "Stop etcd on that host, then confirm it with lost(\""
-                + callName(m.member())
-                + "\"). Or give access to the host with memberHost(…), and the SDK stops etcd there.");
+            : "Stop etcd on that host, then confirm it with "
+                + Setting.LOST.quoting(callName(m.member()))
+                + ". Or give access to the host with %s, and the SDK stops etcd there."
+                    .formatted(Setting.MEMBER_HOST));
   }
 
   private boolean runningVotersAreEnough() {
@@ -253,10 +258,11 @@ public final class QuorumDecision {
         "A member does not answer, but nothing proves that it is lost: " + m.seen() + ".",
         (m.host().failure().isPresent()
                 ? cureOfLook(m)
-                : "If its host can be reached, give access with memberHost(…). ")
-            + "If you know that the member will not come back, confirm it with lost(\""
-            + callName(m.member())
-            + "\").");
+                : "If its host can be reached, give access with %s. "
+                    .formatted(Setting.MEMBER_HOST))
+            + "If you know that the member will not come back, confirm it with "
+            + Setting.LOST.quoting(callName(m.member()))
+            + ".");
   }
 
   private Refusal unclear(MemberEvidence m) {
@@ -268,9 +274,9 @@ public final class QuorumDecision {
               + ".",
           cureOfLook(m)
               + "Plan again when the login works, or when that host is off. If you know that it is"
-              + " another machine, or that etcd cannot start there, confirm it with acceptUncheckedHost(\""
-              + callName(m.member())
-              + "\").");
+              + " another machine, or that etcd cannot start there, confirm it with "
+              + Setting.UNCHECKED_HOST.quoting(callName(m.member()))
+              + ".");
     }
     return new Refusal(
         Code.QUORUM_UNKNOWN,

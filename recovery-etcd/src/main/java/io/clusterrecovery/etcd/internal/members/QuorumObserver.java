@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.internal.members.QuorumObservation.Source;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -178,7 +179,7 @@ public record QuorumObserver(
             Code.ETCD_ACCESS_DENIED,
             "etcd does not accept this client: " + FailureText.of(e) + ".",
             EtcdDenial.cure(
-                FailureText.of(e), "Check the certificates given with tls(ca, cert, key)."),
+                FailureText.of(e), "Check the certificates given with %s.".formatted(Setting.TLS)),
             e);
       }
       return Optional.empty();

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.platform;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -51,7 +52,8 @@ public final class ForceNewCluster {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
           "The SDK could not find out the version of etcd on %s.".formatted(host),
-          "Restore from a copy of the database with fromDatabaseCopy(), or from a snapshot.");
+          "Restore from a copy of the database with %s, or from a snapshot."
+              .formatted(Setting.DATABASE_COPY));
       return;
     }
     Version version = found.get();
@@ -94,6 +96,7 @@ public final class ForceNewCluster {
             Code.ETCD_CONFIG_UNSUPPORTED,
             "etcd on %s has version %s. In that version, --force-new-cluster %s."
                 .formatted(host, version, why),
-            "Restore from a copy of the database with fromDatabaseCopy(), or from a snapshot."));
+            "Restore from a copy of the database with %s, or from a snapshot."
+                .formatted(Setting.DATABASE_COPY)));
   }
 }

@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,7 +33,8 @@ public final class RestorePrerequisites {
   /** For a host that is to restore with what it has itself. */
   public static List<Refusal> toolRefusals(String host, HostFacts facts) {
     String next =
-        "Give an etcdutl of the same version as etcd with tools(…), and the SDK uploads it.";
+        "Give an etcdutl of the same version as etcd with %s, and the SDK uploads it."
+            .formatted(Setting.TOOLS);
     return facts.tool().path().isEmpty()
         ? List.of(facts.obstacles().withoutTool(host, next))
         : List.of();

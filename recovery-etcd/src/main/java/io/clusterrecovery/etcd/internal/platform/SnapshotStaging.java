@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,8 @@ public final class SnapshotStaging {
           .againstCopy(
               host.name(),
               "The restore tool",
-              "Or install etcdutl in /usr/local/bin there, and give none with tools(…).")
+              "Or install etcdutl in /usr/local/bin there, and give none with %s."
+                  .formatted(Setting.TOOLS))
           .ifPresent(refusals::add);
     }
     return refusals;

@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.host.ToolObstacles;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,14 +133,15 @@ public record RehearsalLook(
               "Find out who uses it, and move it away."));
     }
     if (tool.path().isEmpty() && brought.etcdutl().isEmpty()) {
-      refusals.add(obstacles.withoutTool(host, "Give one with tools(…)" + OR_ELSEWHERE));
+      refusals.add(
+          obstacles.withoutTool(host, "Give one with %s".formatted(Setting.TOOLS) + OR_ELSEWHERE));
     }
     if (etcd.isEmpty() && brought.etcd().isEmpty()) {
       refusals.add(
           new Refusal(
               Code.TOOL_MISSING,
               "%s has no etcd program, neither in the PATH nor running.".formatted(host),
-              "Give one with server(…)" + OR_ELSEWHERE));
+              "Give one with %s".formatted(Setting.SERVER) + OR_ELSEWHERE));
     }
     obstacles
         .againstCopy(host, "The rehearsal's etcd", "Or rehearse on another host.")

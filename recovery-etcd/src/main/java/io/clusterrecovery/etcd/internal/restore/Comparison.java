@@ -6,8 +6,8 @@ import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.Replanning;
+import io.clusterrecovery.internal.shared.Setting;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +30,13 @@ final class Comparison {
       CompletableFuture<SurvivorData> own,
       Instant now) {
     Plan.Builder found = Plan.of("compare with the survivor", settings.survivor().name());
-    List<String> accepted = Replanning.acceptedWarnings();
+    boolean advised = Replanning.wasAdvised(Setting.OWN_DATA);
     return new Comparison(
         () -> {
           if (source instanceof RestoreSource.FromSnapshot from && settings.rewind()) {
             RewindFit.tell(settings, from.inspected(), now, found);
           } else if (source instanceof RestoreSource.FromSnapshot from) {
-            compare(settings, from.inspected(), Concurrently.join(own), accepted, now, found);
+            compare(settings, from.inspected(), Concurrently.join(own), advised, now, found);
           }
           return found.build();
         });
@@ -46,15 +46,15 @@ final class Comparison {
       RestoreSettings settings,
       InspectedSnapshot inspected,
       SurvivorData own,
-      List<String> acceptedWarnings,
+      boolean ownDataAdvised,
       Instant now,
       Plan.Builder found) {
     Snapshot snapshot = inspected.snapshot();
     SnapshotFit.otherCluster(inspected, own)
         .filter(other -> SnapshotFit.foundedAnew(inspected, own, settings.peerUrl()).isEmpty())
         .ifPresent(found::refuse);
-    SnapshotFit.tooOld(snapshot, now, settings.acceptedAge()).ifPresent(found::refuse);
-    new RestoreLoss(settings, inspected, own, acceptedWarnings).tell(found);
+    SnapshotFit.tooOld(snapshot, now, settings.overrides().acceptedAge()).ifPresent(found::refuse);
+    new RestoreLoss(settings, inspected, own, ownDataAdvised).tell(found);
     ApiHosts.checkEncryption(settings, snapshot, found);
   }
 

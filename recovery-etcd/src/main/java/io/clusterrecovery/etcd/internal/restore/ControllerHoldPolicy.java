@@ -5,6 +5,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
+import io.clusterrecovery.internal.shared.Setting;
 
 /** Decides whether controllers stay stopped after a restore until the operator releases them. */
 public enum ControllerHoldPolicy {
@@ -30,7 +31,8 @@ public enum ControllerHoldPolicy {
     String atOnce =
         "Controllers start together with the API server and act on the restored state at once.";
     if (method.holdsControllers()) {
-      plan.note(atOnce + " To look at that state first, use holdControllers().");
+      plan.note(
+          atOnce + " To look at that state first, use %s.".formatted(Setting.HOLD_CONTROLLERS));
     } else {
       plan.warn(atOnce + " The SDK cannot hold them on this platform.");
     }

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.ClientAnswer;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 
@@ -82,7 +83,8 @@ record EarlierRestore(RestoreRecord record, QuorumObservation seen, EtcdMember m
     plan.fact("already restored", "by run " + record.run() + " at " + record.verifiedAt());
     if (!serves()) {
       plan.note(
-          "The cluster does not answer yet: this run has added a second voter, and its etcd has not started. MemberExpander starts it.");
+          "The cluster does not answer yet: this run has added a second voter, and its etcd has not started. %s."
+              .formatted(Setting.EXPANDER_STARTS_IT));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.etcd.SafetySnapshot;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.Optional;
@@ -10,7 +11,7 @@ final class ExtractAdvice {
 
   /** A note on the loss, so that the short plan shows it and the fingerprint does not cover it. */
   static final String INSTEAD_OF_REWIND =
-      RestoreLoss.note(
+      PlanNotes.LOSS.of(
           "less with 'recover extract', which gets single objects back from the snapshot without a rewind");
 
   private ExtractAdvice() {}

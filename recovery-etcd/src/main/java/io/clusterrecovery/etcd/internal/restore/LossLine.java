@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Plans;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +18,6 @@ import java.util.stream.Stream;
  * survivor alone; this adds the other sources and the other members.
  */
 final class LossLine {
-  /** These are true of the survivor, and would mislead beside a loss on another member. */
-  private static final Set<String> NOTHING =
-      Set.of(OwnDataAge.NOTHING, LossList.NOTHING, LossSummary.NOTHING, LossSummary.ONLY_NOISE);
 
   private final String survivor;
   private final RestoreSource source;
@@ -58,7 +56,8 @@ final class LossLine {
     unknown.forEach((member, why) -> parts.add("unknown on %s: %s".formatted(member, why)));
     List<Fact> facts =
         compared.facts().stream()
-            .filter(fact -> parts.isEmpty() || !NOTHING.contains(fact.value()))
+            .filter(
+                fact -> parts.isEmpty() || !PlanNotes.NO_LOSS.in(compared).contains(fact.value()))
             .toList();
     if (source instanceof RestoreSource.DatabaseCopy) {
       parts.add("unknown: any writes that had not reached the database of " + survivor);
@@ -70,6 +69,6 @@ final class LossLine {
     return Plans.with(
         compared,
         facts,
-        Stream.concat(compared.notes().stream(), parts.stream().map(RestoreLoss::note)).toList());
+        Stream.concat(compared.notes().stream(), parts.stream().map(PlanNotes.LOSS::of)).toList());
   }
 }

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotDiff;
 import io.clusterrecovery.etcd.internal.host.HostCopy;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,8 @@ import java.util.Optional;
  * deletions.
  */
 final class LossList {
-  static final String NOTHING = "nothing: the snapshot has all objects of the survivor's own data";
+  private static final String NOTHING =
+      "nothing: the snapshot has all objects of the survivor's own data";
 
   private static final int MOST_SHOWN = 200;
 
@@ -55,7 +57,7 @@ final class LossList {
 
   private static void tell(SnapshotDiff diff, Plan.Builder plan) {
     if (diff.isEmpty()) {
-      plan.fact(RestoreLoss.FACT, NOTHING);
+      RestoreLoss.tellNone(NOTHING, plan);
     }
     diff.kinds().stream()
         .filter(kind -> !LossSummary.isNoise(kind.kind()))
@@ -63,7 +65,7 @@ final class LossList {
     List<ObjectChange> objects =
         diff.objects().stream().filter(object -> !LossSummary.isNoise(object.kind())).toList();
     if (!diff.isEmpty() && objects.isEmpty() && diff.unnamed() == 0) {
-      plan.note(RestoreLoss.note(LossSummary.ONLY_NOISE));
+      plan.note(PlanNotes.LOSS.of(LossSummary.ONLY_NOISE));
     }
     objects.stream().limit(MOST_SHOWN).forEach(each -> plan.fact(RestoreLoss.FACT, each.phrase()));
     long more = objects.size() + diff.unnamed() - MOST_SHOWN;

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.ObjectChange;
 import io.clusterrecovery.etcd.ObjectChange.What;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  * @param deletions whether all deletions are among them
  */
 record LossSummary(List<ObjectChange> objects, boolean whole, boolean deletions) {
-  static final String NOTHING = "no objects";
+  private static final String NOTHING = "no objects";
   static final String ONLY_NOISE = "only events, leases and heartbeats";
 
   private static final int MOST_KINDS = 6;
@@ -67,6 +68,9 @@ record LossSummary(List<ObjectChange> objects, boolean whole, boolean deletions)
             .collect(
                 Collectors.groupingBy(
                     ObjectChange::kind, () -> new TreeMap<>(KINDS), Collectors.toList()));
+    if (kinds.isEmpty()) {
+      RestoreLoss.tellNone(objects.isEmpty() ? NOTHING : ONLY_NOISE, plan);
+    }
     lines(kinds).forEach(line -> plan.fact(RestoreLoss.FACT, line));
     telling.stream()
         .sorted(NAMES)
@@ -76,9 +80,7 @@ record LossSummary(List<ObjectChange> objects, boolean whole, boolean deletions)
   }
 
   private List<String> lines(Map<String, List<ObjectChange>> kinds) {
-    if (kinds.isEmpty()) {
-      return List.of(objects.isEmpty() ? NOTHING : ONLY_NOISE);
-    }
+
     List<String> lines = new ArrayList<>();
     kinds.entrySet().stream()
         .limit(MOST_KINDS)
@@ -107,7 +109,8 @@ record LossSummary(List<ObjectChange> objects, boolean whole, boolean deletions)
     List<String> notes = new ArrayList<>();
     if (!whole) {
       notes.add(
-          "The survivor has too many changes to read all of them for a plan. namingLoss() lists more.");
+          "The survivor has too many changes to read all of them for a plan. %s lists more."
+              .formatted(Setting.NAME_LOSS));
     }
     if (!deletions) {
       notes.add(

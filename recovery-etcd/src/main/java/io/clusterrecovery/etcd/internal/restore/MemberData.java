@@ -22,6 +22,7 @@ import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -249,7 +250,8 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
             .filter(database -> database.isAheadOf(restored))
             .isPresent()) {
       plan.warn(
-          "The survivor's database is newer than the snapshot, and can be read. To keep it, call fromDatabaseCopy() instead of fromSnapshot(…).");
+          "The survivor's database is newer than the snapshot, and can be read. To keep it, %s instead of %s."
+              .formatted(Setting.USE_DATABASE_COPY, Setting.SNAPSHOT));
     }
   }
 
@@ -278,7 +280,8 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
     }
     String otherwise =
         readable
-            ? "Restore from a copy of its database with fromDatabaseCopy(), or from a snapshot."
+            ? "Restore from a copy of its database with %s, or from a snapshot."
+                .formatted(Setting.DATABASE_COPY)
             : "Restore from a snapshot.";
     return Optional.of(
         new Refusal(

@@ -1,10 +1,12 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 
 /**
  * How much newer the survivor's own data is than the snapshot.
@@ -15,7 +17,7 @@ import java.util.function.Predicate;
  */
 record OwnDataAge(Optional<Boolean> newer, Optional<Duration> time) {
 
-  static final String NOTHING = "nothing: the survivor's own data is not newer";
+  private static final String NOTHING = "nothing: the survivor's own data is not newer";
 
   /**
    * Decides by revisions, which count even where no object has a time, or else by time.
@@ -34,16 +36,19 @@ record OwnDataAge(Optional<Boolean> newer, Optional<Duration> time) {
    * @param advisable tests the advice to restore the survivor's own data instead; it is asked only
    *     if that data is newer
    */
-  void tell(Predicate<String> advisable, Plan.Builder plan) {
+  void tell(BooleanSupplier advisable, Plan.Builder plan) {
     if (newer.isPresent() && !newer.get()) {
-      plan.fact(RestoreLoss.FACT, NOTHING);
+      RestoreLoss.tellNone(NOTHING, plan);
     } else if (newer.isPresent()) {
       time.ifPresent(t -> plan.fact(RestoreLoss.FACT, words(t) + " of changes"));
       String advice =
-          "The survivor's own data is newer than the snapshot%s. To keep it, call fromOwnData() instead of fromSnapshot(…)."
-              .formatted(time.map(t -> " by " + words(t)).orElse(""));
-      if (advisable.test(advice)) {
-        plan.warn(advice);
+          "The survivor's own data is newer than the snapshot%s. To keep it, %s instead of %s."
+              .formatted(
+                  time.map(t -> " by " + words(t)).orElse(""),
+                  Setting.USE_OWN_DATA,
+                  Setting.SNAPSHOT);
+      if (advisable.getAsBoolean()) {
+        plan.warn(advice).note(PlanNotes.ADVISED.of(Setting.OWN_DATA.name()));
       }
     }
   }

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 
 /**
@@ -38,7 +39,7 @@ final class OwnDataTrial {
 
   static boolean succeeds(RestoreSettings settings, SurvivorData.Read own) {
     boolean corrupt = !new ServingRules("", own.data().serving()).alarms(true).isEmpty();
-    if (!settings.method().restoresOwnData() || settings.newPeerUrl() || corrupt) {
+    if (!settings.method().restoresOwnData() || settings.forces(Setting.NEW_PEER_URL) || corrupt) {
       return false;
     }
     RemoteHost host = settings.survivor();

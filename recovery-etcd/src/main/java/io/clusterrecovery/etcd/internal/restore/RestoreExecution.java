@@ -71,7 +71,7 @@ record RestoreExecution(
     }
     OldMembers old = oldMembers(run);
     List<String> asking =
-        old.asking(restoration, verified.answered().plus(settings.oldMembersWatch()), run);
+        old.asking(restoration, verified.answered().plus(settings.tuning().oldMembersWatch()), run);
     RunningOldMembers.record(asking, inRecovery, run);
     remember(verified, old, run);
     if (inRecovery && !asking.isEmpty()) {

@@ -9,10 +9,11 @@ import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.RecentChanges;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Setting;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,27 +29,27 @@ final class RestoreLoss {
   private final InspectedSnapshot inspected;
   private final Snapshot snapshot;
   private final SurvivorData own;
-  private final List<String> acceptedWarnings;
+  private final boolean ownDataAdvised;
 
   RestoreLoss(
       RestoreSettings settings,
       InspectedSnapshot inspected,
       SurvivorData own,
-      List<String> acceptedWarnings) {
+      boolean ownDataAdvised) {
     this.settings = settings;
     this.inspected = inspected;
     this.snapshot = inspected.snapshot();
     this.own = own;
-    this.acceptedWarnings = acceptedWarnings;
-  }
-
-  /** {@return a note that each view of the plan shows as a loss} The fingerprint leaves it out. */
-  static String note(String loss) {
-    return FACT + ": " + loss;
+    this.ownDataAdvised = ownDataAdvised;
   }
 
   static String unknown(String why) {
-    return note("unknown: " + why);
+    return PlanNotes.LOSS.of("unknown: " + why);
+  }
+
+  /** Says that nothing is lost on the survivor. {@link LossLine} drops that if others lose data. */
+  static void tellNone(String words, Plan.Builder plan) {
+    plan.fact(FACT, words).note(PlanNotes.NO_LOSS.of(words));
   }
 
   void tell(Plan.Builder plan) {
@@ -57,13 +58,13 @@ final class RestoreLoss {
     }
     if (own instanceof SurvivorData.Read read) {
       tell(read, plan);
-    } else if (!settings.namingLoss()) {
+    } else if (!settings.tuning().namingLoss()) {
       plan.note(
           unknown(
               "all changes after the snapshot. The survivor's own data could not be read: "
                   + ((SurvivorData.Unread) own).why()));
     }
-    if (settings.namingLoss()) {
+    if (settings.tuning().namingLoss()) {
       new LossList(settings.survivor(), settings.method(), snapshot).tell(plan);
     }
   }
@@ -78,10 +79,8 @@ final class RestoreLoss {
           age(comparable ? Optional.of(own.revision() - since) : Optional.empty(), changes);
       // The trial is a whole plan. Advice that the person has read and declined needs no second
       // one.
-      age.tell(
-          advice -> acceptedWarnings.contains(advice) || OwnDataTrial.succeeds(settings, read),
-          plan);
-      if (age.newer().orElse(true) && !settings.namingLoss()) {
+      age.tell(() -> ownDataAdvised || OwnDataTrial.succeeds(settings, read), plan);
+      if (age.newer().orElse(true) && !settings.tuning().namingLoss()) {
         count(changes, comparable, plan);
       }
     } catch (IOException | RecoveryException e) {
@@ -105,7 +104,8 @@ final class RestoreLoss {
     } else {
       plan.note(
           unknown(
-              "the revisions of the snapshot and of the survivor do not match, as after an earlier restore. namingLoss() compares all objects."));
+              "the revisions of the snapshot and of the survivor do not match, as after an earlier restore. %s compares all objects."
+                  .formatted(Setting.NAME_LOSS)));
     }
   }
 }

@@ -31,7 +31,10 @@ import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostPrograms;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -185,7 +188,7 @@ public final class RestorePlanner {
         RestoreLoss.unknown("all changes after the snapshot; no master is left to count them"));
     RestoreGate gate =
         new RestoreGate(
-            new GateRules(seen, source.tellsVoters(), settings.witnessRequired()),
+            new GateRules(seen, source.tellsVoters(), settings.others().witnessRequired()),
             () -> seen,
             observer::survivorStatus);
     LossConfirmation.tell(
@@ -194,17 +197,18 @@ public final class RestorePlanner {
         settings.reused(),
         settings.witnesses().hosts(),
         plan);
-    if (settings.lastKnownRevision() == 0) {
+    if (settings.tuning().lastKnownRevision() == 0) {
       plan.warn(RestoreRevisions.BLIND);
     }
     new RestoreRefusals(settings, MemberData.none(settings), run)
         .onEmptyHost(seen, own, gate)
         .forEach(plan::refuse);
-    SnapshotFit.tooOld(source.snapshot(), run.clock().now(), settings.acceptedAge())
+    SnapshotFit.tooOld(source.snapshot(), run.clock().now(), settings.overrides().acceptedAge())
         .ifPresent(plan::refuse);
     source
         .serving(own)
-        .ifPresent(rules -> rules.alarms(settings.disarmingNoSpace()).forEach(plan::refuse));
+        .ifPresent(
+            rules -> rules.alarms(settings.forces(Setting.DISARM_NO_SPACE)).forEach(plan::refuse));
     return plan.build();
   }
 
@@ -276,6 +280,9 @@ public final class RestorePlanner {
               .formatted(own.votersUnknown()));
     }
     boolean kubernetes = isKubernetes(source, own) || wasKubernetes();
+    if (!kubernetes) {
+      hideRelease();
+    }
     RestoreCheckpoint memory =
         new RestoreCheckpoint(source.id(), votersKnown ? seen.listed() : List.of(), kubernetes);
     RestoreCheckpoint.of(run).map(m -> m.refusals(source)).stream()
@@ -289,7 +296,7 @@ public final class RestorePlanner {
     Supplier<RestoreGate> ordinary =
         () ->
             new RestoreGate(
-                new GateRules(seen, votersKnown, settings.witnessRequired()),
+                new GateRules(seen, votersKnown, settings.others().witnessRequired()),
                 again,
                 observer::survivorStatus);
     PlannedGate gate =
@@ -504,12 +511,15 @@ public final class RestorePlanner {
                 ended.awaited(
                     seen,
                     () -> earlierRestore(records, source, observed(source, own, Patience.FULL)),
-                    settings.healthyLimit(),
+                    settings.tuning().healthyLimit(),
                     run));
   }
 
   private Prepared<RestoreResult> satisfied(EarlierRestore earlier, RestoreSource source) {
     earlier.describe(plan);
+    if (RestoreCheckpoint.of(run).filter(begun -> !begun.kubernetes()).isPresent()) {
+      hideRelease();
+    }
     RunningOldMembers.refusal(
             settings, StoredMembers.withFormer(remembered(), source.members()), run)
         .ifPresent(plan::refuse);
@@ -531,5 +541,12 @@ public final class RestorePlanner {
               "Give a snapshot that passes the inspection.",
               null);
         });
+  }
+
+  /** Only Kubernetes has controllers. The step stays, because fingerprints and journals have it. */
+  private void hideRelease() {
+    if (inRecovery) {
+      plan.note(PlanNotes.SHOWN_AS.of(Plans.RELEASE, ""));
+    }
   }
 }

@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,7 +54,7 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
               from.snapshot(),
               seen,
               settings.kind().emptyHost() ? Optional.empty() : Optional.of(settings.memberName()),
-              settings.withoutChecksum()));
+              settings.forces(Setting.WITHOUT_CHECKSUM)));
     }
     if (restoration.inPlace()) {
       EndedRestore.of(RestoreRecord.readAll(settings.survivor()), run)
@@ -76,7 +77,7 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
     }
     refusals.addAll(
         RestoreRules.memberRefusals(
-            seen, settings.memberName(), settings.peerUrl(), settings.newPeerUrl()));
+            seen, settings.memberName(), settings.peerUrl(), settings.overrides().flags()));
     if (source instanceof RestoreSource.Survivor) {
       RestoreRules.learnersData(seen, settings.memberName()).ifPresent(refusals::add);
     }
@@ -95,7 +96,8 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
         && !PasswordLogin.lacksLeader(EtcdEndpoints.of(settings.etcd()))) {
       refusals.add(RestoreRules.endpointSilent(settings.survivor().name(), settings.etcd()));
     } else {
-      refusals.addAll(RestoreRules.sourceRefusals(seen, settings.snapshotsMembers()));
+      refusals.addAll(
+          RestoreRules.sourceRefusals(seen, settings.forces(Setting.MEMBERS_OF_SNAPSHOT)));
     }
     return refusals;
   }
@@ -122,8 +124,8 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
       given.remove(name);
       refusals.add(RestoreRules.unlistedButRunning(seen, name));
     }
-    refusals.addAll(RestoreRules.unknownNames(seen, lost, "lost(…)"));
-    refusals.addAll(RestoreRules.unknownNames(seen, given, "memberHost(…)"));
+    refusals.addAll(RestoreRules.unknownNames(seen, lost, Setting.LOST.toString()));
+    refusals.addAll(RestoreRules.unknownNames(seen, given, Setting.MEMBER_HOST.toString()));
     return refusals;
   }
 

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,8 +27,8 @@ import java.util.List;
 record RestoreRevisions(
     RevisionBump revisionBump, boolean ownData, boolean blind, boolean kubernetes) {
   static final String BLIND =
-      "No member tells etcd's last revision. If the cluster was restored after this snapshot on a"
-          + " host that is lost, revisions go back: then set lastKnownResourceVersion(…).";
+      "No member tells etcd's last revision. If the cluster was restored after this snapshot on a host that is lost, revisions go back: then set %s."
+          .formatted(Setting.LAST_KNOWN_VERSION);
 
   /** A resumed run may no longer see what the first attempt saw, so the run keeps the figures. */
   static RestoreRevisions of(
@@ -41,7 +42,7 @@ record RestoreRevisions(
       long revision = kept("ownRevision", own.revision(), run);
       long known =
           Math.max(
-              Math.max(seen.highestRevision(), settings.lastKnownRevision()),
+              Math.max(seen.highestRevision(), settings.tuning().lastKnownRevision()),
               onRecord(settings, seen, run));
       return new RestoreRevisions(
           new RevisionBump(revision, kept("highestRevision", Math.max(revision, known), run)),
@@ -55,11 +56,12 @@ record RestoreRevisions(
     }
     long live = Math.max(seen.highestRevision(), own.revision());
     long known = Math.max(live, onRecord(settings, seen, run));
-    RevisionBump now = RevisionBump.of(from.snapshot(), known, settings.lastKnownRevision());
+    RevisionBump now =
+        RevisionBump.of(from.snapshot(), known, settings.tuning().lastKnownRevision());
     return new RestoreRevisions(
         new RevisionBump(now.snapshot(), kept("highestRevision", now.highest(), run)),
         false,
-        live == 0 && settings.lastKnownRevision() == 0,
+        live == 0 && settings.tuning().lastKnownRevision() == 0,
         kubernetes);
   }
 

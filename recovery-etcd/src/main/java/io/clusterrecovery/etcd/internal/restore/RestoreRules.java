@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,8 +40,8 @@ final class RestoreRules {
               Code.SNAPSHOT_WITHOUT_CHECKSUM,
               "The snapshot %s has no checksum, so the SDK cannot check whether it is damaged."
                   .formatted(PrivateFolder.origin(snapshot.file())),
-              "Use a snapshot taken with 'etcdctl snapshot save', or accept this one with"
-                  + " acceptSnapshotWithoutChecksum()."));
+              "Use a snapshot taken with 'etcdctl snapshot save', or accept this one with %s."
+                  .formatted(Setting.WITHOUT_CHECKSUM)));
     }
     Optional<EtcdMember> survivor = memberName.flatMap(seen::named).map(MemberEvidence::member);
     if (survivor.isPresent()
@@ -50,8 +51,8 @@ final class RestoreRules {
               Code.SNAPSHOT_OF_OTHER_CLUSTER,
               "The snapshot has no member '%s'. Its members are %s."
                   .formatted(memberName.orElseThrow(), MemberName.labels(snapshot.members())),
-              "Check the name given with member(…), and check that the snapshot is from this"
-                  + " cluster."));
+              "Check the name given with %s, and check that the snapshot is from this cluster."
+                  .formatted(Setting.MEMBER)));
     }
     return refusals;
   }
@@ -79,22 +80,27 @@ final class RestoreRules {
   /**
    * What speaks against restoring that member.
    *
-   * @param newPeerUrl whether it may get a peer URL that the cluster does not know
+   * @param overrides say whether it may get a peer URL that the cluster does not know
    */
   static List<Refusal> memberRefusals(
-      QuorumObservation seen, String memberName, URI peerUrl, boolean newPeerUrl) {
+      QuorumObservation seen, String memberName, URI peerUrl, Set<Setting> overrides) {
     List<Refusal> refusals = new ArrayList<>();
     Optional<MemberEvidence> survivor = seen.named(memberName);
     if (survivor.isEmpty()) {
-      refusals.add(unknown(seen, memberName, "member(…)"));
-    } else if (!newPeerUrl && !survivor.get().member().peerUrls().contains(peerUrl)) {
+      refusals.add(unknown(seen, memberName, Setting.MEMBER.toString()));
+    } else if (!overrides.contains(Setting.NEW_PEER_URL)
+        && !survivor.get().member().peerUrls().contains(peerUrl)) {
       refusals.add(
           new Refusal(
               Code.MEMBER_MISMATCH,
               "Member '%s' has the peer URLs %s, not %s."
                   .formatted(memberName, survivor.get().member().peerUrls(), peerUrl),
-              "Correct the peer URL given with member(…). If the host has a new address or name,"
-                  + " restore from a snapshot and confirm the new URL with acceptNewPeerUrl()."));
+              "Correct the peer URL given with %s.".formatted(Setting.MEMBER)
+                  // A cluster that lives reaches the member at the URL that it lists.
+                  + (overrides.contains(Setting.REWIND)
+                      ? ""
+                      : " If the host has a new address or name, restore from a snapshot and confirm the new URL with %s."
+                          .formatted(Setting.NEW_PEER_URL))));
     }
     survivor.ifPresent(s -> notTheOneAsked(seen, s.member()).ifPresent(refusals::add));
     return refusals;
@@ -132,8 +138,8 @@ final class RestoreRules {
             Code.QUORUM_UNKNOWN,
             "The survivor's etcd does not answer, and the snapshot's member list (%s) may be out of date. Members that joined later could have quorum."
                 .formatted(String.join(", ", seen.names())),
-            "After a restart without quorum, etcd does not answer. If you know that no member"
-                + " joined after the snapshot, confirm it with acceptMemberListOfSnapshot()."));
+            "After a restart without quorum, etcd does not answer. If you know that no member joined after the snapshot, confirm it with %s."
+                .formatted(Setting.MEMBERS_OF_SNAPSHOT)));
   }
 
   /** Without a snapshot only the survivor's etcd can name the members who could have quorum. */
@@ -146,8 +152,8 @@ final class RestoreRules {
         Code.ETCD_UNREACHABLE,
         "etcd does not answer at %s, so the SDK does not know the members of the cluster.%s"
             .formatted(EtcdEndpoints.of(etcd).first(), why),
-        "Correct the endpoint given with etcd(…), or start etcd on %s. After a restart without quorum, etcd may never answer: then restore from a snapshot."
-            .formatted(host));
+        "Correct the endpoint given with %s, or start etcd on %s. After a restart without quorum, etcd may never answer: then restore from a snapshot."
+            .formatted(Setting.ETCD, host));
   }
 
   /** etcd that was ready must answer: else the restored one could not be verified either. */
@@ -156,8 +162,8 @@ final class RestoreRules {
         Code.ETCD_UNREACHABLE,
         "etcd runs on %s, but nothing answers at %s."
             .formatted(host, EtcdEndpoints.of(etcd).first()),
-        "Correct the endpoint given with etcd(…), or remove what blocks the connection, such as a"
-            + " firewall.");
+        "Correct the endpoint given with %s, or remove what blocks the connection, such as a firewall."
+            .formatted(Setting.ETCD));
   }
 
   /** A read that has failed proves no damage, and a snapshot may lose what the database has. */
@@ -204,8 +210,8 @@ final class RestoreRules {
             status ->
                 new Refusal(
                     Code.MEMBER_MISMATCH,
-                    "The endpoint given with etcd(…) is member %s, but '%s' is member %s."
-                        .formatted(status.memberId(), survivor.name(), survivor.id()),
+                    "The endpoint given with %s is member %s, but '%s' is member %s."
+                        .formatted(Setting.ETCD, status.memberId(), survivor.name(), survivor.id()),
                     "Give the endpoint of the survivor's own etcd."));
   }
 

@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,95 +32,168 @@ import java.util.stream.Stream;
  * What a restore was told.
  *
  * @param snapshot where it comes from; empty if the survivor's own data is kept
- * @param newPeerUrl whether the survivor may get a peer URL that the cluster does not know
- * @param lost the members that the caller vouches are off
- * @param memberHosts the hosts of other members, by the members' names
- * @param lostHosts the hosts of lost members, as far as they were given, likewise
- * @param witnesses who tells from outside whether other members' hosts are on
- * @param witnessRequired whether the caller's word alone is not enough
- * @param namingLoss whether the plan names what would be lost
- * @param disarmingNoSpace whether the alarm NOSPACE is disarmed in the restored etcd
- * @param acceptedAge how old the snapshot may be, where the caller has said so
- * @param lastKnownRevision the highest revision the caller has seen, 0 if none
- * @param safetyFolder where safety snapshots are kept on this machine
- * @param withoutSafetySnapshots whether none are taken
- * @param oldMembersWatch how long the restored etcd's log is watched
- * @param service what starts etcd, if the SDK knows that of the method
- * @param apiHosts the hosts of the API servers; the survivor unless others were given
  */
 public record RestoreSettings(
-    RemoteHost survivor,
-    EtcdCluster etcd,
+    Survivor own,
+    Others others,
+    Platform platform,
     Optional<SnapshotSource> snapshot,
-    String memberName,
-    URI peerUrl,
-    boolean newPeerUrl,
-    RestoreMethod method,
-    Set<String> lost,
-    Map<String, RemoteHost> memberHosts,
-    Map<String, LostHost> lostHosts,
-    Witnesses witnesses,
-    boolean witnessRequired,
-    boolean withoutChecksum,
-    boolean snapshotsMembers,
-    boolean namingLoss,
-    boolean disarmingNoSpace,
-    Optional<Duration> acceptedAge,
-    long lastKnownRevision,
-    Duration oldMembersWatch,
-    Path safetyFolder,
-    boolean withoutSafetySnapshots,
-    Duration healthyLimit,
     RestoreKind kind,
-    Optional<EtcdService> service,
-    List<RemoteHost> apiHosts) {
+    Overrides overrides,
+    Tuning tuning) {
+
+  /** The member on which etcd is restored. */
+  public record Survivor(RemoteHost host, EtcdCluster etcd, String memberName, URI peerUrl) {}
+
+  /**
+   * The other members.
+   *
+   * @param lost those that the caller vouches are off
+   * @param memberHosts their hosts, by the members' names
+   * @param lostHosts the hosts of lost members, as far as they were given, likewise
+   * @param witnesses who tells from outside whether their hosts are on
+   * @param witnessRequired whether the caller's word alone is not enough
+   */
+  public record Others(
+      Set<String> lost,
+      Map<String, RemoteHost> memberHosts,
+      Map<String, LostHost> lostHosts,
+      Witnesses witnesses,
+      boolean witnessRequired) {
+    public Others {
+      lost = Collections.unmodifiableSet(new LinkedHashSet<>(lost));
+      memberHosts = Collections.unmodifiableMap(new LinkedHashMap<>(memberHosts));
+      lostHosts = Collections.unmodifiableMap(new LinkedHashMap<>(lostHosts));
+    }
+  }
+
+  /**
+   * How the control plane runs.
+   *
+   * @param service what starts etcd, if the SDK knows that of the method
+   * @param apiHosts the hosts of the API servers; the survivor unless others were given
+   */
+  public record Platform(
+      RestoreMethod method, Optional<EtcdService> service, List<RemoteHost> apiHosts) {}
+
+  /**
+   * The safety checks that the caller has overridden. A plan shows each one as forced.
+   *
+   * @param acceptedAge how old the snapshot may be, where the caller has said so
+   */
+  public record Overrides(Set<Setting> flags, Optional<Duration> acceptedAge) {
+    public Overrides {
+      flags = Set.copyOf(flags);
+    }
+  }
+
+  /**
+   * The settings that have defaults, and override no check.
+   *
+   * @param oldMembersWatch how long the restored etcd's log is watched
+   * @param namingLoss whether the plan names what would be lost
+   * @param lastKnownRevision the highest revision the caller has seen, 0 if none
+   * @param safetyFolder where safety snapshots are kept on this machine
+   */
+  public record Tuning(
+      Duration oldMembersWatch,
+      boolean namingLoss,
+      long lastKnownRevision,
+      Path safetyFolder,
+      Duration healthyLimit) {}
 
   public RestoreSettings {
-    lost = Collections.unmodifiableSet(new LinkedHashSet<>(lost));
-    memberHosts = Collections.unmodifiableMap(new LinkedHashMap<>(memberHosts));
-    lostHosts = Collections.unmodifiableMap(new LinkedHashMap<>(lostHosts));
-    if (lost.contains(memberName) && !kind.emptyHost()) {
+    String memberName = own.memberName();
+    if (others.lost().contains(memberName) && !kind.emptyHost()) {
       throw new IllegalArgumentException(
           "'%s' is the survivor, so it cannot be lost: lost(…) is for the other members"
               .formatted(memberName));
     }
-    if (memberHosts.containsKey(memberName)) {
+    if (others.memberHosts().containsKey(memberName)) {
       throw new IllegalArgumentException(
           "'%s' is the survivor, so its host is known: memberHost(…) is for the other members"
               .formatted(memberName));
     }
   }
 
+  public RemoteHost survivor() {
+    return own.host();
+  }
+
+  public EtcdCluster etcd() {
+    return own.etcd();
+  }
+
+  public String memberName() {
+    return own.memberName();
+  }
+
+  public URI peerUrl() {
+    return own.peerUrl();
+  }
+
+  public Set<String> lost() {
+    return others.lost();
+  }
+
+  public Map<String, RemoteHost> memberHosts() {
+    return others.memberHosts();
+  }
+
+  public Map<String, LostHost> lostHosts() {
+    return others.lostHosts();
+  }
+
+  public Witnesses witnesses() {
+    return others.witnesses();
+  }
+
+  public RestoreMethod method() {
+    return platform.method();
+  }
+
+  public Optional<EtcdService> service() {
+    return platform.service();
+  }
+
+  public List<RemoteHost> apiHosts() {
+    return platform.apiHosts();
+  }
+
+  boolean forces(Setting override) {
+    return overrides.flags().contains(override);
+  }
+
   /** {@return what asks the members for signs of quorum} */
   QuorumObserver observer(Patience patience) {
     return new QuorumObserver(
-        EtcdEndpoints.of(etcd),
-        survivor,
-        memberName,
-        peerUrl,
-        lost,
-        memberHosts,
-        lostHosts,
-        witnesses,
-        method,
+        EtcdEndpoints.of(etcd()),
+        survivor(),
+        memberName(),
+        peerUrl(),
+        lost(),
+        memberHosts(),
+        lostHosts(),
+        witnesses(),
+        method(),
         kind.emptyHost(),
         patience);
   }
 
   HistoryObserver histories() {
-    return new HistoryObserver(new StatusObserver(method, service));
+    return new HistoryObserver(new StatusObserver(method(), service()));
   }
 
   /** {@return the hosts of all other members, lost or not, by the members' names} */
   Map<String, RemoteHost> otherHosts() {
-    Map<String, RemoteHost> all = new LinkedHashMap<>(memberHosts);
-    lostHosts.forEach((name, given) -> all.putIfAbsent(name, given.host()));
+    Map<String, RemoteHost> all = new LinkedHashMap<>(memberHosts());
+    lostHosts().forEach((name, given) -> all.putIfAbsent(name, given.host()));
     return all;
   }
 
   /** The hosts to lock. Those of lost members are left out: they may be other machines by now. */
   public List<RemoteHost> hosts() {
-    return Stream.of(List.of(survivor), memberHosts.values(), apiHosts)
+    return Stream.of(List.of(survivor()), memberHosts().values(), apiHosts())
         .flatMap(Collection::stream)
         .distinct()
         .toList();
@@ -127,46 +201,29 @@ public record RestoreSettings(
 
   /** {@return the lost members whose address the empty host has} */
   Set<String> reused() {
-    return lostHosts.entrySet().stream()
-        .filter(lost -> kind.emptyHost() && lost.getValue().host().name().equals(survivor.name()))
+    return lostHosts().entrySet().stream()
+        .filter(
+            given -> kind.emptyHost() && given.getValue().host().name().equals(survivor().name()))
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }
 
   boolean rewind() {
-    return kind.rewind();
+    return forces(Setting.REWIND);
   }
 
   /** {@return these settings with other names for members; one without a new name is left out} */
   RestoreSettings renamed(Function<String, Optional<String>> rename) {
-    return new RestoreSettings(
-        survivor,
-        etcd,
-        snapshot,
-        memberName,
-        peerUrl,
-        newPeerUrl,
-        method,
-        lost.stream()
-            .flatMap(name -> rename.apply(name).stream())
-            .collect(Collectors.toCollection(LinkedHashSet::new)),
-        renamed(memberHosts, rename),
-        renamed(lostHosts, rename),
-        new Witnesses(witnesses.all(), renamed(witnesses.hosts(), rename)),
-        witnessRequired,
-        withoutChecksum,
-        snapshotsMembers,
-        namingLoss,
-        disarmingNoSpace,
-        acceptedAge,
-        lastKnownRevision,
-        oldMembersWatch,
-        safetyFolder,
-        withoutSafetySnapshots,
-        healthyLimit,
-        kind,
-        service,
-        apiHosts);
+    Others now =
+        new Others(
+            lost().stream()
+                .flatMap(name -> rename.apply(name).stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new)),
+            renamed(memberHosts(), rename),
+            renamed(lostHosts(), rename),
+            new Witnesses(witnesses().all(), renamed(witnesses().hosts(), rename)),
+            others.witnessRequired());
+    return new RestoreSettings(own, now, platform, snapshot, kind, overrides, tuning);
   }
 
   private static <T> Map<String, T> renamed(
@@ -179,18 +236,14 @@ public record RestoreSettings(
   /** What the caller forced, by the names of the setters. */
   List<String> forced() {
     Stream<String> unchecked =
-        lostHosts.entrySet().stream()
+        lostHosts().entrySet().stream()
             .filter(given -> given.getValue().uncheckedAccepted())
-            .map(given -> "acceptUncheckedHost(\"%s\")".formatted(given.getKey()));
-    Stream<String> others =
-        Stream.of(
-            rewind() ? "rewind()" : "",
-            withoutChecksum ? "acceptSnapshotWithoutChecksum()" : "",
-            snapshotsMembers ? "acceptMemberListOfSnapshot()" : "",
-            disarmingNoSpace ? "disarmNoSpaceAlarm()" : "",
-            newPeerUrl ? "acceptNewPeerUrl()" : "",
-            withoutSafetySnapshots ? "withoutSafetySnapshots()" : "",
-            acceptedAge.map("acceptSnapshotAge(%s)"::formatted).orElse(""));
-    return Stream.concat(others, unchecked).filter(setter -> !setter.isEmpty()).toList();
+            .map(given -> Setting.UNCHECKED_HOST.quoting(given.getKey()));
+    return Stream.of(
+            overrides.flags().stream().sorted().map(Setting::toString),
+            overrides.acceptedAge().map(Setting.SNAPSHOT_AGE::with).stream(),
+            unchecked)
+        .flatMap(some -> some)
+        .toList();
   }
 }

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.serving.ServingFailure;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +41,8 @@ final class RestoreVerification {
    * data.
    */
   static VerifiedEtcd verify(RestoreSettings settings, Expected expected, RunContext run) {
-    Wait wait = Wait.named("restored etcd reads and writes", settings.healthyLimit()).every(PACE);
+    Wait wait =
+        Wait.named("restored etcd reads and writes", settings.tuning().healthyLimit()).every(PACE);
     return run.await(wait, () -> look(settings, expected, run));
   }
 
@@ -49,7 +51,8 @@ final class RestoreVerification {
    * operators of a platform may start etcd anew at this moment.
    */
   static RestoreResult readBack(RestoreSettings settings, RestoreRecord earlier, RunContext run) {
-    Wait wait = Wait.named("etcd that was restored before answers", settings.healthyLimit());
+    Wait wait =
+        Wait.named("etcd that was restored before answers", settings.tuning().healthyLimit());
     return run.await(wait.every(PACE), () -> readAgain(settings, earlier, run));
   }
 
@@ -106,7 +109,7 @@ final class RestoreVerification {
             "Stop etcd on the survivor, and correct the data directory in its settings. Check that"
                 + " the endpoint is the survivor's.");
       }
-      if (settings.disarmingNoSpace()) {
+      if (settings.forces(Setting.DISARM_NO_SPACE)) {
         client.disarmNoSpace();
       }
       client.writeTest("io.clusterrecovery/" + run.runId());

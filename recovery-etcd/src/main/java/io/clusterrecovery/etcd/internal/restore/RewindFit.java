@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -31,7 +32,7 @@ final class RewindFit {
         "The cluster may be working. A rewind stops it, and loses every change after the snapshot%s."
             .formatted(
                 snapshot.contents().kubernetes().newest().map(at -> " of " + at).orElse("")));
-    SnapshotFit.tooOld(snapshot, now, settings.acceptedAge()).ifPresent(plan::refuse);
+    SnapshotFit.tooOld(snapshot, now, settings.overrides().acceptedAge()).ifPresent(plan::refuse);
     ApiHosts.checkEncryption(settings, snapshot, plan);
     SnapshotFit.otherCluster(inspected, uid(settings, inspected))
         .ifPresentOrElse(plan::refuse, () -> plan.note(countLoss(settings, snapshot.contents())));
@@ -53,7 +54,7 @@ final class RewindFit {
                   + client.keysBelow("").values().stream()
                       .filter(at -> at > snapshot.revision())
                       .count();
-      return RestoreLoss.note(
+      return PlanNotes.LOSS.of(
           "the values of %s of the cluster's %s keys; the snapshot has %s"
               .formatted(written, keys, snapshot.keys()));
     } catch (EtcdCallException e) {

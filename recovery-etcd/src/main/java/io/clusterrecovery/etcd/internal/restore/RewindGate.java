@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.internal.shared.InnerSteps;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -114,7 +115,8 @@ final class RewindGate implements PlannedGate {
             + ".",
         begun
             ? "Make that host reachable. If it is gone, roll this run back, which starts the other members again. Then remove its member with 'recover remove', and rewind anew."
-            : "Make that host reachable, and give it with memberHost(…). If it is gone, remove its member first, with 'recover remove'.");
+            : "Make that host reachable, and give it with %s. If it is gone, remove its member first, with 'recover remove'."
+                .formatted(Setting.MEMBER_HOST));
   }
 
   @Override
@@ -143,7 +145,7 @@ final class RewindGate implements PlannedGate {
     snapshot.report();
     QuorumObservation stopped = run.await(RestoreGate.LOOK, () -> Poll.done(withSurvivor()));
     new RestoreGate(
-            new GateRules(stopped, true, settings.witnessRequired()),
+            new GateRules(stopped, true, settings.others().witnessRequired()),
             this::withSurvivor,
             settings.observer(Patience.FULL)::survivorStatus)
         .pass(run);

@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.survivor.LaterWrites;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +76,7 @@ final class RewindSnapshot {
   }
 
   private boolean isRequired() {
-    return !settings.withoutSafetySnapshots()
+    return !settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS)
         && (RestoreCheckpoint.of(run).isEmpty() || run.remembered(REQUIRED).isPresent());
   }
 
@@ -87,13 +88,14 @@ final class RewindSnapshot {
         new Refusal(
             Code.ETCD_UNREACHABLE,
             "A rewind first saves the present state, but no member of the survivor's cluster answers a read with quorum. So a snapshot could lack acknowledged writes.",
-            "Bring quorum back; 'recover diagnose' tells how. To rewind without a way back, use withoutSafetySnapshots()."));
+            "Bring quorum back; 'recover diagnose' tells how. To rewind without a way back, use %s."
+                .formatted(Setting.WITHOUT_SAFETY_SNAPSHOTS)));
   }
 
   /** Saves the present state while there is quorum. Otherwise the earlier snapshot stays. */
   void renew(QuorumObservation seen, Supplier<Set<String>> givenUp) {
     List<URI> readers = readers(seen, givenUp);
-    if (settings.withoutSafetySnapshots() || readers.isEmpty()) {
+    if (settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS) || readers.isEmpty()) {
       return;
     }
     Map.Entry<URI, Long> source = run.await(READ, () -> source(readers));
@@ -155,7 +157,7 @@ final class RewindSnapshot {
 
   /** Names the snapshot, and any writes that it lacks. All members are fenced by now. */
   void report() {
-    if (settings.withoutSafetySnapshots()) {
+    if (settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS)) {
       return;
     }
     SafetySnapshot saved = result();

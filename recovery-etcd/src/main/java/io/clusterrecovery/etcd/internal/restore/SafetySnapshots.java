@@ -14,6 +14,7 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,8 @@ final class SafetySnapshots {
   /** Ends earlier if etcd sends nothing for a while. */
   private static final Wait SAVED = Wait.named("a snapshot from etcd", Duration.ofMinutes(15));
 
-  private static final String SWITCHED_OFF = "switched off by withoutSafetySnapshots()";
+  private static final String SWITCHED_OFF =
+      "switched off by %s".formatted(Setting.WITHOUT_SAFETY_SNAPSHOTS);
   private static final String PROTECTED = "protected-";
   private static final String MOVED = "the old data is kept as the safety copy";
 
@@ -59,7 +61,7 @@ final class SafetySnapshots {
    * @param size how large one of them may be, in bytes
    */
   void describe(long size, Plan.Builder plan) {
-    if (settings.withoutSafetySnapshots()) {
+    if (settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS)) {
       plan.fact("safety snapshots", "none; " + MOVED);
       return;
     }
@@ -69,7 +71,7 @@ final class SafetySnapshots {
         "safety snapshot",
         before ? shown("before") : "none, because etcd does not answer; " + MOVED);
     plan.fact("snapshot after the restore", shown("after"));
-    Path folder = existing(settings.safetyFolder());
+    Path folder = existing(settings.tuning().safetyFolder());
     try {
       long free = Files.getFileStore(folder).getUsableSpace();
       room(folder, free, size * (before ? 2 : 1) + MARGIN).forEach(plan::refuse);
@@ -78,7 +80,7 @@ final class SafetySnapshots {
           Code.FILE_UNWRITABLE,
           "The SDK could not check the free space for safety snapshots in %s: %s."
               .formatted(folder, FailureText.of(e, folder)),
-          "Name another folder with safetySnapshotsIn(…).");
+          "Name another folder with %s.".formatted(Setting.SNAPSHOT_FOLDER));
     }
   }
 
@@ -90,12 +92,13 @@ final class SafetySnapshots {
                 Code.DISK_FULL,
                 "This machine has %s MiB free in %s, but the safety snapshots need %s MiB."
                     .formatted(free >> 20, folder, needed >> 20),
-                "Free some space there, or name another folder with safetySnapshotsIn(…)."));
+                "Free some space there, or name another folder with %s."
+                    .formatted(Setting.SNAPSHOT_FOLDER)));
   }
 
   /** What etcd cannot give is kept all the same: its data is moved, never removed. */
   SafetySnapshot before(RunContext run) {
-    if (settings.withoutSafetySnapshots()) {
+    if (settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS)) {
       return none(SWITCHED_OFF + "; " + MOVED);
     }
     if (!answers) {
@@ -117,7 +120,8 @@ final class SafetySnapshots {
     if (Files.exists(file("before", run)) || run.remembered(PROTECTED + "before").isPresent()) {
       return taken("before", run, words);
     }
-    return none((settings.withoutSafetySnapshots() ? SWITCHED_OFF + "; " : "") + MOVED);
+    return none(
+        (settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS) ? SWITCHED_OFF + "; " : "") + MOVED);
   }
 
   /**
@@ -147,7 +151,7 @@ final class SafetySnapshots {
 
   /** The restore is good whether or not this succeeds. */
   SafetySnapshot after(RunContext run) {
-    if (settings.withoutSafetySnapshots()) {
+    if (settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS)) {
       return none(SWITCHED_OFF);
     }
     try {
@@ -185,18 +189,20 @@ final class SafetySnapshots {
   }
 
   private Path file(String when, RunContext run) {
-    return settings.safetyFolder().resolve(run.runId() + "-" + when + ".db");
+    return settings.tuning().safetyFolder().resolve(run.runId() + "-" + when + ".db");
   }
 
   private Snapshot save(EtcdCluster from, Path file, RunContext run) {
     try {
-      Files.createDirectories(settings.safetyFolder());
+      Files.createDirectories(settings.tuning().safetyFolder());
     } catch (IOException e) {
       throw refused(
           Code.FILE_UNWRITABLE,
           "The folder %s cannot be created: %s."
-              .formatted(settings.safetyFolder(), FailureText.of(e, settings.safetyFolder())),
-          "Name another folder with safetySnapshotsIn(…).",
+              .formatted(
+                  settings.tuning().safetyFolder(),
+                  FailureText.of(e, settings.tuning().safetyFolder())),
+          "Name another folder with %s.".formatted(Setting.SNAPSHOT_FOLDER),
           e);
     }
     run.line("saving " + file);
@@ -204,7 +210,7 @@ final class SafetySnapshots {
   }
 
   private String shown(String when) {
-    return settings.safetyFolder().resolve("RUN-" + when + ".db").toString();
+    return settings.tuning().safetyFolder().resolve("RUN-" + when + ".db").toString();
   }
 
   private static Path existing(Path folder) {

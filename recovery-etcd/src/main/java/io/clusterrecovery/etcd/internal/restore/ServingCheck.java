@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,8 @@ final class ServingCheck {
 
   static List<Refusal> refusals(ServingRules rules, RestoreSettings settings, SurvivorData own) {
     RemoteHost host = settings.survivor();
-    List<Refusal> refusals = new ArrayList<>(rules.alarms(settings.disarmingNoSpace()));
+    List<Refusal> refusals =
+        new ArrayList<>(rules.alarms(settings.forces(Setting.DISARM_NO_SPACE)));
     Optional<String> data =
         own instanceof SurvivorData.Read read
             ? Optional.of(read.directory())

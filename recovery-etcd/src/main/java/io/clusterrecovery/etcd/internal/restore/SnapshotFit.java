@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,8 +72,8 @@ final class SnapshotFit {
             new Refusal(
                 Code.SNAPSHOT_OF_OTHER_CLUSTER,
                 "The survivor is the only member of a cluster that is newer than the snapshot, and the snapshot lists this member. It has probably started without data, and founded an empty cluster.",
-                "If you want the snapshot's cluster back, stop etcd there, move %s/member aside, and plan again with acceptMemberListOfSnapshot(). 'recover diagnose' prints the commands."
-                    .formatted(read.directory())))
+                "If you want the snapshot's cluster back, stop etcd there, move %s/member aside, and plan again with %s. 'recover diagnose' prints the commands."
+                    .formatted(read.directory(), Setting.MEMBERS_OF_SNAPSHOT)))
         : Optional.empty();
   }
 
@@ -102,6 +103,7 @@ final class SnapshotFit {
     return new Refusal(
         Code.SNAPSHOT_TOO_OLD,
         "The snapshot %s %s.".formatted(PrivateFolder.origin(snapshot.file()), found),
-        "Use a newer snapshot, because a restore loses all changes made after the snapshot. If there is no newer one, accept this one with acceptSnapshotAge(…).");
+        "Use a newer snapshot, because a restore loses all changes made after the snapshot. If there is no newer one, accept this one with %s."
+            .formatted(Setting.SNAPSHOT_AGE));
   }
 }

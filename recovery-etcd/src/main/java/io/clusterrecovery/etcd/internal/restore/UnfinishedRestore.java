@@ -5,6 +5,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,8 +15,7 @@ import java.util.Optional;
  */
 final class UnfinishedRestore {
   /** How to go on after a restore that failed: another run cannot know what this one has done. */
-  static final String NEXT =
-      "Resume the runbook to continue from here. Without a runbook, put the old data back with rollback(), then restore again.";
+  static final String NEXT = Setting.RESUME_OR_ROLL_BACK.toString();
 
   private UnfinishedRestore() {}
 

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.serving;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,8 @@ public record ServingRules(String data, ServingState state) {
               Code.ALARM_ACTIVE,
               "%s has the active alarm %s. The restored etcd would accept no writes."
                   .formatted(data, String.join(", ", space)),
-              "Add disarmNoSpaceAlarm(), and the SDK disarms the alarm as soon as the restored etcd runs."));
+              "Add %s, and the SDK disarms the alarm as soon as the restored etcd runs."
+                  .formatted(Setting.DISARM_NO_SPACE)));
     }
     List<String> corrupt = state.alarms("CORRUPT");
     if (!corrupt.isEmpty()) {
@@ -78,6 +80,7 @@ public record ServingRules(String data, ServingState state) {
                                 ? "The client has no certificate and no user."
                                 : "The client's certificate or password is for '%s'."
                                     .formatted(client)),
-                    "Give a certificate with the common name of such a user with tls(…) or tlsFrom(…), signed by the same authority. Or name the user with user(name, password)."));
+                    "Give a certificate with the common name of such a user with %s, signed by the same authority. Or name the user with %s."
+                        .formatted(Setting.ANY_TLS, Setting.ETCD_USER)));
   }
 }

@@ -196,7 +196,7 @@ class DiagnosisRulesTest {
                               Cause.Kind.CERTIFICATE_EXPIRED,
                               name,
                               "It is so.",
-                              OpenShift4Operator.KUBELET_CURE,
+                              "Readmit the nodes.",
                               List.of())));
           default -> look(name, state);
         };
@@ -221,7 +221,7 @@ class DiagnosisRulesTest {
             0,
             EtcdLog.EMPTY,
             ServiceState.Controls.NONE,
-            List.of());
+            state.equals("kubelet") ? like.causes() : List.of());
     return new MemberLook(
         name,
         name,

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -167,7 +168,7 @@ class HistoryRulesTest {
     assertThat(first.notes())
         .singleElement()
         .asString()
-        .startsWith(FailedLook.NOTE + "b: ")
+        .startsWith(PlanNotes.UNSEEN.of("b: "))
         .contains("request 1");
   }
 

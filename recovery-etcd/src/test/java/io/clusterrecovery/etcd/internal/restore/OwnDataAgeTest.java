@@ -44,7 +44,7 @@ class OwnDataAgeTest {
             Optional.of(NOON),
             Optional.ofNullable(time).map(NOON::plus));
     Plan.Builder plan = Plan.of("restore", "m0");
-    age.tell(advice -> false, plan);
+    age.tell(() -> false, plan);
 
     assertThat(age.newer()).isEqualTo(Optional.ofNullable(newer));
     assertThat(plan.build().facts().stream().map(Fact::value)).containsExactly(split(lost));
@@ -63,7 +63,7 @@ class OwnDataAgeTest {
   private static List<String> warnings(@Nullable Long ahead, boolean keepable) {
     Plan.Builder plan = Plan.of("restore", "m0");
     OwnDataAge.of(Optional.ofNullable(ahead), Optional.of(NOON), Optional.empty())
-        .tell(advice -> keepable, plan);
+        .tell(() -> keepable, plan);
     return plan.build().warnings();
   }
 

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.Standing;
 import io.clusterrecovery.etcd.internal.members.QuorumDecisionTest;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ class RestoreRulesTest {
 
   @Test
   void memberRefusals_allAsTheClusterSays_none() {
-    assertThat(RestoreRules.memberRefusals(seen("id-a", "a", "b"), "a", PEER, false)).isEmpty();
+    assertThat(RestoreRules.memberRefusals(seen("id-a", "a", "b"), "a", PEER, Set.of())).isEmpty();
   }
 
   @ParameterizedTest
@@ -40,7 +41,7 @@ class RestoreRulesTest {
     "a, https://10.0.0.1:2380, MEMBER_MISMATCH"
   })
   void memberRefusals_oneThingWrong_refusesIt(String name, URI peer, Code code) {
-    assertThat(RestoreRules.memberRefusals(seen("id-a", "a", "b"), name, peer, false))
+    assertThat(RestoreRules.memberRefusals(seen("id-a", "a", "b"), name, peer, Set.of()))
         .singleElement()
         .satisfies(r -> assertThat(r.code()).isEqualTo(code));
   }
@@ -49,7 +50,10 @@ class RestoreRulesTest {
   void memberRefusals_newPeerUrlThatWasAccepted_none() {
     URI moved = URI.create("https://10.0.0.9:2380");
 
-    assertThat(RestoreRules.memberRefusals(seen("id-a", "a", "b"), "a", moved, true)).isEmpty();
+    assertThat(
+            RestoreRules.memberRefusals(
+                seen("id-a", "a", "b"), "a", moved, Set.of(Setting.NEW_PEER_URL)))
+        .isEmpty();
   }
 
   @Test
@@ -80,7 +84,7 @@ class RestoreRulesTest {
 
   @Test
   void memberRefusals_endpointOfAnotherMember_refused() {
-    assertThat(RestoreRules.memberRefusals(seen("id-b", "a", "b"), "a", PEER, false))
+    assertThat(RestoreRules.memberRefusals(seen("id-b", "a", "b"), "a", PEER, Set.of()))
         .singleElement()
         .satisfies(r -> assertThat(r.code()).isEqualTo(Code.MEMBER_MISMATCH))
         .satisfies(r -> assertThat(r.found()).contains("id-b", "id-a"));
@@ -135,7 +139,7 @@ class RestoreRulesTest {
     QuorumObservation seen =
         new QuorumObservation(members, Optional.empty(), QuorumObservation.Source.OWN_DATA, 1);
 
-    assertThat(RestoreRules.memberRefusals(seen, "a", PEER, false)).isEmpty();
+    assertThat(RestoreRules.memberRefusals(seen, "a", PEER, Set.of())).isEmpty();
   }
 
   @Test
@@ -180,5 +184,17 @@ class RestoreRulesTest {
 
   private static EtcdMember unnamed(EtcdMember member) {
     return new EtcdMember(member.id(), "", member.peerUrls(), member.clientUrls(), member.role());
+  }
+
+  @Test
+  void memberRefusals_otherPeerUrl_advisesTheOverrideExceptForARewind() {
+    URI moved = URI.create("https://moved.test:2380");
+
+    assertThat(RestoreRules.memberRefusals(seen("id-a", "a"), "a", moved, Set.of()))
+        .singleElement()
+        .matches(why -> Setting.NEW_PEER_URL.isIn(why.next()));
+    assertThat(RestoreRules.memberRefusals(seen("id-a", "a"), "a", moved, Set.of(Setting.REWIND)))
+        .singleElement()
+        .matches(why -> !Setting.NEW_PEER_URL.isIn(why.next()));
   }
 }

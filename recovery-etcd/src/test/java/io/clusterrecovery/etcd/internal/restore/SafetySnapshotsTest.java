@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,30 +88,20 @@ class SafetySnapshotsTest {
   /** Nothing listens on port 1. */
   private static RestoreSettings settings(Path folder, boolean without) {
     return new RestoreSettings(
-        new RecordingHost("h"),
-        EtcdCluster.at(URI.create("http://127.0.0.1:1")).callLimit(Duration.ofSeconds(3)).build(),
+        new RestoreSettings.Survivor(
+            new RecordingHost("h"),
+            EtcdCluster.at(URI.create("http://127.0.0.1:1"))
+                .callLimit(Duration.ofSeconds(3))
+                .build(),
+            "m0",
+            URI.create("https://m0.test:2380")),
+        new RestoreSettings.Others(
+            Set.of(), Map.of(), Map.of(), new Witnesses(List.of(), Map.of()), false),
+        new RestoreSettings.Platform(SystemdEtcd.unit("etcd"), Optional.empty(), List.of()),
         Optional.empty(),
-        "m0",
-        URI.create("https://m0.test:2380"),
-        false,
-        SystemdEtcd.unit("etcd"),
-        Set.of(),
-        Map.of(),
-        Map.of(),
-        new Witnesses(List.of(), Map.of()),
-        false,
-        false,
-        false,
-        false,
-        false,
-        Optional.empty(),
-        0,
-        Duration.ofSeconds(1),
-        folder,
-        without,
-        Duration.ofSeconds(1),
-        new RestoreKind(false, false, false, false, Optional.empty()),
-        Optional.empty(),
-        List.of());
+        new RestoreKind(false, false, false, Optional.empty()),
+        new RestoreSettings.Overrides(
+            without ? Set.of(Setting.WITHOUT_SAFETY_SNAPSHOTS) : Set.of(), Optional.empty()),
+        new RestoreSettings.Tuning(Duration.ofSeconds(1), false, 0, folder, Duration.ofSeconds(1)));
   }
 }

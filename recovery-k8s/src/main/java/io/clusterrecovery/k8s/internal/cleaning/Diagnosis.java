@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s.internal.cleaning;
 
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.CheckVerdict;
 import java.util.List;
 
@@ -40,7 +41,7 @@ public record Diagnosis(List<String> facts, CheckVerdict verdict, List<Remedy> r
         List.of(),
         new CheckVerdict.Unknown(
             "not checked, because no connection to etcd was given",
-            "set the connection with store(…)"),
+            "set the connection with %s".formatted(Setting.CLEANER_STORE)),
         List.of());
   }
 }

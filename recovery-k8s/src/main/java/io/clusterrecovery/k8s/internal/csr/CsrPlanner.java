@@ -4,6 +4,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
@@ -126,7 +127,8 @@ public final class CsrPlanner {
                     Code.CSR_HELD,
                     "The kubelet of %s waits for its serving request %s, which is %s."
                         .formatted(node.node(), held.request().name(), held.decision()),
-                    "If these are addresses and names of the node, add them with expectNode(…) or Master.alsoAt(…), or with 'recover resume RUN --new NAME=ADDRESS+MORE'. Otherwise correct the kubelet, so that it asks again."))
+                    "If these are addresses and names of the node, add them with %s. Otherwise correct the kubelet, so that it asks again."
+                        .formatted(Setting.NODE_ADDRESSES)))
         .toList();
   }
 
@@ -144,9 +146,8 @@ public final class CsrPlanner {
   }
 
   static final String AMBIGUITY_NEXT =
-      "Delete these requests, in this order: the kubelet then makes a new one, which is approved if it stays the"
-          + " only one. Or give the node's host, so that its kubelet can be checked; or select a"
-          + " request with approveRequest(name).";
+      "Delete these requests, in this order: the kubelet then makes a new one, which is approved if it stays the only one. Or %s."
+          .formatted(Setting.SELECT_REQUEST);
 
   static String ambiguity(List<NodeProgress> nodes) {
     StringBuilder text = new StringBuilder();

@@ -1,6 +1,7 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,12 +69,12 @@ public record CsrSettings(
   /** {@return each forcing that the caller wrote} */
   List<String> forced() {
     List<String> forced = new ArrayList<>();
-    named.stream().sorted().forEach(n -> forced.add("approveRequest(" + n + ")"));
+    named.stream().sorted().forEach(n -> forced.add(Setting.APPROVE_REQUEST.with(n)));
     if (newestAllowed) {
-      forced.add("allowNewest()");
+      forced.add(Setting.ALLOW_NEWEST.toString());
     }
     if (rivalWait.compareTo(RIVAL_WAIT) < 0) {
-      forced.add("rivalWait(" + rivalWait + ")");
+      forced.add(Setting.RIVAL_WAIT.with(rivalWait));
     }
     hosts.values().forEach(host -> forced.addAll(host.forced()));
     return forced;

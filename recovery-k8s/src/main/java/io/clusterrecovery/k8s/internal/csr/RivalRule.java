@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.RuleVerdict;
@@ -60,7 +61,7 @@ record RivalRule(Duration patience, Set<String> named, boolean newestAllowed) {
       return Finding.holds("it is already approved");
     }
     if (named.contains(request.name())) {
-      return Finding.holds("it was selected with approveRequest(…)");
+      return Finding.holds("it was selected with %s".formatted(Setting.APPROVE_REQUEST));
     }
     if (request.kind() == CsrKind.SERVING) {
       return newestOfNode(request, all);

@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import io.clusterrecovery.k8s.internal.nodes.KubeletSetting;
 import java.time.Duration;
@@ -26,7 +27,7 @@ record ServingNeed(Answer answer, String why) {
   /** Decides by the sign that says most of this very node. */
   static ServingNeed of(ServingSigns signs) {
     if (signs.wanted()) {
-      return new ServingNeed(Answer.AWAITED, "awaitServing() is set");
+      return new ServingNeed(Answer.AWAITED, "%s is set".formatted(Setting.AWAIT_SERVING));
     }
     if (signs.requested()) {
       return new ServingNeed(Answer.AWAITED, "its kubelet has made one");
@@ -52,8 +53,8 @@ record ServingNeed(Answer answer, String why) {
       case NOT_AWAITED ->
           "No serving certificate requests of %s are awaited: %s.".formatted(nodes, why);
       case UNKNOWN ->
-          "Serving certificate requests of %s are awaited for %s only: %s. If they take longer, set awaitServing()."
-              .formatted(nodes, PrintableText.seconds(patience), why);
+          "Serving certificate requests of %s are awaited for %s only: %s. If they take longer, %s."
+              .formatted(nodes, PrintableText.seconds(patience), why, Setting.SET_AWAIT_SERVING);
     };
   }
 

@@ -8,6 +8,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
@@ -53,7 +54,7 @@ public record GrowthPlan(
       plan.refuse(
           Code.OPERATOR_STALLED,
           "The cluster has no %s, so nobody adds members.".formatted(EtcdOperator.ETCDS),
-          "Add the members with MemberExpander.");
+          "Add the members %s.".formatted(Setting.WITH_EXPANDER));
     }
     view.idleness().ifPresent(plan::refuse);
     return new Prepared<>(

@@ -5,6 +5,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.MemberList;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,8 +75,9 @@ record GrowthView(List<MemberList.Entry> members, JsonObject operator) {
   String advice() {
     boolean guarded = !new GuardState(operator).isOff();
     return guarded && new OperatorStatus(operator).say(NOT_FAULT_TOLERANT)
-        ? "The quorum guard keeps the operator from going on. Turn it off during this step with"
-            + " QuorumGuard."
+        ? "The quorum guard keeps the operator from going on. Turn it off during this step "
+            + Setting.WITH_QUORUM_GUARD
+            + "."
         : "Correct what the operator reports, and check that the new masters are Ready. Then run"
             + " the step again.";
   }

@@ -5,6 +5,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import io.clusterrecovery.k8s.OvnAction;
@@ -58,7 +59,7 @@ public record OvnPlan(KubeApi api, OvnSettings settings, Set<String> lost, OvnSc
     plan.fact("release", observation.release().toString());
     for (OvnAction action : OvnAction.values()) {
       if (!settings.does(action)) {
-        plan.forced("without(" + action + ")");
+        plan.forced(Setting.WITHOUT_OVN_ACTION.with(action));
       }
     }
     if (!observation.dead().isEmpty()) {

@@ -6,6 +6,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Defaults;
 import io.clusterrecovery.ssh.internal.NamePatterns;
@@ -234,7 +235,7 @@ public final class SshConfig {
     return refused(
         Code.FILE_UNREADABLE,
         "The OpenSSH configuration cannot be used: " + found,
-        "Correct the configuration, or describe the host with SshHost.at(…).",
+        "Correct the configuration%s.".formatted(Setting.OR_DESCRIBE_HOST),
         e);
   }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.ssh.internal.connection;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.trust.HostTrust.Verdict;
 import io.clusterrecovery.ssh.internal.trust.TrustedKeys;
@@ -57,9 +58,8 @@ final class BadHostKey {
     return failures.refused(
         Code.HOST_KEY_CHANGED,
         "its host key is %s, but %s.".formatted(shown, expected),
-        "Find out which machine answers at this address. If the host was rebuilt, compare the"
-            + " fingerprint with the host's console, then accept the key with"
-            + " rebuilt(\"SHA256:…\").",
+        "Find out which machine answers at this address. If the host was rebuilt, compare the fingerprint with the host's console, then %s."
+            .formatted(Setting.ACCEPT_REBUILT_KEY),
         cause);
   }
 
@@ -68,8 +68,8 @@ final class BadHostKey {
     return failures.refused(
         Code.HOST_KEY_UNKNOWN,
         "its host key %s is not in %s.".formatted(shown, settings.trust().places()),
-        "Compare the fingerprint with the host's console. Then add the key to the known hosts file,"
-            + " or accept the key with hostKey(\"SHA256:…\").",
+        "Compare the fingerprint with the host's console. Then add the key to the known hosts file%s."
+            .formatted(Setting.OR_ACCEPT_HOST_KEY),
         cause);
   }
 }

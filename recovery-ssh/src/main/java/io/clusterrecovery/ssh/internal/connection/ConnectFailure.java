@@ -10,6 +10,7 @@ import io.clusterrecovery.internal.shared.Causes;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.TurnedAway;
@@ -62,7 +63,7 @@ final class ConnectFailure {
             Refusals.refused(
                 e.code(),
                 e.found() + " " + IgnoredKeywords.describe(keywords),
-                e.next().contains(ConnectionFailures.USE_SYSTEM_SSH)
+                Setting.SYSTEM_SSH.isIn(e.next())
                     ? e.next()
                     : ConnectionFailures.USE_SYSTEM_SSH + " If ssh fails too: " + e.next(),
                 e));
@@ -103,8 +104,8 @@ final class ConnectFailure {
           Code.HOST_ACCESS_DENIED,
           "it ended the login of user %s after too many keys. These keys were to be tried: %s.%s"
               .formatted(settings.user(), proof.login().names(), proof.login().notTried()),
-          "Name the right key with identity(…), or with IdentityFile and IdentitiesOnly in the"
-              + " OpenSSH configuration.",
+          "Name the right key with %s and IdentitiesOnly in the OpenSSH configuration."
+              .formatted(Setting.IDENTITY_OR_FILE),
           cause);
     }
     List<String> methods =
@@ -133,7 +134,9 @@ final class ConnectFailure {
                   message.isEmpty() ? "" : " The server says: " + message),
           "Add the public key to the authorized_keys file of that user, or use another user or"
               + " key."
-              + (methods.size() > 1 ? " For the server's other methods, use systemSsh()." : ""),
+              + (methods.size() > 1
+                  ? " For the server's other methods, use %s.".formatted(Setting.SYSTEM_SSH)
+                  : ""),
           cause);
     }
     if (cause != null && Causes.root(cause) instanceof UnknownHostException) {

@@ -8,6 +8,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.Blocking;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Warnings;
@@ -53,7 +54,8 @@ final class Connector {
         if (!ignored.isEmpty()) {
           Warnings.logOnce(
               IgnoredKeywords.describe(ignored)
-                  + " The system's ssh does: use --system-ssh, or systemSsh() in Java.");
+                  + " The system's ssh does: use --system-ssh, or %s in Java."
+                      .formatted(Setting.SYSTEM_SSH));
         }
         return session;
       } catch (RefusedException e) {

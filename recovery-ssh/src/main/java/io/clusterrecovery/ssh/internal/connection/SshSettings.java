@@ -1,6 +1,7 @@
 package io.clusterrecovery.ssh.internal.connection;
 
 import io.clusterrecovery.Clock;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.ConnectLimits;
 import io.clusterrecovery.ssh.internal.SshName;
 import io.clusterrecovery.ssh.internal.config.IgnoredKeywords;
@@ -42,7 +43,7 @@ public record SshSettings(
   public List<String> forced() {
     Stream<String> own =
         trust.rebuilt().stream()
-            .map(p -> "rebuilt(%s) of %s".formatted(p.fingerprint(), address()));
+            .map(p -> "%s of %s".formatted(Setting.REBUILT.with(p.fingerprint()), address()));
     Stream<String> ofJumps = via == null ? Stream.empty() : via.forced().stream();
     return Stream.concat(own, ofJumps).toList();
   }

@@ -8,6 +8,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.trust.PublicKey;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -75,8 +76,7 @@ final class KeyFileReader {
         byte[] blob = pair.getPublicKeyBlob();
         return new Unusable(
             "the key " + file + " is protected by a passphrase.",
-            "Pass the passphrase with identity(file, passphrase), or add the key to an ssh-agent"
-                + " and use agent().",
+            "%s.".formatted(Setting.GIVE_PASSPHRASE),
             blob == null ? file.publicKey().orElse(null) : PublicKey.of(blob),
             true,
             null);
@@ -106,7 +106,7 @@ final class KeyFileReader {
     String where = key.get().type().startsWith("sk-") ? "a hardware token." : "another place.";
     return new Unusable(
         "the private half of the key " + file + " is in " + where,
-        "Add the key to an ssh-agent with ssh-add, and use agent().",
+        "Add the key to an ssh-agent with ssh-add%s.".formatted(Setting.AND_USE_AGENT),
         key.get(),
         true,
         e);

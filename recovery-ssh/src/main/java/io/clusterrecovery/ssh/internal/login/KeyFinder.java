@@ -6,6 +6,7 @@ import com.jcraft.jsch.JSch;
 import com.jcraft.jsch.SSHAgentConnector;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.login.KeyFileReader.Unusable;
 import io.clusterrecovery.ssh.internal.login.KeyFileReader.Usable;
@@ -138,7 +139,7 @@ final class KeyFinder {
     if (!agent.isAvailable() && login.named()) {
       throw refused(
           "the ssh-agent at " + socket + " does not answer.",
-          "Start the ssh-agent, or use a private key with identity(…).",
+          "Start the ssh-agent, or use a private key with %s.".formatted(Setting.IDENTITY),
           null);
     }
     return new AgentIdentityRepository(agent)
@@ -178,7 +179,8 @@ final class KeyFinder {
             : "the ssh-agent at " + login.agent() + " has no key for this host.");
     return refused(
         "there is no key for the login: " + String.join(" ", seen),
-        "Use a private key with identity(…), or add a key to the ssh-agent with ssh-add. For a passphrase or another way to log in, use systemSsh().",
+        "Use a private key with %s, or add a key to the ssh-agent with ssh-add. For a passphrase or another way to log in, use %s."
+            .formatted(Setting.IDENTITY, Setting.SYSTEM_SSH),
         null);
   }
 

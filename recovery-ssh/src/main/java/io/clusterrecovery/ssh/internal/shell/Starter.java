@@ -6,6 +6,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.Traffic;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.SessionSlots;
@@ -225,7 +226,7 @@ public final class Starter {
           .formatted(SudoRecording.inSudoers(login()));
     }
     if (said.contains("a password is required") && password == null) {
-      return "Give the password with sudoPassword(secret); the prompt has askSudoPassword.";
+      return "Give the password with %s.".formatted(Setting.SUDO_PASSWORD);
     }
     return "Allow this user in sudoers to run all commands as root. Or use another user who may.";
   }

@@ -3,6 +3,7 @@ package io.clusterrecovery.ssh.internal.transport;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.ConnectLimits;
 import io.clusterrecovery.ssh.internal.Defaults;
 import io.clusterrecovery.ssh.internal.SshName;
@@ -120,7 +121,7 @@ public final class SshOptions {
     int at = port.or(config == null ? Defaults.PORT : config.port());
     String as = user.or(config == null ? "" : config.user());
     if (as.isEmpty()) {
-      throw missing("user(…)");
+      throw missing(Setting.SSH_USER.toString());
     }
 
     return new SshSettings(
@@ -149,7 +150,7 @@ public final class SshOptions {
   private TrustSettings trust(String as, int at) {
     boolean named = hostKey.isSet() || consoleHostKeys.isSet() || rebuilt.isSet();
     if (!named && !knownHosts.isSet() && config == null) {
-      throw missing("knownHosts(…), hostKey(…) or consoleHostKeys(…)");
+      throw missing(Setting.HOST_KEYS.toString());
     }
     List<Pin> pinned =
         Stream.of(hostKey, consoleHostKeys).flatMap(o -> o.or(List.of()).stream()).toList();

@@ -1,5 +1,6 @@
 package io.clusterrecovery.ssh.internal.trust;
 
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -81,7 +82,9 @@ public record HostTrust(
     List<String> words = new ArrayList<>();
     if (!named().isEmpty()) {
       words.add(
-          (rebuilt.isEmpty() ? "the pinned key is " : "the key in rebuilt(…) is ")
+          (rebuilt.isEmpty()
+                  ? "the pinned key is "
+                  : "the key in %s is ".formatted(Setting.REBUILT))
               + named().stream().map(Pin::fingerprint).collect(Collectors.joining(" and ")));
     }
     if (rebuilt.isEmpty() && !known.isEmpty()) {

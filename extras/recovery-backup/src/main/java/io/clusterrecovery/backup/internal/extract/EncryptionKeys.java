@@ -10,6 +10,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.collect.YamlText;
 import io.clusterrecovery.internal.shared.EditedText;
+import io.clusterrecovery.internal.shared.Setting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -123,7 +124,7 @@ public final class EncryptionKeys {
     String key = "the %s key '%s'".formatted(header.group(1), header.group(2));
     return tried
         ? key + " does not decrypt it: the key is another one, or the value is damaged"
-        : "it needs " + key + "; give that key with encryptionConfiguration(…)";
+        : "it needs " + key + "; give that key with %s".formatted(Setting.ENCRYPTION_CONFIGURATION);
   }
 
   private static Optional<byte[]> tryKey(Key key, String etcdKey, byte[] value) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotEntry;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.Sha256;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +31,7 @@ public record Extraction(
     ManifestFile file,
     Findings findings) {
 
-  private static final String NOT_ASKED = "written only with includeSecrets()";
+  private static final String NOT_ASKED = "written only with %s".formatted(Setting.SECRETS);
 
   /**
    * Extracts all selected objects, or only those that are new or changed against an older snapshot.
@@ -103,13 +104,15 @@ public record Extraction(
       // Its old claim's name would take a living volume from its present claim.
       findings.leaveOut(
           id,
-          "never overwritten: extract a missing one without overwriteExisting(), and edit one that exists by hand");
+          "never overwritten: extract a missing one without %s, and edit one that exists by hand"
+              .formatted(Setting.OVERWRITE));
     } else {
       if (oldDigest != null && purpose == Purpose.CREATE) {
         findings
             .notes()
             .add(
-                "Some objects are changed, not new. Their changes come back only with overwriteExisting().");
+                "Some objects are changed, not new. Their changes come back only with %s."
+                    .formatted(Setting.OVERWRITE));
       }
       write(id, object);
     }

@@ -2,6 +2,7 @@ package io.clusterrecovery.backup.internal.extract;
 
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.SnapshotContents;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.Optional;
 
 /** Warns of two compared snapshots that seem swapped, or are of different clusters. */
@@ -28,13 +29,14 @@ final class SinceCheck {
           .problems()
           .add(
               0,
-              "The snapshot of since(…) is the newer one (revision %s against %s), so any written object is in its older state. To get the newer objects, swap the two."
-                  .formatted(since.revision(), source.revision()));
+              "The snapshot of %s is the newer one (revision %s against %s), so any written object is in its older state. To get the newer objects, swap the two."
+                  .formatted(Setting.SINCE, since.revision(), source.revision()));
     } else if (source.revision() - since.revision() >= RESTORE_GAP) {
       // This order is right for the changes after a restore, if there are any.
       (findings.written().isEmpty() ? findings.problems() : findings.notes())
           .add(
-              "The snapshot of since(…) is from before a restore, and the other from after it. To get the objects that this restore has lost, swap the two.");
+              "The snapshot of %s is from before a restore, and the other from after it. To get the objects that this restore has lost, swap the two."
+                  .formatted(Setting.SINCE));
     }
   }
 

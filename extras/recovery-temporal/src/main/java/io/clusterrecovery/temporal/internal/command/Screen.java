@@ -1,12 +1,13 @@
 package io.clusterrecovery.temporal.internal.command;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.Printable;
-import io.clusterrecovery.RemainingTasks;
 import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.temporal.ClusterStatus;
 import io.clusterrecovery.temporal.WaitingPlan;
 import java.io.PrintStream;
@@ -52,7 +53,12 @@ public final class Screen {
               .put("ended", each.ended())
               .set("remaining", JSON.valueToTree(each.remaining())));
     }
-    print(document, clusters.stream().map(Screen::text).collect(Collectors.joining("\n")));
+    String again =
+        clusters.stream().anyMatch(each -> each.state() == ClusterStatus.State.STOPPED)
+            ? "\nTo resume a run or repeat its step, start the cluster again in another set."
+            : "";
+    print(
+        document, clusters.stream().map(Screen::text).collect(Collectors.joining("\n", "", again)));
   }
 
   private static String text(ClusterStatus of) {
@@ -66,10 +72,17 @@ public final class Screen {
   public void printPlan(String set, String cluster, WaitingPlan plan) {
     ObjectNode document = done(set).put("cluster", cluster).put("fingerprint", plan.fingerprint());
     document.set("vouched", JSON.valueToTree(plan.vouched()));
-    document.set("remaining", JSON.valueToTree(RemainingTasks.in(plan.details())));
+
     document.put("details", plan.details());
     try {
-      document.set("plan", JSON.readTree(plan.json().isEmpty() ? "null" : plan.json()));
+      JsonNode data = JSON.readTree(plan.json().isEmpty() ? "null" : plan.json());
+      document.set("plan", data);
+      // An earlier worker, or a plan that is too long for Temporal, gives only the text.
+      document.set(
+          "remaining",
+          data.has("remaining")
+              ? data.get("remaining")
+              : JSON.valueToTree(StoredTexts.tasksIn(plan.details())));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
     }

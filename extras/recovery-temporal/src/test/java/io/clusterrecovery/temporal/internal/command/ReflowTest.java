@@ -3,6 +3,7 @@ package io.clusterrecovery.temporal.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.RemainingTasks;
+import io.clusterrecovery.internal.shared.StoredTexts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class ReflowTest {
     String narrow = Reflow.to(70, text);
 
     assertThat(narrow.lines()).hasSize(7).allMatch(line -> line.length() <= 70);
-    assertThat(RemainingTasks.in(narrow)).isEqualTo(tasks);
+    assertThat(StoredTexts.tasksIn(narrow)).isEqualTo(tasks);
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.Setting;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +75,7 @@ final class JoinConfigurationRules {
         Code.MEMBER_MISMATCH,
         "The configuration for kubeadm join on %s %s. The new member is %s at %s."
             .formatted(member.host().name(), what, member.name(), member.peerUrl()),
-        "Correct the configuration given to KubeadmJoin.configuredBy(…), or the name and peer URL"
-            + " of the member.");
+        "Correct the configuration given %s, or the name and peer URL of the member."
+            .formatted(Setting.TO_JOIN_CONFIGURATION));
   }
 }

@@ -8,6 +8,7 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -27,7 +28,7 @@ public record KubeadmEnd(KubeadmJob job, Duration limit) implements RecoveryStep
           Code.STEP_REFUSED,
           "kubeadm join for member %s was not started on %s."
               .formatted(job.member(), job.host().name()),
-          "Add the member with MemberExpander first.");
+          "Add the member %s first.".formatted(Setting.WITH_EXPANDER));
     }
     return new Prepared<>(plan.build(), acting -> acting.await(waiting(), () -> look(acting)));
   }

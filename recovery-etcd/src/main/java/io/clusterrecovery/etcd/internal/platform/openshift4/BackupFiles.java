@@ -8,6 +8,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.snapshot.ArchiveEntries;
 import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.Setting;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -93,8 +94,8 @@ record BackupFiles(Path file, Map<String, OpenShift4Pod> pods, Map<String, byte[
         Code.FILE_UNREADABLE,
         "There is no static_kuberesources_DATE.tar.gz with the same date beside %s."
             .formatted(PrivateFolder.origin(snapshot.file())),
-        "cluster-backup.sh writes both files. Copy the second one there too, or give it with"
-            + " staticResources(…).");
+        "cluster-backup.sh writes both files. Copy the second one there too, or give it with %s."
+            .formatted(Setting.STATIC_RESOURCES));
   }
 
   private static BackupFiles read(Path file) throws IOException {

@@ -7,9 +7,6 @@ import java.util.Optional;
 
 /** What the SDK can do beside etcd's operator, and where OpenShift's documentation has to help. */
 public record OpenShift4Operator() implements EtcdOperator {
-  /** The cure for an expired certificate of a kubelet, which needs the API. */
-  public static final String KUBELET_CURE =
-      "Readmit the nodes whose certificates have expired. This needs a ready API server, checks each request, and loses nothing.";
 
   @Override
   public Optional<String> whyNotOwnData(ServiceState state, boolean answers) {
@@ -38,7 +35,8 @@ public record OpenShift4Operator() implements EtcdOperator {
   }
 
   @Override
-  public boolean needsApi(Cause cause) {
-    return cause.cure().equals(KUBELET_CURE);
+  public boolean needsApi(Cause cause, ServiceState service) {
+    // The supervisor reports the kubelet's certificate, and the host those of etcd.
+    return cause.kind() == Cause.Kind.CERTIFICATE_EXPIRED && service.causes().contains(cause);
   }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +117,7 @@ record OpenShift4Rules(String host, OpenShift4Facts facts) {
                 Code.MEMBER_MISMATCH,
                 "etcd on %s is member '%s' with the peer URL %s, not '%s' with %s."
                     .formatted(host, own.get().getKey(), own.get().getValue(), name, peerUrl),
-                "Check that this is the right host, and correct member(…)."));
+                "Check that this is the right host, and correct %s.".formatted(Setting.MEMBER)));
   }
 
   private static Refusal unsupported(String found, String next) {

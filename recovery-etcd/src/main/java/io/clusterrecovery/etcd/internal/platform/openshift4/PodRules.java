@@ -106,7 +106,7 @@ record PodRules(
                     Kind.CERTIFICATE_EXPIRED,
                     "The kubelet's certificate %s expired at %s."
                         .formatted(span.path(), span.until()),
-                    OpenShift4Operator.KUBELET_CURE,
+                    "Readmit the nodes whose certificates have expired. This needs a ready API server, checks each request, and loses nothing.",
                     List.of()));
   }
 

@@ -5,6 +5,7 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,6 @@ public final class EtcdDownload {
             Code.DOWNLOAD_UNREACHABLE,
             "%s cannot download %s, but the recovery script needs that file: curl ended with exit status %s (%s)."
                 .formatted(host.name(), url, asked.exitStatus(), proxy),
-            "Give the right proxy with proxy(…), or allow the host to connect to that address."));
+            "%s, or allow the host to connect to that address.".formatted(Setting.CORRECT_PROXY)));
   }
 }

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -140,7 +141,7 @@ public final class MemberRecoverStart implements Start {
       throw run.failure(
           Code.HOST_UNREACHABLE,
           "%s cannot reach %s at %s:%s.".formatted(host().name(), what, order.address(), port),
-          "Run MemberExpander inside EtcdSigner.during(…), which starts the signer, and allow the new masters to connect to that port.",
+          "%s the new masters to connect to that port.".formatted(Setting.START_SIGNER_AND_ALLOW),
           null);
     }
   }

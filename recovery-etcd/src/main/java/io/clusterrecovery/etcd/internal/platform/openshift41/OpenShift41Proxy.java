@@ -10,6 +10,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +38,8 @@ public record OpenShift41Proxy(ClusterProxy proxy, String source, String unasked
       RemoteHost host,
       Set<String> direct) {
     if (given.isPresent()) {
-      return new OpenShift41Proxy(with(given.get(), direct), "given with proxy(…)", "");
+      return new OpenShift41Proxy(
+          with(given.get(), direct), "given with %s".formatted(Setting.PROXY), "");
     }
     String why = "";
     String source = "from the kubelet's unit on " + host.name();

@@ -6,6 +6,7 @@ import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41F
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -175,7 +176,8 @@ final class OpenShift41Rules {
     return new Refusal(
         Code.MEMBER_MISMATCH,
         found,
-        "Check that this is the right host. If it is, correct the name or the URL given with member(…).");
+        "Check that this is the right host. If it is, correct the name or the URL given with %s."
+            .formatted(Setting.MEMBER));
   }
 
   private static Refusal names(String found, String next) {

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.platform.TemporaryTool;
 import io.clusterrecovery.etcd.internal.platform.UploadedTool;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,7 +64,8 @@ record ImageTool(String image, String pid, Optional<Version> version, String pat
           Code.TOOL_MISSING,
           "The tool %s cannot bump revisions, although that version of etcd can."
               .formatted(origin()),
-          "Give an etcdutl of the same version as etcd with tools(…). etcd and its data are unchanged.",
+          "Give an etcdutl of the same version as etcd with %s. etcd and its data are unchanged."
+              .formatted(Setting.TOOLS),
           null);
     }
     return tool;

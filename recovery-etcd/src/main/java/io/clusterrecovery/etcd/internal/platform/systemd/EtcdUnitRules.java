@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.internal.host.HostPath;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.etcd.internal.setup.JoinSettings;
 import io.clusterrecovery.etcd.internal.setup.SettingRules;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class EtcdUnitRules {
       return List.of(
           unsupported(
               "%s has no unit '%s' (%s).".formatted(host, unit.name(), unit.unit().loadState()),
-              "Name the unit that runs etcd there with SystemdEtcd.unit(…)."));
+              "Name the unit that runs etcd there with %s.".formatted(Setting.UNIT)));
     }
     Optional<Refusal> unreadable = unreadable(host, unit);
     if (unreadable.isPresent()) {

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.internal.caches.Supervisor;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.setup.CachingProgram;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,7 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
           Code.ETCD_CONFIG_UNSUPPORTED,
           "%s has no unit '%s' to restart, and no program with that name runs there."
               .formatted(host.name(), name),
-          "Name the units of this host with restarting(…), or do not call restarting(…).");
+          "Name the units of this host with %s.".formatted(Setting.RESTARTING_OR_NONE));
     }
     return others;
   }

@@ -48,9 +48,12 @@ class PodRulesTest {
 
   @Test
   void state_expiredCertificateOfTheKubelet_waitsForTheApi() {
-    assertThat(state("etcdctl etcd", NEWEST, "active", Instant.EPOCH).causes())
+    ServiceState state = state("etcdctl etcd", NEWEST, "active", Instant.EPOCH);
+
+    assertThat(state.causes())
         .singleElement()
-        .matches(new OpenShift4Operator()::needsApi);
+        .matches(cause -> new OpenShift4Operator().needsApi(cause, state))
+        .matches(cause -> !new OpenShift4Operator().needsApi(cause, ServiceState.UNKNOWN));
   }
 
   @Test

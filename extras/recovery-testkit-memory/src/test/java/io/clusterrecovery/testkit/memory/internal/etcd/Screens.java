@@ -31,7 +31,10 @@ final class Screens {
     texts.add(
         () -> {
           RunbookPlan steady = RunbookPlan.fromJson(mask(plan.toJson()));
-          return steady + "\n" + steady.toJson();
+          // Checks run at the same time, and the first one notes the locks.
+          return steady
+              + "\n"
+              + steady.toJson().replaceAll(",\"notes\":\\[.*?](?=},\"scope\")", "");
         });
   }
 

@@ -5,6 +5,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.SignerPods;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
+import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ record SignerRules(SignerSettings settings, SignerLook look) {
               Code.API_ACCESS_DENIED,
               "%s has none of the kubeconfigs %s, and no login was given."
                   .formatted(settings.host().name(), settings.kubeconfigs()),
-              "Name one with kubeconfig(…), or give a cluster-admin's login(…)."));
+              "Name one with %s.".formatted(Setting.SIGNER_LOGIN)));
     }
     return refusals;
   }

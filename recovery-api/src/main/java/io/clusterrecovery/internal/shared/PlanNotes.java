@@ -1,0 +1,131 @@
+package io.clusterrecovery.internal.shared;
+
+import io.clusterrecovery.Plan;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The kinds of data that a plan carries among its notes. {@link Plan} is a released record, and its
+ * notes are the only part outside the fingerprint. Only this class writes and reads these kinds.
+ * Stored plans contain the prefixes, so do not change them.
+ */
+public enum PlanNotes {
+  /** How long the changes take. */
+  TIME("The changes take ", Reader.PERSON),
+  /** A loss that can grow while a person reads the plan. */
+  LOSS("would be lost: ", Reader.PERSON),
+  /** Why something could not be looked at. */
+  UNSEEN("not seen: ", Reader.PERSON),
+  /** Why the step does nothing, although its goal is not reached. */
+  SKIPPED("Skipped, because ", Reader.PERSON),
+  /** The person who made the plan. */
+  MAKER("planned by ", Reader.PERSON),
+  /** Marks a stored plan of another version. It has no value. */
+  OTHER_VERSION(
+      "made by another version of the SDK: you can read this plan, but make a new plan to run",
+      Reader.PERSON),
+  /** What a later step will do, by the step's name. */
+  INTENT("the step '", "' will ", Reader.PERSON),
+  /** A {@link Task} with its subjects. */
+  TASK("subjects of a task:", Reader.PROGRAM),
+  /** A subject whose tasks the step settles. */
+  CLOSES("closes the tasks about ", Reader.PROGRAM),
+  /** The testimony of a witness that could not be asked, by its source. */
+  UNASKED("witness not asked: ", Reader.PROGRAM),
+  /** The name of a {@link Setting} that a warning advises. */
+  ADVISED("advised setting: ", Reader.PROGRAM),
+  /** The value of a fact which says that nothing is lost. */
+  NO_LOSS("no loss: ", Reader.PROGRAM),
+  /** A master's name, by the name of its host. */
+  MASTER("master of the host ", Reader.PROGRAM),
+  /**
+   * What a screen shows for a step's name or a warning that the fingerprint fixes; empty to hide a
+   * step.
+   */
+  SHOWN_AS("shown in place of ", Reader.PROGRAM);
+
+  private enum Reader {
+    PERSON,
+    PROGRAM
+  }
+
+  private final String prefix;
+  private final String separator;
+  private final Reader reader;
+
+  PlanNotes(String prefix, Reader reader) {
+    this(prefix, "\t", reader);
+  }
+
+  PlanNotes(String prefix, String separator, Reader reader) {
+    this.prefix = prefix;
+    this.separator = separator;
+    this.reader = reader;
+  }
+
+  /** {@return the note with this value} */
+  public String of(String value) {
+    return prefix + value;
+  }
+
+  /** {@return the note with this value for this key} */
+  public String of(String key, String value) {
+    return of(key + separator + value);
+  }
+
+  public boolean isKindOf(String note) {
+    return note.startsWith(prefix) && (this != INTENT || note.contains(separator));
+  }
+
+  public boolean isIn(Plan plan) {
+    return plan.notes().stream().anyMatch(this::isKindOf);
+  }
+
+  /** {@return the values of this kind} */
+  public List<String> in(Plan plan) {
+    return plan.notes().stream()
+        .filter(this::isKindOf)
+        .map(note -> note.substring(prefix.length()))
+        .toList();
+  }
+
+  /** {@return the first value for each key} */
+  public Map<String, String> byKey(List<Plan> plans) {
+    Map<String, String> values = new LinkedHashMap<>();
+    plans.stream()
+        .flatMap(plan -> in(plan).stream())
+        .map(value -> value.split(Pattern.quote(separator), 2))
+        .filter(pair -> pair.length == 2)
+        .forEach(pair -> values.putIfAbsent(pair[0], pair[1]));
+    return values;
+  }
+
+  /** {@return the notes that a plan's details show} */
+  public static List<String> forPeople(Plan plan) {
+    return plan.notes().stream().filter(PlanNotes::isForPeople).toList();
+  }
+
+  /** {@return the notes for a plan that includes this one} Those for people name the operation. */
+  public static List<String> forOuterPlan(Plan plan) {
+    return plan.notes().stream()
+        .map(note -> isForPeople(note) ? plan.operation() + ": " + note : note)
+        .toList();
+  }
+
+  /** {@return a testimony with the reason that its fact leaves out, since reasons vary} */
+  public static String withReason(String testimony, List<Plan> plans) {
+    return plans.stream()
+        .flatMap(plan -> plan.notes().stream())
+        .filter(note -> note.startsWith(testimony + " ("))
+        .findFirst()
+        .orElse(testimony);
+  }
+
+  private static boolean isForPeople(String note) {
+    return Stream.of(values())
+        .noneMatch(kind -> kind.reader == Reader.PROGRAM && kind.isKindOf(note));
+  }
+}

@@ -1,0 +1,59 @@
+package io.clusterrecovery.internal.shared;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RemainingTasks;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * Words each sentence of a screen before its lines are broken. The data behind the screen stays as
+ * it is.
+ *
+ * @param words a front end's {@link Vocabulary}
+ * @param shownAs see {@link PlanNotes#SHOWN_AS}
+ */
+public record Presenter(
+    UnaryOperator<String> words, MasterNames masters, Map<String, String> shownAs) {
+  /** The words of a Java program, and of the prompt. */
+  public static final UnaryOperator<String> JAVA = UnaryOperator.identity();
+
+  public static Presenter of(UnaryOperator<String> words) {
+    return new Presenter(requireNonNull(words, "words"), new MasterNames(Map.of()), Map.of());
+  }
+
+  /** {@return a presenter that also knows the names in these plans} */
+  public Presenter knowing(List<Plan> plans) {
+    Map<String, String> names = new HashMap<>(masters.byHost());
+    names.putAll(PlanNotes.MASTER.byKey(plans));
+    Map<String, String> texts = new HashMap<>(shownAs);
+    texts.putAll(PlanNotes.SHOWN_AS.byKey(plans));
+    return new Presenter(words, new MasterNames(names), texts);
+  }
+
+  /** {@return whether this step has nothing to do on this cluster} */
+  public boolean hides(String step) {
+    return "".equals(shownAs.get(step));
+  }
+
+  /** {@return a step's name or a warning, or what its plan shows in its place} */
+  public String rename(String stored) {
+    return hides(stored) ? stored : shownAs.getOrDefault(stored, stored);
+  }
+
+  public String word(String sentence) {
+    return words.apply(masters.applyTo(sentence));
+  }
+
+  public String wrap(String label, String sentence) {
+    return Wrapped.of(label, word(sentence));
+  }
+
+  /** {@return the screen, ended by what remains to do} */
+  public String addTasks(String screen, List<String> tasks) {
+    return RemainingTasks.after(screen, tasks.stream().map(this::word).toList());
+  }
+}

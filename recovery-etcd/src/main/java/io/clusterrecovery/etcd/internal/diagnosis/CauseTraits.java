@@ -1,0 +1,88 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.etcd.Cause;
+
+/** The properties of each kind of cause. A new kind does not compile without all of them. */
+public record CauseTraits(
+    Urgency urgency, Effect effect, Scope scope, Evidence evidence, Readmission readmission) {
+  /** When the cure is advised. */
+  public enum Urgency {
+    /** Before any restore or change of members. */
+    FIRST,
+    /** Only when etcd needs nothing, and serves on that host. */
+    MINOR,
+    /** Last, because it is known from the log, and may be over. */
+    PAST
+  }
+
+  /** What the cause does to etcd. */
+  public enum Effect {
+    /** Its cure can start etcd, so a member without sound data must be kept from starting first. */
+    KEEPS_ETCD_DOWN,
+    /** It breaks a link of the chain that etcd does not need. */
+    ABOVE_ETCD,
+    /** Its cure starts no etcd. */
+    OTHER
+  }
+
+  /** Whether each host has its own, or all hosts report the same one. */
+  public enum Scope {
+    HOST,
+    CLUSTER
+  }
+
+  /** Whether it explains why an etcd fails, so that no further reason is looked for. */
+  public enum Evidence {
+    EXACT,
+    VAGUE
+  }
+
+  /** Whether waiting kubelets can be readmitted before the cure. */
+  public enum Readmission {
+    POSSIBLE,
+    WAITS
+  }
+
+  static CauseTraits of(Cause cause) {
+    return of(cause.kind());
+  }
+
+  public static CauseTraits of(Cause.Kind kind) {
+    return switch (kind) {
+      case NO_ACCESS ->
+          new CauseTraits(
+              Urgency.FIRST, Effect.OTHER, Scope.HOST, Evidence.VAGUE, Readmission.WAITS);
+      case UNDESCRIBED_MEMBER, UNFINISHED_RUN, CLOCK_SKEW, PEER_PORT_BLOCKED, PEER_REJECTED ->
+          new CauseTraits(
+              Urgency.FIRST, Effect.OTHER, Scope.HOST, Evidence.EXACT, Readmission.WAITS);
+      case DISK_FULL,
+          CERTIFICATE_EXPIRED,
+          LEFTOVER,
+          RUNTIME_DOWN,
+          SWAP,
+          KUBELET_DOWN,
+          PORT_TAKEN,
+          ETCD_DOWN ->
+          new CauseTraits(
+              Urgency.FIRST, Effect.KEEPS_ETCD_DOWN, Scope.HOST, Evidence.EXACT, Readmission.WAITS);
+      case NOSPACE ->
+          new CauseTraits(
+              Urgency.FIRST, Effect.OTHER, Scope.CLUSTER, Evidence.EXACT, Readmission.WAITS);
+      case SLOW_DISK, UNSTABLE_LEADER ->
+          new CauseTraits(
+              Urgency.PAST, Effect.OTHER, Scope.HOST, Evidence.VAGUE, Readmission.POSSIBLE);
+      case API_DOWN ->
+          new CauseTraits(
+              Urgency.MINOR, Effect.ABOVE_ETCD, Scope.HOST, Evidence.EXACT, Readmission.WAITS);
+      case DEAD_ENDPOINT ->
+          new CauseTraits(
+              Urgency.MINOR, Effect.ABOVE_ETCD, Scope.CLUSTER, Evidence.EXACT, Readmission.WAITS);
+      case BLOCKING_WEBHOOK ->
+          new CauseTraits(
+              Urgency.MINOR, Effect.OTHER, Scope.CLUSTER, Evidence.EXACT, Readmission.POSSIBLE);
+      case BROKEN_LINK, STARTING ->
+          new CauseTraits(
+              Urgency.MINOR, Effect.ABOVE_ETCD, Scope.HOST, Evidence.EXACT, Readmission.POSSIBLE);
+    };
+  }
+}
