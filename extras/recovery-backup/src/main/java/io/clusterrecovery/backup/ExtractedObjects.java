@@ -2,9 +2,9 @@ package io.clusterrecovery.backup;
 
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.backup.internal.extract.Findings;
+import io.clusterrecovery.backup.internal.extract.OutputFiles;
 import io.clusterrecovery.backup.internal.extract.Purpose;
 import io.clusterrecovery.internal.shared.Presenter;
-import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.internal.shared.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -23,19 +24,27 @@ public final class ExtractedObjects {
 
   private static final int MOST_SHOWN = 20;
 
-  private final Optional<Path> file;
+  private final OutputFiles.Written output;
   private final Findings findings;
   private final Purpose purpose;
 
-  ExtractedObjects(Optional<Path> file, Findings findings, Purpose purpose) {
-    this.file = file;
+  ExtractedObjects(OutputFiles.Written output, Findings findings, Purpose purpose) {
+    this.output = output;
     this.findings = findings;
     this.purpose = purpose;
   }
 
   /** {@return the YAML file; empty if there was no object to write} */
   public Optional<Path> file() {
-    return file;
+    return output.files().stream().findFirst();
+  }
+
+  /**
+   * {@return all written files: {@link #file()}, and the definitions and the script that the {@link
+   * #commands()} name}
+   */
+  public List<Path> files() {
+    return output.files();
   }
 
   /** {@return the number of written objects by kind, such as {@code deployments}} */
@@ -50,6 +59,15 @@ public final class ExtractedObjects {
         .toList();
   }
 
+  /** {@return the objects of {@link #leftOut()} by reason, each as {@code KIND NAMESPACE/NAME}} */
+  public Map<String, List<String>> leftOutObjects() {
+    Map<String, List<String>> byReason = new TreeMap<>();
+    findings
+        .leftOutObjects()
+        .forEach((reason, names) -> byReason.put(reason, names.stream().sorted().toList()));
+    return Collections.unmodifiableMap(byReason);
+  }
+
   /** {@return the names of the fields, labels and annotations that were removed on purpose} */
   public List<String> removedFields() {
     return List.copyOf(findings.removedFields());
@@ -61,8 +79,8 @@ public final class ExtractedObjects {
   }
 
   /**
-   * {@return each object that is missing, incomplete or in an unserved version, each part of the
-   * selection that has matched nothing, and snapshots that do not fit each other}
+   * {@return each object that is missing, incomplete or in a form that an API server refuses, each
+   * part of the selection that has matched nothing, and snapshots that do not fit each other}
    */
   public List<String> problems() {
     return List.copyOf(findings.problems());
@@ -74,19 +92,13 @@ public final class ExtractedObjects {
   }
 
   /**
-   * {@return the shell commands that bring the objects into a cluster} They change no object that
+   * {@return the shell commands that bring the objects into a cluster} Run them in order, each with
+   * {@code sh}; all end with 0 if the cluster then has the objects. They change no object that
    * exists, unless {@link ObjectExtractor#overwriteExisting()} was called. There are none without a
    * file, or for a file that is only for reading.
    */
   public List<String> commands() {
-    if (file.isEmpty() || purpose == Purpose.READ) {
-      return List.of();
-    }
-    return List.of(
-        "kubectl %s -f %s"
-            .formatted(
-                purpose == Purpose.OVERWRITE ? "apply" : "create",
-                Quoting.ifNeeded(file.get().toString())));
+    return output.commands();
   }
 
   @Override
@@ -105,7 +117,13 @@ public final class ExtractedObjects {
     List<String> lines = new ArrayList<>();
     lines.add(
         presenter.wrap(
-            "Written:  ", file.isEmpty() ? "no objects, and no file" : counts(written())));
+            "Written:  ", file().isEmpty() ? "no objects, and no file" : counts(written())));
+    if (files().size() > 1) {
+      lines.add(
+          presenter.wrap(
+              "Files:    ",
+              files().stream().map(Path::toString).collect(Collectors.joining(", "))));
+    }
     leftOut().forEach(line -> lines.add(presenter.wrap("Left out: ", line)));
     if (!removedFields().isEmpty()) {
       lines.add(presenter.wrap("Left out: ", "the fields " + String.join(", ", removedFields())));
@@ -127,7 +145,7 @@ public final class ExtractedObjects {
               "There are %s problems; %s lists all."
                   .formatted(problems().size(), Setting.ALL_PROBLEMS)));
     }
-    file.ifPresent(any -> lines.add(presenter.wrap("", nextStep())));
+    file().ifPresent(any -> lines.add(presenter.wrap("", nextStep())));
     commands().forEach(command -> lines.add("  " + Printable.line(command)));
     return String.join("\n", lines);
   }
@@ -135,10 +153,10 @@ public final class ExtractedObjects {
   private String nextStep() {
     return switch (purpose) {
       case CREATE ->
-          "An object that exists stays as it is, and gives an error such as AlreadyExists. To change such objects, extract them again with %s. Read the file, then create the missing objects:"
+          "An object that exists stays as it is, and gives an error such as AlreadyExists. To change such objects, extract them again with %s. Read what was written, then create the missing objects. The last command fails if one is still missing:"
               .formatted(Setting.OVERWRITE);
       case OVERWRITE ->
-          "This command CHANGES OBJECTS THAT EXIST. Read the file, compare it with the cluster by 'kubectl diff -f', then apply it:";
+          "This CHANGES OBJECTS THAT EXIST. Read the file, compare it with the cluster by 'kubectl diff --server-side --force-conflicts -f', then apply it:";
       case READ ->
           "This file is only for reading. To bring objects back, extract them without %s."
               .formatted(Setting.EVERYTHING);

@@ -16,7 +16,8 @@ import io.clusterrecovery.backup.internal.extract.Definitions;
 import io.clusterrecovery.backup.internal.extract.EncryptionKeys;
 import io.clusterrecovery.backup.internal.extract.Extraction;
 import io.clusterrecovery.backup.internal.extract.Findings;
-import io.clusterrecovery.backup.internal.extract.ManifestFile;
+import io.clusterrecovery.backup.internal.extract.KeySources;
+import io.clusterrecovery.backup.internal.extract.OutputFiles;
 import io.clusterrecovery.backup.internal.extract.Purpose;
 import io.clusterrecovery.backup.internal.extract.Selection;
 import io.clusterrecovery.etcd.Snapshot;
@@ -114,13 +115,17 @@ public final class ObjectExtractor {
     return this;
   }
 
-  /** Adds the keys of an API server's {@code EncryptionConfiguration}. A backup brings its own. */
+  /**
+   * Adds the keys of an API server's {@code EncryptionConfiguration}, of a Secret that wraps one,
+   * or of OpenShift's {@code static_kuberesources_DATE.tar.gz}. That archive is also found beside a
+   * snapshot. A backup brings its own.
+   */
   public ObjectExtractor encryptionConfiguration(Path file) {
     configurations.add(requireNonNull(file, "file"));
     return this;
   }
 
-  /** Writes the selected Secrets too, unencrypted. */
+  /** Writes the selected Secrets, OAuthClients and Routes with a private key too, unencrypted. */
   public ObjectExtractor includeSecrets() {
     secrets = true;
     return this;
@@ -136,7 +141,7 @@ public final class ObjectExtractor {
 
   /**
    * Asks for {@linkplain ExtractedObjects#commands() commands} that also change the objects that
-   * exist. PersistentVolumes and VolumeSnapshotContents are then left out.
+   * exist. PersistentVolumes, VolumeSnapshots and their contents are then left out.
    *
    * @throws IllegalArgumentException together with {@link #keepEverything()}
    */
@@ -155,7 +160,8 @@ public final class ObjectExtractor {
   }
 
   /**
-   * Writes the objects to a new file of mode 0600. An unreadable object does not stop this: check
+   * Writes the objects to a new file of mode 0600, and {@linkplain ExtractedObjects#files() further
+   * files} beside it if the commands need them. An unreadable object does not stop this: check
    * {@link ExtractedObjects#isComplete()}.
    *
    * @throws RefusedException if an input is unreadable or damaged as a whole, or if the file exists
@@ -169,16 +175,17 @@ public final class ObjectExtractor {
           "Delete it, or name another file.");
     }
     EncryptionKeys keys = new EncryptionKeys();
-    configurations.forEach(keys::read);
     Findings findings = new Findings();
+    KeySources sources = new KeySources(keys, findings);
+    configurations.forEach(sources::read);
     List<Snapshot> opened = new ArrayList<>();
     PrivateFolder folder = ScratchFile.folder();
-    try (ManifestFile manifests = new ManifestFile(folder)) {
-      opened.add(open(source, folder.file("source.db"), keys, findings));
+    try (OutputFiles files = new OutputFiles(folder, purpose)) {
+      opened.add(open(source, folder, "source", sources));
       Optional<Snapshot> compared =
-          Optional.ofNullable(older)
-              .map(path -> open(path, folder.file("older.db"), keys, findings));
+          Optional.ofNullable(older).map(path -> open(path, folder, "older", sources));
       compared.ifPresent(opened::add);
+      opened.forEach(sources::offerSecretsOf);
       Definitions definitions = new Definitions(opened.get(0), keys);
       new Extraction(
               new Selection(namespaces, kinds, names, definitions),
@@ -186,10 +193,10 @@ public final class ObjectExtractor {
               keys,
               secrets,
               purpose,
-              manifests,
+              files,
               findings)
           .run(opened.get(0), compared);
-      return new ExtractedObjects(manifests.writeTo(file), findings, purpose);
+      return new ExtractedObjects(files.writeTo(file), findings, purpose);
     } catch (IOException e) {
       throw refused(
           Code.FILE_UNWRITABLE,
@@ -202,36 +209,46 @@ public final class ObjectExtractor {
     }
   }
 
-  private Snapshot open(Path file, Path scratch, EncryptionKeys keys, Findings findings) {
+  private Snapshot open(Path file, PrivateFolder folder, String role, KeySources sources) {
+    Path scratch = folder.file(role + ".db");
     boolean encrypted =
         Files.isRegularFile(file)
             && file.toString().toLowerCase(Locale.ROOT).endsWith(OpenedBackup.PROTECTED);
     if (encrypted) {
-      decrypt(file, scratch, keys, findings);
+      decrypt(file, scratch, folder.file(role + ".tar.gz"), sources);
     }
+    sources.offerArchivesBeside(file);
     Snapshot snapshot = Snapshot.inspectWithoutAge(encrypted ? scratch : file);
     if (snapshot.checksum() == Snapshot.Checksum.ABSENT) {
-      findings
+      sources
+          .findings()
           .notes()
           .add("%s has no checksum, so a changed value can go unnoticed.".formatted(file));
     }
     return snapshot;
   }
 
-  private void decrypt(Path file, Path scratch, EncryptionKeys keys, Findings findings) {
+  private void decrypt(Path file, Path scratch, Path resources, KeySources sources) {
     if (key == null) {
       throw refused(
           Code.BACKUP_KEY_WRONG,
           "%s is encrypted.".formatted(file),
           "Give the private key with %s.".formatted(Setting.AGE_KEY));
     }
+
     ArchiveReader reader =
         new ArchiveReader(
-            file.toString(), Places.ANYWHERE, false, Map.of(Contents.SNAPSHOT, scratch));
+            file.toString(),
+            Places.ANYWHERE,
+            false,
+            Map.of(Contents.SNAPSHOT, scratch, Contents.STATIC_RESOURCES, resources));
     if (ClusterBackups.isBackup(file)) {
       Gaps.encryptionConfigurations(reader.read(file, key.keys(), read -> {}).files())
-          .forEach(keys::add);
-      findings
+          .forEach(sources.keys()::add);
+      PrivateFolder.setOrigin(resources, Contents.STATIC_RESOURCES + " in " + file);
+      sources.addArchive(resources);
+      sources
+          .findings()
           .notes()
           .add("The backup's signature was not checked. 'recover backup verify' checks it.");
     } else {

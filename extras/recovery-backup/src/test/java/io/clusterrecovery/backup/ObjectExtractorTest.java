@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -26,17 +25,12 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ObjectExtractorTest {
+class ObjectExtractorTest extends ExtractFixture {
 
-  private static final String OWNED = ",'ownerReferences':[{'kind':'Other','controller':true}]";
-
-  @TempDir Path folder;
-  private final EtcdBytes etcd = new EtcdBytes();
-  private int counter;
+  private static final String OWNED = ownedBy("apps/v1", "StatefulSet");
 
   @Test
   void writeTo_allObjects_ordersThemAndCountsTheRest() throws IOException {
@@ -46,13 +40,15 @@ class ObjectExtractorTest {
     put("apiextensions.k8s.io/customresourcedefinitions/definition", "", "");
     put("namespaces/a", ",'uid':'u'", ",'status':{'phase':'Active'}");
     put("pods/a/p", OWNED, "");
+    put("statefulsets/a/owner", "", "");
     put("persistentvolumeclaims/a/claim", OWNED, "");
     put("secrets/a/s", "", "");
     put("events/a/e", "", "");
 
     ExtractedObjects result = write(extractor());
 
-    assertThat(names(result)).containsExactly("a", "definition", "claim", "w", "limits", "quota");
+    assertThat(names(result))
+        .containsExactly("a", "definition", "claim", "owner", "w", "limits", "quota");
     assertThat(result.leftOut())
         .containsExactly(
             "1 pods (a controller makes them again)",
@@ -74,6 +70,11 @@ class ObjectExtractorTest {
     "NetworkPolicy, networkpolicies, true",
     "ingress, ingress, true",
     "svc, services/specs, true",
+    "dc, deploymentconfigs, true",
+    "is.image.openshift.io, imagestreams, true",
+    "bc, buildconfigs, true",
+    "project, namespaces, true",
+    "rc, controllers, true",
     "Mouse, ex.io/mice, true",
     "ms.ex.io, ex.io/mice, true",
     "ms, other.io/mice, false",
@@ -143,16 +144,18 @@ class ObjectExtractorTest {
     put("persistentvolumeclaims/a/x", "", ",'spec':1");
 
     ExtractedObjects plain = write(extractor().since(older));
-    String create = "kubectl create -f " + plain.file().orElseThrow();
-    assertThat(plain.commands()).containsExactly(create);
+    Path file = plain.file().orElseThrow();
+    String check = "kubectl get -f " + file + " -o name > /dev/null";
+    assertThat(plain.commands()).containsExactly("kubectl create -f " + file + " || true", check);
     assertThat(plain.toString())
-        .endsWith("\n  " + create)
+        .endsWith("\n  " + check)
         .contains("changed, not new")
         .doesNotContain("apply");
     assertThat(write(extractor().overwriteExisting()).commands())
         .singleElement()
         .asString()
-        .startsWith("kubectl apply -f ");
+        .startsWith("kubectl apply -f ")
+        .contains("--server-side");
     assertThat(write(extractor().keepEverything()).commands()).isEmpty();
     assertThatThrownBy(() -> extractor().keepEverything().overwriteExisting())
         .isInstanceOf(IllegalArgumentException.class);
@@ -297,7 +300,7 @@ class ObjectExtractorTest {
     put(
         "configmaps/a/groups",
         protobuf("v1", "ConfigMap", ("{".repeat(50_000) + "|".repeat(50_000)).getBytes(UTF_8)));
-    put("routes/a/r", protobuf("route.openshift.io/v1", "Route", new byte[0]));
+    put("detours/a/r", protobuf("route.openshift.io/v1", "Detour", new byte[0]));
 
     ExtractedObjects result = write(extractor());
 
@@ -310,7 +313,7 @@ class ObjectExtractorTest {
             "a/groups",
             "KMS plugin 'vault'",
             "know: metadata.#99.",
-            "kind Route")
+            "kind Detour")
         .doesNotContain("hidden");
   }
 
@@ -423,68 +426,5 @@ class ObjectExtractorTest {
     return Files.write(
         newFile(),
         new EtcdBytes().put(revision, "/registry/namespaces/kube-system", namespace).done());
-  }
-
-  private void defineMice(String strategy, String subresources) {
-    put(
-        "apiextensions.k8s.io/customresourcedefinitions/mice.ex.io",
-        "",
-        """
-    ,'spec':{'group':'ex.io','names':{'kind':'Mouse','shortNames':['ms']},
-      'conversion':{'strategy':'%s'},'versions':[{'name':'v1'},{'name':'v2','served':true},
-      {'name':'v3','served':true,'storage':true,'subresources':{%s}}]}
-    """
-            .formatted(strategy, subresources));
-  }
-
-  private void put(String key, String metadata, String fields) {
-    put(key, json(key.substring(key.lastIndexOf('/') + 1), metadata, fields));
-  }
-
-  private void put(String key, byte[] value) {
-    etcd.put(++counter, "/registry/" + key, value);
-  }
-
-  private static byte[] json(String name, String metadata, String fields) {
-    return "{'apiVersion':'v1','kind':'Thing','metadata':{'name':'%s'%s}%s}"
-        .formatted(name, metadata, fields)
-        .replace('\'', '"')
-        .getBytes(UTF_8);
-  }
-
-  private static byte[] protobuf(String apiVersion, String kind, byte[] raw) {
-    byte[] envelope =
-        new ProtobufBytes()
-            .message(1, new ProtobufBytes().text(1, apiVersion).text(2, kind))
-            .bytes(2, raw)
-            .done();
-    return ("k8s\0" + new String(envelope, ISO_8859_1)).getBytes(ISO_8859_1);
-  }
-
-  private Path newFile() {
-    return folder.resolve("file-" + ++counter);
-  }
-
-  private Path snapshot() throws IOException {
-    return Files.write(newFile(), etcd.done());
-  }
-
-  private ObjectExtractor extractor() throws IOException {
-    return ObjectExtractor.from(snapshot());
-  }
-
-  private ExtractedObjects write(ObjectExtractor extractor) {
-    return extractor.writeTo(newFile());
-  }
-
-  private static String text(ExtractedObjects result) throws IOException {
-    return Files.readString(result.file().orElseThrow());
-  }
-
-  private static List<String> names(ExtractedObjects result) throws IOException {
-    return new YAMLMapper()
-        .readerFor(JsonNode.class).<JsonNode>readValues(text(result)).readAll().stream()
-            .map(object -> object.at("/metadata/name").asText())
-            .toList();
   }
 }

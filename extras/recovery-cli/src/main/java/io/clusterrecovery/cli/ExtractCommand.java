@@ -5,7 +5,9 @@ import io.clusterrecovery.backup.ExtractedObjects;
 import io.clusterrecovery.backup.ObjectExtractor;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -60,13 +62,14 @@ final class ExtractCommand implements Callable<Integer> {
       description = "Only objects that are new or changed against this snapshot or backup.")
   @Nullable Path older;
 
-  @Option(names = "--secrets", description = "Write Secrets too, unencrypted.")
+  @Option(names = "--secrets", description = "Write Secrets and Routes with keys too, unencrypted.")
   boolean secrets;
 
   @Option(
       names = "--encryption-config",
       paramLabel = "FILE",
-      description = "The API server's EncryptionConfiguration. A backup brings its own.")
+      description =
+          "The API server's EncryptionConfiguration, or OpenShift's static_kuberesources. A backup brings its own.")
   List<Path> configurations = List.of();
 
   @Option(names = "--age-key", paramLabel = "FILE", description = BackupOptions.KEY)
@@ -110,11 +113,17 @@ final class ExtractCommand implements Callable<Integer> {
   }
 
   private String json(ExtractedObjects result) {
+    Map<String, List<String>> leftOut = new TreeMap<>();
+    result
+        .leftOutObjects()
+        .forEach((reason, names) -> leftOut.put(output.words().apply(reason), names));
     return new Facts()
         .field("file", result.file().map(Path::toString).orElse(null))
+        .field("files", result.files().stream().map(Path::toString).toList())
         .field("complete", result.isComplete())
         .field("written", result.written())
         .field("leftOut", result.leftOut().stream().map(output.words()).toList())
+        .field("leftOutObjects", leftOut)
         .field("removedFields", result.removedFields())
         .field("notes", result.notes().stream().map(output.words()).toList())
         .field("problems", result.problems().stream().map(output.words()).toList())

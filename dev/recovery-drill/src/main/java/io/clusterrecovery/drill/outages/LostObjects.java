@@ -2,6 +2,7 @@ package io.clusterrecovery.drill.outages;
 
 import io.clusterrecovery.drill.DrillObjects;
 import io.clusterrecovery.drill.LabApi;
+import io.clusterrecovery.internal.shared.Quoting;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -38,17 +39,7 @@ final class LostObjects {
     }
 
     OutageLab.Typed extracted = lab.type(find(held, "(?m)^ +(recover extract .*)"));
-    OutageLab.require(extracted);
-    OutageLab.Typed created =
-        lab.type(
-            "KUBECONFIG=%s %s/%s"
-                .formatted(
-                    lab.lab().kubeconfig(lab.lab().host(MASTER)),
-                    lab.lab().bin(),
-                    find(extracted.screen(), "(kubectl create -f .*)")));
-    if (!hasOnlyMetExistingObjects(created)) {
-      OutageLab.require(created);
-    }
+    follow(lab, extracted);
     lab.recover(find(held, "recover (resume [-\\w]+)"));
     // The check of tasks knows a rewind only by its first command.
     lab.takeTasks();
@@ -57,19 +48,23 @@ final class LostObjects {
     }
   }
 
-  /** The file also has the changed objects. kubectl does not create those, and ends with 1. */
-  static boolean hasOnlyMetExistingObjects(OutageLab.Typed kubectl) {
-    List<String> errors =
-        kubectl
-            .screen()
-            .lines()
-            .filter(
-                line ->
-                    !line.isBlank() && !line.endsWith(" created") && !line.startsWith("Warning:"))
-            .toList();
-    return kubectl.status() == 1
-        && !errors.isEmpty()
-        && errors.stream().allMatch(line -> line.contains("(AlreadyExists)"));
+  /**
+   * Types the commands that {@code recover extract} has printed. It and each of them must end with
+   * 0.
+   */
+  static void follow(OutageLab lab, OutageLab.Typed extracted) {
+    OutageLab.require(extracted);
+    find(extracted.screen(), "(?m)((?:^  kubectl .*\\n?)+)")
+        .lines()
+        .forEach(
+            command ->
+                OutageLab.require(
+                    lab.type(
+                        "KUBECONFIG=%s KUBECACHEDIR=cache PATH=%s:$PATH sh -c %s"
+                            .formatted(
+                                lab.lab().kubeconfig(lab.lab().host(MASTER)),
+                                lab.lab().bin(),
+                                Quoting.quoted(command.strip())))));
   }
 
   private static List<String> read(OutageLab lab) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill.outages;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -49,7 +50,7 @@ class ExtractIT {
     try (lab) {
       createShop(lab);
       Map<String, JsonNode> before = readShop(lab);
-      assertThat(before).hasSize(18);
+      assertThat(before).hasSize(19);
       lab.saveSnapshot();
       BackupSite.write(lab, BackupSite.uid(lab), "");
       String backup = new BackupCommands(lab).take();
@@ -62,7 +63,7 @@ class ExtractIT {
       String extract = "recover extract snapshot.db --secrets --encryption-config encryption.yaml ";
       OutageLab.Typed extracted = lab.type(extract + "-n shop -o back.yaml");
       OutageLab.require(extracted);
-      BackupSite.typed(lab, extract + "--kind crd -o definitions.yaml");
+      BackupSite.typed(lab, extract + "--kind crd --name gadgets.example.com -o definitions.yaml");
       BackupSite.typed(
           lab,
           "recover extract backups/"
@@ -72,8 +73,7 @@ class ExtractIT {
           .hasSameBinaryContentAs(lab.folder().resolve("back.yaml"));
 
       // Over the living cluster, all its objects are accepted, and change nothing.
-      BackupSite.typed(lab, extract + "--overwrite -o all.yaml");
-      kubectl(lab, "apply -f all.yaml");
+      LostObjects.follow(lab, lab.type(extract + "--overwrite -o all.yaml"));
       assertThat(readShop(lab)).isEqualTo(before);
       awaitPhase(lab, "pvc/data", "Bound");
 
@@ -86,17 +86,25 @@ class ExtractIT {
       kubectl(lab, "delete namespace/shop crd/widgets.example.com crd/gadgets.example.com");
       awaitPhase(lab, "pv/disk", "Released");
       kubectl(lab, "create -f definitions.yaml");
-      kubectl(lab, "wait --for=condition=Established crd/widgets.example.com");
+
       String volume = lab.kubectl("master-0", "get", "pv/disk", "-o", "json");
-      String printed = BackupCommands.find(extracted.screen(), "(?m)^ +kubectl (.*)");
-      assertThat(lab.type(kubectlLine(lab, printed)).screen())
-          .containsOnlyOnce("Error from server")
-          .contains("AlreadyExists");
+      LostObjects.follow(lab, extracted);
       assertThat(lab.kubectl("master-0", "get", "pv/disk", "-o", "json")).isEqualTo(volume);
       kubectl(lab, bind);
 
       awaitShop(lab);
       assertThat(readShop(lab)).isEqualTo(before);
+
+      // The chart's next version changes one field and drops another.
+      applyChart(lab, "{version: b}");
+      assertThat(requireNonNull(readShop(lab).get("ConfigMap chart")).path("data"))
+          .hasToString("{\"version\":\"b\"}");
+
+      // A second run changes nothing that exists.
+      kubectl(lab, "patch -n shop sa/default -p 'imagePullSecrets: [{name: later}]'");
+      Map<String, JsonNode> later = readShop(lab);
+      LostObjects.follow(lab, extracted);
+      assertThat(readShop(lab)).isEqualTo(later);
     }
   }
 
@@ -118,6 +126,16 @@ class ExtractIT {
     lab.on(ENCRYPT, 0);
     lab.await("the shop's objects", () -> kubectl(lab, "apply -f shop.yaml"));
     awaitShop(lab);
+    applyChart(lab, "{version: a, debug: a}");
+    kubectl(lab, "patch -n shop sa/default -p 'imagePullSecrets: [{name: password}]'");
+  }
+
+  /** Applies a ConfigMap as Helm 4 does. */
+  private static void applyChart(OutageLab lab, String data) throws IOException {
+    Files.writeString(
+        lab.folder().resolve("chart.yaml"),
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: chart}\ndata: " + data);
+    kubectl(lab, "apply -n shop --server-side --field-manager helm -f chart.yaml");
   }
 
   private static void awaitShop(OutageLab lab) {

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.snapshot;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * Kind and name of an object, taken from its key: an API server stores it at {@code
@@ -9,6 +10,21 @@ import java.util.List;
  */
 record ObjectKey(String kind, String name) {
   private static final String ANY_OTHER = "keys";
+
+  /**
+   * The folders that are not named after their kind: {@code SpecialDefaultResourcePrefixes} in
+   * Kubernetes' {@code pkg/kubeapiserver}, and its counterpart in OpenShift's oauth-apiserver.
+   */
+  private static final Map<String, String> KINDS =
+      Map.of(
+          "minions",
+          "nodes",
+          "controllers",
+          "replicationcontrollers",
+          "ingress",
+          "ingresses",
+          "useridentities",
+          "identities");
 
   /**
    * Reads a key.
@@ -29,7 +45,10 @@ record ObjectKey(String kind, String name) {
       String kind = parts.get(1).equals("endpoints") ? "endpoints" : "services";
       return new ObjectKey(kind, joined(parts, 2));
     }
-    return new ObjectKey(first.equals("minions") ? "nodes" : first, joined(parts, 1));
+    if (parts.size() > 2 && first.equals("oauth")) {
+      return new ObjectKey(first + parts.get(1), joined(parts, 2));
+    }
+    return new ObjectKey(KINDS.getOrDefault(first, first), joined(parts, 1));
   }
 
   private static String withoutPrefix(String key, String prefix) {

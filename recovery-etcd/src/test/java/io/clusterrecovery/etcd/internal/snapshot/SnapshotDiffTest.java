@@ -153,6 +153,10 @@ class SnapshotDiffTest {
     "/registry/apiregistration.k8s.io/apiservices/v1., apiservices.apiregistration.k8s.io, v1.",
     "/kubernetes.io/secrets/a/b, secrets, a/b",
     "/openshift.io/routes/a/b, routes, a/b",
+    "/openshift.io/oauth/clients/c, oauthclients, c",
+    "/openshift.io/oauth/accesstokens/t, oauthaccesstokens, t",
+    "/openshift.io/useridentities/i, identities, i",
+    "/registry/controllers/a/b, replicationcontrollers, a/b",
     "/registry/health, keys, /registry/health",
     "compact_rev_key, keys, compact_rev_key",
     "/a, keys, /a"

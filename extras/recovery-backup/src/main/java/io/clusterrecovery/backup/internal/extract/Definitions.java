@@ -6,18 +6,21 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.Snapshot;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The names and versions of custom resources, from a snapshot's CustomResourceDefinitions. */
+/** What a snapshot's cluster serves, from its CustomResourceDefinitions and APIServices. */
 public final class Definitions {
 
   private final Snapshot snapshot;
   private final EncryptionKeys keys;
   private final Map<String, String> unreadable = new HashMap<>();
+  private final Set<String> apiServices = new HashSet<>();
   private @Nullable Map<String, Definition> byKind;
 
   private record Definition(List<String> names, List<Version> served, boolean needsWebhook) {
@@ -31,7 +34,8 @@ public final class Definitions {
   private record Version(String apiVersion, boolean storage, boolean statusSubresource) {}
 
   /**
-   * Reads nothing until a kind with a group comes up, because that takes a pass over the snapshot.
+   * Reads nothing until a kind with a group or a beta version comes up, because that takes a pass
+   * over the snapshot.
    */
   public Definitions(Snapshot snapshot, EncryptionKeys keys) {
     this.snapshot = snapshot;
@@ -43,10 +47,16 @@ public final class Definitions {
     Map<String, Definition> definitions = new HashMap<>();
     snapshot.forEachEntry(
         entry -> {
-          if (entry.kind().equals(ObjectId.DEFINITIONS)) {
+          if (entry.kind().equals(ObjectId.API_SERVICES)) {
+            apiServices.add(entry.name());
+          } else if (entry.kind().equals(ObjectId.DEFINITIONS)) {
             try {
               definitions.put(
-                  entry.name(), parse(StoredObject.decode(entry, keys).tree().path("spec")));
+                  entry.name(),
+                  parse(
+                      StoredObject.decode(keys.decrypt(entry.key(), entry.value()))
+                          .tree()
+                          .path("spec")));
             } catch (UnreadableValueException e) {
               unreadable.put(entry.name(), FailureText.of(e));
             }
@@ -77,6 +87,19 @@ public final class Definitions {
         spec.at("/conversion/strategy").asText().equals("Webhook"));
   }
 
+  /**
+   * An API server keeps an APIService for each of its group versions ({@code makeAPIService} in
+   * Kubernetes).
+   */
+  boolean serves(String apiVersion) {
+    readOnce();
+    return apiServices.contains(apiVersion.replaceFirst("(.*)/(.*)", "$2.$1"));
+  }
+
+  boolean defines(String kind) {
+    return find(kind).isPresent();
+  }
+
   boolean hasName(String kind, String name) {
     return find(kind)
         .filter(found -> found.names().stream().anyMatch(name::equalsIgnoreCase))
@@ -96,9 +119,7 @@ public final class Definitions {
 
   /** {@return why the definition of an object's kind cannot be read, if the snapshot has one} */
   Optional<String> whyUnreadable(ObjectId id) {
-    return find(id.kind()).isPresent()
-        ? Optional.empty()
-        : Optional.ofNullable(unreadable.get(id.kind()));
+    return defines(id.kind()) ? Optional.empty() : Optional.ofNullable(unreadable.get(id.kind()));
   }
 
   boolean isUnserved(ObjectId id, JsonNode object) {
@@ -114,12 +135,13 @@ public final class Definitions {
   }
 
   private Optional<Definition> find(String kind) {
-    if (!kind.contains(".")) {
-      return Optional.empty();
-    }
+    return kind.contains(".") ? Optional.ofNullable(readOnce().get(kind)) : Optional.empty();
+  }
+
+  private Map<String, Definition> readOnce() {
     if (byKind == null) {
       byKind = read();
     }
-    return Optional.ofNullable(byKind.get(kind));
+    return byKind;
   }
 }

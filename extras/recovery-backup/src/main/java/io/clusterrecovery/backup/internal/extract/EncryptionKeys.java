@@ -1,25 +1,17 @@
 package io.clusterrecovery.backup.internal.extract;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterrecovery.Code;
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.backup.internal.archive.MasterFile;
-import io.clusterrecovery.backup.internal.collect.YamlText;
-import io.clusterrecovery.internal.shared.EditedText;
 import io.clusterrecovery.internal.shared.Setting;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -52,6 +44,7 @@ public final class EncryptionKeys {
   private static final int TAG = 16;
 
   private final List<Key> keys = new ArrayList<>();
+  private final Deque<Runnable> searches = new ArrayDeque<>();
 
   private record Key(String provider, String name, Secret base64) {
     String header() {
@@ -71,30 +64,9 @@ public final class EncryptionKeys {
     }
   }
 
-  /** Adds the keys of a configuration in a file. */
-  public void read(Path file) {
-    String next =
-        "Give a copy of the file that the API server's --encryption-provider-config names.";
-    String text;
-    try (InputStream in = Files.newInputStream(file)) {
-      text = EditedText.decodeYaml(in.readNBytes(MasterFile.LARGEST));
-    } catch (IOException e) {
-      throw refused(
-          Code.FILE_UNREADABLE,
-          "The encryption configuration %s cannot be read: %s."
-              .formatted(file, FailureText.of(e, file)),
-          next,
-          e);
-    }
-    add(
-        YamlText.parse(text)
-            .filter(tree -> tree.path("resources").isArray())
-            .orElseThrow(
-                () ->
-                    refused(
-                        Code.FILE_UNREADABLE,
-                        "%s is no EncryptionConfiguration.".formatted(file),
-                        next)));
+  /** Takes a search for further keys. It runs at most once, when no known key decrypts a value. */
+  void offer(Runnable search) {
+    searches.add(search);
   }
 
   /**
@@ -106,14 +78,20 @@ public final class EncryptionKeys {
     }
     List<Key> named =
         keys.stream().filter(key -> StoredObject.startsWith(value, key.header())).toList();
-    return named.stream()
-        .flatMap(key -> tryKey(key, etcdKey, value).stream())
-        .filter(StoredObject::hasKnownFormat)
-        .findFirst()
-        .orElseThrow(() -> new UnreadableValueException(explain(value, !named.isEmpty())));
+    Optional<byte[]> plain =
+        named.stream()
+            .flatMap(key -> tryKey(key, etcdKey, value).stream())
+            .filter(StoredObject::hasKnownFormat)
+            .findFirst();
+    if (plain.isEmpty() && !searches.isEmpty()) {
+      searches.remove().run();
+      return decrypt(etcdKey, value);
+    }
+    return plain.orElseThrow(
+        () -> new UnreadableValueException(explain(etcdKey, value, !named.isEmpty())));
   }
 
-  private static String explain(byte[] value, boolean tried) {
+  private static String explain(String etcdKey, byte[] value, boolean tried) {
     Matcher header = HEADER.matcher(new String(value, UTF_8));
     if (!header.lookingAt()) {
       return "its encryption header is damaged";
@@ -122,6 +100,12 @@ public final class EncryptionKeys {
       return "only the KMS plugin '%s' can decrypt it".formatted(header.group(2));
     }
     String key = "the %s key '%s'".formatted(header.group(1), header.group(2));
+    if (!tried && (etcdKey.startsWith("/kubernetes.io/") || etcdKey.startsWith("/openshift.io/"))) {
+      return "it needs "
+          + key
+          + "; put the static_kuberesources_DATE.tar.gz of the same backup beside the snapshot, or give the key with %s"
+              .formatted(Setting.ENCRYPTION_CONFIGURATION);
+    }
     return tried
         ? key + " does not decrypt it: the key is another one, or the value is damaged"
         : "it needs " + key + "; give that key with %s".formatted(Setting.ENCRYPTION_CONFIGURATION);

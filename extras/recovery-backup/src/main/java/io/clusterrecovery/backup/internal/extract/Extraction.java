@@ -2,7 +2,6 @@ package io.clusterrecovery.backup.internal.extract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotEntry;
@@ -13,7 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +30,10 @@ public record Extraction(
     EncryptionKeys keys,
     boolean secrets,
     Purpose purpose,
-    ManifestFile file,
+    OutputFiles files,
     Findings findings) {
 
+  private static final String MADE_AGAIN = "a controller makes them again";
   private static final String NOT_ASKED = "written only with %s".formatted(Setting.SECRETS);
 
   /**
@@ -40,6 +43,7 @@ public record Extraction(
     Map<String, String> oldDigests =
         older.map(old -> digestChanged(old, snapshot)).orElse(Map.of());
     List<String> clusters = new ArrayList<>();
+    Owners owners = new Owners();
     Consumer<SnapshotEntry> visitor =
         entry -> {
           ObjectId id = ObjectId.of(entry);
@@ -48,14 +52,18 @@ public record Extraction(
           }
           try {
             if (selection.offer(id, namespaceOf(id, entry)) && !entry.isUnchanged()) {
-              extract(id, entry, oldDigests.get(entry.key()));
+              extract(id, entry, oldDigests.get(entry.key()), owners);
             }
           } catch (UnreadableValueException e) {
-            findings.problems().add("%s is not written: %s.".formatted(id, FailureText.of(e)));
+            reportUnreadable(id, e);
           }
         };
     older.ifPresentOrElse(
         old -> snapshot.forEachEntry(old, visitor), () -> snapshot.forEachEntry(visitor));
+    settleOwned(snapshot, owners);
+    if (purpose != Purpose.READ) {
+      addDefinitions(snapshot);
+    }
     findings.problems().addAll(0, selection.misses());
     if (clusters.size() > 1) {
       findings
@@ -73,15 +81,81 @@ public record Extraction(
     }
   }
 
-  /** A namespace includes its own object, and the volumes of its claims. */
+  private void reportUnreadable(ObjectId id, UnreadableValueException e) {
+    findings.problems().add("%s is not written: %s.".formatted(id, FailureText.of(e)));
+  }
+
+  /** Leaves out the objects whose owner can be written, and writes the others. */
+  private void settleOwned(Snapshot snapshot, Owners owners) {
+    // An unreadable owner is a problem only if it is selected, and then it is named already.
+    revisit(snapshot, owners.unproven(), (id, owner) -> owners.markReadable(id), (id, e) -> {});
+    owners.madeAgain().forEach(id -> findings.leaveOut(id, MADE_AGAIN));
+    revisit(snapshot, owners.orphans(), this::write, this::reportUnreadable);
+  }
+
+  /** Adds the definitions of the written custom resources, whether they are selected or not. */
+  private void addDefinitions(Snapshot snapshot) {
+    Set<ObjectId> needed =
+        findings.written().keySet().stream()
+            .filter(definitions::defines)
+            .map(kind -> new ObjectId(ObjectId.DEFINITIONS, "", kind))
+            .collect(Collectors.toSet());
+    revisit(
+        snapshot,
+        needed,
+        (id, stored) -> {
+          Draft draft = Draft.of(id, stored, definitions, purpose);
+          draft
+              .problems()
+              .forEach(
+                  problem ->
+                      findings
+                          .notes()
+                          .add(
+                              "In the file of definitions, %s %s if the cluster lacks it."
+                                  .formatted(id.name(), problem)));
+          files.addDefinition(id, stored.tree(), draft.tree());
+        },
+        this::reportUnreadable);
+  }
+
+  /** Takes a further pass over the snapshot, if any object is wanted. */
+  private void revisit(
+      Snapshot snapshot,
+      Set<ObjectId> wanted,
+      BiConsumer<ObjectId, StoredObject> visitor,
+      BiConsumer<ObjectId, UnreadableValueException> unreadable) {
+    if (wanted.isEmpty()) {
+      return;
+    }
+    snapshot.forEachEntry(
+        entry -> {
+          ObjectId id = ObjectId.of(entry);
+          if (wanted.contains(id)) {
+            try {
+              visitor.accept(id, decode(entry));
+            } catch (UnreadableValueException e) {
+              unreadable.accept(id, e);
+            }
+          }
+        });
+  }
+
+  /**
+   * A namespace includes its own object, the volumes of its claims, and the contents of its
+   * VolumeSnapshots.
+   */
   private String namespaceOf(ObjectId id, SnapshotEntry entry) throws UnreadableValueException {
     if (id.is(ObjectId.VOLUMES) && selection.dependsOnNamespace(id)) {
       return decode(entry).tree().at("/spec/claimRef/namespace").asText();
     }
+    if (id.is(ObjectId.SNAPSHOT_CONTENTS) && selection.dependsOnNamespace(id)) {
+      return decode(entry).tree().at("/spec/volumeSnapshotRef/namespace").asText();
+    }
     return id.is("namespaces") ? id.name() : id.namespace();
   }
 
-  private void extract(ObjectId id, SnapshotEntry entry, @Nullable String oldDigest)
+  private void extract(ObjectId id, SnapshotEntry entry, @Nullable String oldDigest, Owners owners)
       throws UnreadableValueException {
     Optional<String> reason = reasonToSkip(id);
     if (reason.isPresent()) {
@@ -89,11 +163,14 @@ public record Extraction(
       return;
     }
     StoredObject object = decode(entry);
-    // Below an unknown prefix, the key does not show the kind.
-    if (!secrets && object.tree().path("kind").asText().equals("Secret")) {
+    owners.markReadable(id);
+    Optional<ObjectId> maker = makerOf(id, object);
+    if (!secrets && StoredObject.holdsSecret(id, object.tree())) {
       findings.leaveOut(id, NOT_ASKED);
     } else if (oldDigest == null && isMadeAgain(id, object)) {
-      findings.leaveOut(id, "a controller makes them again");
+      findings.leaveOut(id, MADE_AGAIN);
+    } else if (oldDigest == null && maker.isPresent()) {
+      owners.postpone(id, maker.get());
     } else if (oldDigest != null
         && lostFields(object).isEmpty()
         && oldDigest.equals(digest(id, object))) {
@@ -127,11 +204,15 @@ public record Extraction(
     }
     return omitsObjects() && OmissionRules.isRuntimeState(id)
         ? Optional.of("state of the running cluster")
-        : Optional.empty();
+        : OpenShiftRules.reasonToSkip(id);
   }
 
   private boolean isMadeAgain(ObjectId id, StoredObject object) {
     return omitsObjects() && OmissionRules.isMadeAgain(id, object.tree());
+  }
+
+  private Optional<ObjectId> makerOf(ObjectId id, StoredObject object) {
+    return omitsObjects() ? Owners.makerOf(id, object.tree()) : Optional.empty();
   }
 
   private boolean omitsObjects() {
@@ -142,22 +223,11 @@ public record Extraction(
     if (object.isBeingDeleted()) {
       findings.notes().add("%s was being deleted when the snapshot was taken.".formatted(id));
     }
-    if (definitions.isUnserved(id, object.tree())) {
-      findings
-          .problems()
-          .add(
-              "%s is written as %.100s, which its definition does not serve. Convert it by hand, or serve that version again."
-                  .formatted(id, object.tree().path("apiVersion").asText()));
-    }
-    if (purpose != Purpose.READ) {
-      definitions
-          .whyUnreadable(id)
-          .map(
-              why ->
-                  "%s is written without its status and in its stored version, because its definition is unreadable: %s."
-                      .formatted(id, why))
-          .ifPresent(findings.problems()::add);
-      findings.removedFields().addAll(ServerFields.strip(id, object.tree(), definitions));
+    Draft draft = Draft.of(id, object, definitions, purpose);
+    draft.problems().forEach(problem -> findings.problems().add("%s %s.".formatted(id, problem)));
+    findings.removedFields().addAll(draft.removedFields());
+    if (purpose == Purpose.CREATE) {
+      noteLostState(id, object, draft);
     }
     String lost = String.join(", ", lostFields(object));
     if (!lost.isEmpty()) {
@@ -165,15 +235,33 @@ public record Extraction(
           .problems()
           .add("%s is written without fields that the SDK does not know: %s.".formatted(id, lost));
     }
-    Optional<String> formerPolicy = StorageRules.retain(id, object.tree());
-    file.add(
+    Optional<String> formerPolicy = StorageRules.retain(id, draft.tree());
+    files.addObject(
         id,
+        object.tree(),
+        draft.tree(),
         (lost.isEmpty() ? "" : "# Incomplete. Unknown fields: " + lost + "\n")
             + formerPolicy
                 .map("# Written with Retain. The snapshot has the policy %s.\n"::formatted)
-                .orElse("")
-            + object.toYaml());
-    findings.addWritten(id, formerPolicy.isPresent());
+                .orElse(""));
+    findings.addWritten(id, object.tree(), formerPolicy.isPresent());
+  }
+
+  private void noteLostState(ObjectId id, StoredObject object, Draft draft) {
+    if (Owners.controllerOf(object.tree()).isPresent()) {
+      findings
+          .notes()
+          .add(
+              "Some objects had an owner, such as an operator's resource, and are written without the link to it. If the operator does not take one over, docs/extract.md says what to do.");
+    }
+    if (draft.removedFields().contains("status")
+        && !StorageRules.isStorage(id)
+        && definitions.defines(id.kind())) {
+      findings
+          .notes()
+          .add(
+              "Custom resources come back without their status. An operator that kept its only record there does its work again.");
+    }
   }
 
   private List<String> lostFields(StoredObject object) {
@@ -196,7 +284,7 @@ public record Extraction(
           if (!entry.isUnchanged() && reasonToSkip(id).isEmpty()) {
             try {
               StoredObject old = decode(entry);
-              if (!isMadeAgain(id, old)) {
+              if (!isMadeAgain(id, old) && makerOf(id, old).isEmpty()) {
                 digests.put(entry.key(), digest(id, old));
               }
             } catch (UnreadableValueException e) {
@@ -208,16 +296,20 @@ public record Extraction(
   }
 
   private String digest(ObjectId id, StoredObject object) {
-    ObjectNode tree = object.tree().deepCopy();
-    if (purpose != Purpose.READ) {
-      ServerFields.strip(id, tree, definitions);
-    }
-    return Sha256.hex((tree.toString() + lostFields(object)).getBytes(UTF_8));
+    // That purpose removes the most fields. A problem can name a link that only the status has.
+    Draft draft =
+        Draft.of(id, object, definitions, purpose == Purpose.READ ? purpose : Purpose.OVERWRITE);
+    return Sha256.hex(
+        (draft.tree().toString() + draft.problems() + lostFields(object)).getBytes(UTF_8));
   }
 
   private StoredObject decode(SnapshotEntry entry) throws UnreadableValueException {
     StoredObject object = StoredObject.decode(entry, keys);
-    definitions.convertToServed(ObjectId.of(entry), object.tree());
+    ObjectId id = ObjectId.of(entry);
+    if (purpose != Purpose.READ || id.is(ObjectId.DEFINITIONS)) {
+      ServedVersions.convert(object.tree(), definitions::serves);
+    }
+    definitions.convertToServed(id, object.tree());
     return object;
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.backup.internal.extract;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,20 +13,29 @@ import java.util.TreeSet;
  *
  * @param written the number of objects by kind
  * @param leftOut the number of objects by reason and kind
+ * @param leftOutObjects the names of the same objects by reason
  */
 public record Findings(
     Map<String, Integer> written,
     Map<String, Map<String, Integer>> leftOut,
+    Map<String, List<String>> leftOutObjects,
     Set<String> removedFields,
     Set<String> notes,
     List<String> problems) {
 
   /** Begins empty. */
   public Findings() {
-    this(new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), new ArrayList<>());
+    this(
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new TreeSet<>(),
+        new TreeSet<>(),
+        new ArrayList<>());
   }
 
   void leaveOut(ObjectId id, String reason) {
+    leftOutObjects.computeIfAbsent(reason, any -> new ArrayList<>()).add(id.toString());
     leftOut.computeIfAbsent(reason, any -> new TreeMap<>()).merge(id.kind(), 1, Integer::sum);
   }
 
@@ -34,13 +44,27 @@ public record Findings(
    *
    * @param policyChanged whether its policy in the snapshot erases data
    */
-  void addWritten(ObjectId id, boolean policyChanged) {
+  void addWritten(ObjectId id, JsonNode stored, boolean policyChanged) {
     written.merge(id.kind(), 1, Integer::sum);
     switch (id.kind()) {
       case "jobs" -> notes.add("A Job that is created again runs again, even if it had finished.");
-      case ObjectId.DEFINITIONS ->
+      case "pods" -> {
+        if (stored.at("/status/phase").asText().matches("Succeeded|Failed")) {
           notes.add(
-              "If the command finds no match for a kind that the file defines, run it a second time.");
+              "Some Pods had finished. They run again, unless you delete them from the file.");
+        }
+      }
+      case "buildconfigs" ->
+          notes.add("A BuildConfig with a trigger can start a build when it is created.");
+      case "imagestreams" ->
+          notes.add(
+              "An ImageStream imports its tags again, and can get newer images. The history of its tags does not come back.");
+      case "identities" ->
+          notes.add(
+              "A User that is created again has a new UID, and cannot log in until user.uid of its Identity has that value.");
+      case ObjectId.VOLUME_SNAPSHOTS ->
+          notes.add(
+              "A VolumeSnapshot needs its VolumeSnapshotContent as the file has it. If the cluster has lost the VolumeSnapshot but kept the content, check that the content has the deletionPolicy Retain, and delete it before you create the objects; docs/extract.md has the steps.");
       case ObjectId.CLAIMS ->
           notes.add(
               "If a claim's volume still exists, check it with 'kubectl get pv'. If it is Released, the claim stays Pending until you remove the uid from the volume's claimRef; docs/extract.md has the command. If it has another claim by now, delete the old claim from the file.");
@@ -53,7 +77,8 @@ public record Findings(
         }
       }
       case ObjectId.SNAPSHOT_CONTENTS ->
-          notes.add("Each VolumeSnapshotContent is written with the deletion policy Retain.");
+          notes.add(
+              "Each VolumeSnapshotContent is written with the deletion policy Retain. Check that the storage system still has its snapshot.");
       default -> {}
     }
   }

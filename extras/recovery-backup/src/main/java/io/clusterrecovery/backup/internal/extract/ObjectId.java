@@ -1,7 +1,6 @@
 package io.clusterrecovery.backup.internal.extract;
 
 import io.clusterrecovery.etcd.SnapshotEntry;
-import java.util.Map;
 
 /**
  * Names an object by its key, so that it has a name even if its value is unreadable.
@@ -14,16 +13,14 @@ record ObjectId(String kind, String namespace, String name) {
   static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
   static final String VOLUMES = "persistentvolumes";
   static final String CLAIMS = "persistentvolumeclaims";
+  static final String API_SERVICES = "apiservices.apiregistration.k8s.io";
+  static final String VOLUME_SNAPSHOTS = "volumesnapshots.snapshot.storage.k8s.io";
   static final String SNAPSHOT_CONTENTS = "volumesnapshotcontents.snapshot.storage.k8s.io";
-
-  /** See {@code SpecialDefaultResourcePrefixes} in Kubernetes' {@code pkg/kubeapiserver}. */
-  private static final Map<String, String> RESOURCES =
-      Map.of("controllers", "replicationcontrollers", "ingress", "ingresses");
 
   static ObjectId of(SnapshotEntry entry) {
     int slash = entry.name().indexOf('/');
     return new ObjectId(
-        RESOURCES.getOrDefault(entry.kind(), entry.kind()),
+        entry.kind(),
         entry.name().substring(0, Math.max(slash, 0)),
         entry.name().substring(slash + 1));
   }
@@ -32,8 +29,17 @@ record ObjectId(String kind, String namespace, String name) {
     return kind.equals(resource);
   }
 
+  /** The key of a built-in kind has no group, except for definitions and APIServices. */
+  boolean hasGroup() {
+    return kind.contains(".");
+  }
+
   @Override
   public String toString() {
+    // The name of an old login token of OpenShift is the token itself.
+    if ((is("oauthaccesstokens") || is("oauthauthorizetokens")) && !name.startsWith("sha256~")) {
+      return kind + " (secret name)";
+    }
     return kind + " " + (namespace.isEmpty() ? "" : namespace + "/") + name;
   }
 }

@@ -10,7 +10,7 @@ final class OmissionRules {
 
   /** Keys of etcd's other users, and the API server's bookkeeping, which no API serves. */
   private static final Set<String> NO_OBJECTS =
-      Set.of("keys", "masterleases", "peerserverleases", "ranges");
+      Set.of("keys", "masterleases", "peerserverleases", "ranges", "rangeallocations");
 
   private static final Set<String> RUNTIME_STATE =
       Set.of(
@@ -21,6 +21,9 @@ final class OmissionRules {
           "csistoragecapacities",
           "volumeattachments",
           "certificatesigningrequests",
+          "podcertificaterequests",
+          "leasecandidates",
+          "storageversions",
           "ipaddresses");
 
   private static final Set<String> PUBLISHED_CAS =
@@ -36,27 +39,55 @@ final class OmissionRules {
     return RUNTIME_STATE.contains(id.kind());
   }
 
+  /**
+   * {@return whether the cluster makes an object without an owner in the file} For the others, see
+   * {@link Owners}.
+   */
   static boolean isMadeAgain(ObjectId id, JsonNode object) {
-    boolean controlled =
-        object
-                .at("/metadata/ownerReferences")
-                .valueStream()
-                .anyMatch(owner -> owner.path("controller").asBoolean())
-            || isWrittenOnlyBy("kube-apiserver", object);
+    boolean generated =
+        isWrittenOnlyBy("kube-apiserver", object) || OpenShiftRules.isOfOneRun(id, object);
     return switch (id.kind()) {
-      // A controller would make an empty volume, or another password.
-      case ObjectId.VOLUMES, "secrets" -> false;
-      case ObjectId.CLAIMS ->
-          controlled && object.at("/metadata/ownerReferences/0/kind").asText().equals("Pod");
+      // A controller would make an empty volume.
+      case ObjectId.VOLUMES, ObjectId.CLAIMS -> false;
+      case "secrets" -> OpenShiftRules.isGeneratedSecret(object);
       // Other objects in the file need these first.
       case "namespaces", ObjectId.DEFINITIONS -> false;
-      case "configmaps" -> controlled || PUBLISHED_CAS.contains(id.name());
-      case "endpoints" -> controlled || isWrittenOnlyBy("kube-controller-manager", object);
+      case "configmaps" -> generated || PUBLISHED_CAS.contains(id.name());
+      case "endpoints", "clustertrustbundles" ->
+          generated || isWrittenOnlyBy("kube-controller-manager", object);
       case "flowschemas", "prioritylevelconfigurations" ->
-          controlled || isWrittenOnlyBy("api-priority-and-fairness-config-producer-v1", object);
-      case "serviceaccounts" -> controlled || (id.name().equals("default") && isUntouched(object));
-      default -> controlled;
+          generated
+              || Trees.annotation(object, "apf.kubernetes.io/autoupdate-spec").equals("true")
+              || isWrittenOnlyBy("api-priority-and-fairness-config-producer-v1", object);
+      case "pods", "resourceslices" -> generated || isOfNode(object);
+      case "serviceaccounts" -> generated || (id.name().equals("default") && isUntouched(object));
+      default -> generated;
     };
+  }
+
+  /**
+   * {@return whether a controller puts such an object into each new namespace, but with less in it}
+   */
+  static boolean isChangedDefault(ObjectId id, JsonNode object) {
+    return switch (id.kind()) {
+      case "serviceaccounts" ->
+          id.name().matches("default|builder|deployer") && !isUntouched(object);
+      case "rolebindings" ->
+          id.name().matches("system:(image-pullers|image-builders|deployers)")
+              && object.path("subjects").size() > 1;
+      default -> false;
+    };
+  }
+
+  /** A kubelet publishes its static Pods, and a driver its devices. */
+  private static boolean isOfNode(JsonNode object) {
+    return object.at("/metadata/annotations").has("kubernetes.io/config.mirror")
+        || Owners.controllerOf(object)
+            .filter(
+                owner ->
+                    owner.path("apiVersion").asText().equals("v1")
+                        && owner.path("kind").asText().equals("Node"))
+            .isPresent();
   }
 
   private static boolean isWrittenOnlyBy(String manager, JsonNode object) {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -22,8 +23,8 @@ import java.util.TreeSet;
 
 /**
  * Converts one protobuf message of Kubernetes into the JSON of its API. The rules come from the
- * JSON tags and the {@code MarshalJSON} methods in {@code k8s.io/api} and {@code
- * k8s.io/apimachinery}.
+ * JSON tags and the {@code MarshalJSON} methods in {@code openshift/api}, {@code k8s.io/api} and
+ * {@code k8s.io/apimachinery}.
  *
  * <p>Zero values stay: the descriptors do not say where they matter, as in {@code replicas: 0}.
  */
@@ -40,7 +41,9 @@ final class ProtobufJson {
           "ruleWithOperations",
           "rule",
           "localObjectReference",
-          "deviceConfiguration");
+          "deviceConfiguration",
+          "commonSpec",
+          "proxyConfig");
 
   private static final Map<String, String> RENAMED =
       Map.of(
@@ -56,7 +59,14 @@ final class ProtobufJson {
           "uid");
 
   /** Kubernetes before 1.25 wrote an always empty {@code clusterName} into each ObjectMeta. */
-  private static final String CLUSTER_NAME = "metadata.#15";
+  private static final String CLUSTER_NAME = "ObjectMeta#15";
+
+  /**
+   * Fields that other releases write also when they are unset: {@code readOnly}, and two named
+   * {@code status}. Elsewhere an empty field can have a meaning.
+   */
+  private static final Set<String> ALWAYS_WRITTEN =
+      Set.of("EphemeralVolumeSource#2", "NetworkPolicy#3", "CSINode#3");
 
   private static final DateTimeFormatter MICROSECONDS =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
@@ -70,7 +80,7 @@ final class ProtobufJson {
   }
 
   List<String> unknownFields() {
-    return unknown.stream().filter(field -> !field.endsWith(CLUSTER_NAME)).toList();
+    return List.copyOf(unknown);
   }
 
   /** Adds a message's fields to an object. The path is empty, or ends with a dot. */
@@ -122,7 +132,13 @@ final class ProtobufJson {
       case "Time" -> time(message, DateTimeFormatter.ISO_INSTANT);
       case "MicroTime" -> time(message, MICROSECONDS);
       case "Quantity" -> convert(field(message, "string"), path);
-      case "ExtraValue" -> convert(field(message, "items"), path);
+      case "ExtraValue", "DeploymentTriggerPolicies", "OptionalNames" ->
+          convert(field(message, "items"), path);
+      case "OptionalNodeSelector" -> {
+        ObjectNode selector = json.createObjectNode();
+        addEntries((List<?>) field(message, "items"), path, selector);
+        yield selector;
+      }
       case "IntOrString" ->
           convert(field(message, field(message, "type").equals(0L) ? "intVal" : "strVal"), path);
       case "RawExtension" -> parseJson((ByteString) field(message, "raw"));
@@ -142,7 +158,22 @@ final class ProtobufJson {
   }
 
   private void noteUnknownFields(Message message, String path) {
-    message.getUnknownFields().asMap().keySet().forEach(number -> unknown.add(path + "#" + number));
+    message
+        .getUnknownFields()
+        .asMap()
+        .forEach(
+            (number, value) -> {
+              String field = message.getDescriptorForType().getName() + "#" + number;
+              if (!field.equals(CLUSTER_NAME)
+                  && !(ALWAYS_WRITTEN.contains(field) && isEmpty(value))) {
+                unknown.add(path + "#" + number);
+              }
+            });
+  }
+
+  private static boolean isEmpty(UnknownFieldSet.Field value) {
+    return value.getVarintList().stream().allMatch(number -> number == 0)
+        && value.getLengthDelimitedList().stream().allMatch(ByteString::isEmpty);
   }
 
   private static JsonNode time(Message time, DateTimeFormatter format) {

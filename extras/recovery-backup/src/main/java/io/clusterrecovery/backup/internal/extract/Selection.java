@@ -19,27 +19,36 @@ public final class Selection {
   private static final int MOST_OFFERED = 60;
 
   private static final Map<String, String> SHORT_NAMES =
-      Map.of(
-          "cm",
-          "configmaps",
-          "crd",
-          ObjectId.DEFINITIONS,
-          "deploy",
-          "deployments",
-          "ds",
-          "daemonsets",
-          "ns",
-          "namespaces",
-          "pv",
-          ObjectId.VOLUMES,
-          "pvc",
-          ObjectId.CLAIMS,
-          "sa",
-          "serviceaccounts",
-          "sts",
-          "statefulsets",
-          "svc",
-          "services");
+      Map.ofEntries(
+          Map.entry("bc", "buildconfigs"),
+          Map.entry("cj", "cronjobs"),
+          Map.entry("cm", "configmaps"),
+          Map.entry("crd", ObjectId.DEFINITIONS),
+          Map.entry("crds", ObjectId.DEFINITIONS),
+          Map.entry("dc", "deploymentconfigs"),
+          Map.entry("deploy", "deployments"),
+          Map.entry("ds", "daemonsets"),
+          Map.entry("ep", "endpoints"),
+          Map.entry("hpa", "horizontalpodautoscalers"),
+          Map.entry("ing", "ingresses"),
+          Map.entry("is", "imagestreams"),
+          Map.entry("limits", "limitranges"),
+          Map.entry("netpol", "networkpolicies"),
+          Map.entry("ns", "namespaces"),
+          Map.entry("pc", "priorityclasses"),
+          Map.entry("pdb", "poddisruptionbudgets"),
+          Map.entry("po", "pods"),
+          Map.entry("project", "namespaces"),
+          Map.entry("projects", "namespaces"),
+          Map.entry("pv", "persistentvolumes"),
+          Map.entry("pvc", "persistentvolumeclaims"),
+          Map.entry("quota", "resourcequotas"),
+          Map.entry("rc", "replicationcontrollers"),
+          Map.entry("rs", "replicasets"),
+          Map.entry("sa", "serviceaccounts"),
+          Map.entry("sc", "storageclasses"),
+          Map.entry("sts", "statefulsets"),
+          Map.entry("svc", "services"));
 
   private final Filter namespaces;
   private final Filter kinds;
@@ -94,12 +103,12 @@ public final class Selection {
    * Takes singular, plural and short names in any case. The key of a built-in kind lacks the group.
    */
   private static boolean meansKind(String typed, String stored, Definitions definitions) {
-    String lower = typed.toLowerCase(Locale.ROOT);
-    String[] wanted = SHORT_NAMES.getOrDefault(lower, lower).split("\\.", 2);
+    String[] wanted = typed.toLowerCase(Locale.ROOT).split("\\.", 2);
     String[] found = stored.split("\\.", 2);
     String word = wanted[0];
     String plural = word.endsWith("y") ? word.substring(0, word.length() - 1) + "ies" : word + "es";
     if (!List.of(word, word + "s", plural).contains(found[0])
+        && !stored.equals(SHORT_NAMES.get(word))
         && !definitions.hasName(stored, word)) {
       return false;
     }

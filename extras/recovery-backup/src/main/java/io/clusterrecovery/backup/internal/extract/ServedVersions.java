@@ -1,79 +1,150 @@
 package io.clusterrecovery.backup.internal.extract;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.clusterrecovery.backup.internal.extract.Trees.move;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Converts the kinds that an API server can store in a beta version, although it serves only v1.
- * The rules for definitions are those of apiextensions-apiserver's {@code
- * pkg/apis/apiextensions/v1/conversion.go}.
+ * Gives a built-in kind a version that its cluster serves. An object keeps its version in etcd
+ * until it is written again, also when the API server has long stopped serving that version.
  */
 final class ServedVersions {
 
+  private static final String FLOW_CONTROL = "flowcontrol.apiserver.k8s.io/";
+  private static final String ADMISSION = "admissionregistration.k8s.io/v1";
+  private static final String NETWORKING = "networking.k8s.io/v1";
+
+  // A snapshot lists group versions, but not their kinds. So another group can mark a release.
+  private static final String FROM_1_19 = "certificates.k8s.io/v1";
+  private static final String FROM_1_21 = "policy/v1";
+  private static final String NO_MARK = "";
+
+  private static final Pattern UNSTABLE =
+      Pattern.compile("([a-z]+|[a-z.]+\\.k8s\\.io)/v\\d(alpha|beta)\\d");
+
   /**
-   * These kinds have the same fields and field numbers in v1: see their {@code generated.proto}.
+   * Kinds that have a stable version.
+   *
+   * @param stored a pattern of their beta versions
+   * @param mark a group version that came no earlier than their stable one
    */
-  private static final Map<String, List<String>> SAME_AS_V1 =
-      Map.of(
-          "apiregistration.k8s.io/v1beta1", List.of("APIService"),
-          "networking.k8s.io/v1beta1", List.of("IPAddress", "ServiceCIDR"),
-          "resource.k8s.io/v1beta2",
-              List.of("DeviceClass", "ResourceClaim", "ResourceClaimTemplate", "ResourceSlice"),
-          "storage.k8s.io/v1beta1", List.of("VolumeAttributesClass"));
+  private record Graduation(String stored, String kinds, String stable, String mark) {}
+
+  private static final List<Graduation> GRADUATIONS =
+      List.of(
+          toV1("apiextensions.k8s.io/v1", "CustomResourceDefinition"),
+          toV1("apiregistration.k8s.io/v1", "APIService"),
+          toV1(ADMISSION, ".*WebhookConfiguration"),
+          toV1(ADMISSION, ".*AdmissionPolicy(Binding)?", NO_MARK),
+          toV1("batch/v1", "CronJob", FROM_1_21),
+          toV1("certificates.k8s.io/v1", "ClusterTrustBundle", NO_MARK),
+          toV1("discovery.k8s.io/v1", "EndpointSlice"),
+          toV1(NETWORKING, "Ingress|IngressClass", FROM_1_19),
+          toV1(NETWORKING, "IPAddress|ServiceCIDR", NO_MARK),
+          toV1("node.k8s.io/v1", "RuntimeClass"),
+          toV1("policy/v1", "PodDisruptionBudget"),
+          toV1("rbac.authorization.k8s.io/v1", ".*"),
+          toV1("scheduling.k8s.io/v1", "PriorityClass"),
+          toV1("storage.k8s.io/v1", "CSIDriver|StorageClass", FROM_1_19),
+          toV1("storage.k8s.io/v1", "VolumeAttributesClass", NO_MARK),
+          new Graduation("autoscaling/v2beta2", ".*", "autoscaling/v2", "autoscaling/v2"),
+          new Graduation(
+              "(apps|extensions)/v1beta[12]",
+              "Deployment|.*Set|ControllerRevision",
+              "apps/v1",
+              "apps/v1"),
+          new Graduation("extensions/v1beta1", "Ingress|NetworkPolicy", NETWORKING, FROM_1_19),
+          new Graduation(
+              "resource.k8s.io/v1beta2",
+              "DeviceClass|ResourceClaim(Template)?|ResourceSlice",
+              "resource.k8s.io/v1",
+              "resource.k8s.io/v1"));
 
   private ServedVersions() {}
 
-  /** {@return the group's v1 if the kind is the same there, and otherwise the given version} */
-  static String stableVersion(String apiVersion, String kind) {
-    return SAME_AS_V1.getOrDefault(apiVersion, List.of()).contains(kind)
-        ? apiVersion.replaceFirst("beta\\d$", "")
-        : apiVersion;
+  private static Graduation toV1(String stable, String kinds) {
+    return toV1(stable, kinds, stable);
   }
 
-  static void convert(ObjectNode object) {
+  private static Graduation toV1(String stable, String kinds, String mark) {
+    return new Graduation(stable + "beta1", kinds, stable, mark);
+  }
+
+  /** {@return whether this is an alpha or beta version of a group of Kubernetes} */
+  static boolean isUnstable(String apiVersion) {
+    return UNSTABLE.matcher(apiVersion).matches();
+  }
+
+  /**
+   * {@return a version with the same field numbers that the SDK knows} See each {@code
+   * generated.proto}.
+   */
+  static String describedAs(String apiVersion, String kind) {
+    if (kind.equals("ClusterTrustBundle")) {
+      return "certificates.k8s.io/v1beta1";
+    }
+    if (!isUnstable(apiVersion) || apiVersion.matches("(apps|extensions|discovery.k8s.io)/.*")) {
+      return apiVersion;
+    }
+    if (apiVersion.startsWith(FLOW_CONTROL)) {
+      return FLOW_CONTROL + "v1";
+    }
+    return kind.equals("Ingress")
+        ? "extensions/v1beta1"
+        : find(apiVersion, kind).map(Graduation::stable).orElse(apiVersion);
+  }
+
+  /**
+   * Converts to the stable version, unless the cluster may be too old for it.
+   *
+   * @param served whether the snapshot shows that its cluster serves a group version
+   */
+  static void convert(ObjectNode object, Predicate<String> served) {
     String stored = object.path("apiVersion").asText();
-    if (stored.equals("apiextensions.k8s.io/v1beta1")) {
-      object.put("apiVersion", "apiextensions.k8s.io/v1");
-      if (object.path("spec") instanceof ObjectNode spec) {
-        convertDefinition(spec);
+    if (!isUnstable(stored)) {
+      return;
+    }
+    if (stored.startsWith(FLOW_CONTROL)) {
+      object.put(
+          "apiVersion",
+          Stream.of("v1", "v1beta3", "v1beta2", "v1beta1", "v1alpha1")
+              .map(FLOW_CONTROL::concat)
+              .filter(served)
+              .findFirst()
+              .orElse(FLOW_CONTROL + "v1"));
+      renameShares(object);
+    }
+    find(stored, object.path("kind").asText())
+        .filter(found -> !served.test(stored) || served.test(found.mark()))
+        .ifPresent(found -> BetaFields.convert(object.put("apiVersion", found.stable())));
+  }
+
+  /** Gives the shares of a priority level the name that they have in the object's version. */
+  static void renameShares(ObjectNode object) {
+    String version = object.path("apiVersion").asText();
+    if (version.startsWith(FLOW_CONTROL)
+        && object.at("/spec/limited") instanceof ObjectNode limited) {
+      if (version.matches(".*/v1(beta3)?")) {
+        move(limited, "assuredConcurrencyShares", limited, "nominalConcurrencyShares");
+      } else {
+        move(limited, "nominalConcurrencyShares", limited, "assuredConcurrencyShares");
       }
-    } else {
-      object.put("apiVersion", stableVersion(stored, object.path("kind").asText()));
+    }
+    // v1 refuses this mark of v1beta3.
+    if (version.equals(FLOW_CONTROL + "v1")
+        && object.at("/metadata/annotations") instanceof ObjectNode annotations) {
+      annotations.remove("flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares");
     }
   }
 
-  private static void convertDefinition(ObjectNode spec) {
-    spec.remove("version");
-    move(spec, "validation", spec, "schema");
-    // v1beta1 has a setting only once if it is the same in all versions.
-    for (String field :
-        List.of("schema", "subresources", "additionalPrinterColumns", "selectableFields")) {
-      JsonNode shared = spec.remove(field);
-      if (shared != null) {
-        objectsIn(spec, "versions").forEach(version -> version.set(field, shared));
-      }
-    }
-    objectsIn(spec, "versions")
-        .flatMap(version -> objectsIn(version, "additionalPrinterColumns"))
-        .forEach(column -> move(column, "JSONPath", column, "jsonPath"));
-    if (spec.path("conversion") instanceof ObjectNode conversion
-        && conversion.has("webhookClientConfig")) {
-      ObjectNode webhook = conversion.putObject("webhook");
-      move(conversion, "webhookClientConfig", webhook, "clientConfig");
-      move(conversion, "conversionReviewVersions", webhook, "conversionReviewVersions");
-    }
-  }
-
-  private static Stream<ObjectNode> objectsIn(JsonNode parent, String array) {
-    return parent.path(array).valueStream().filter(JsonNode::isObject).map(ObjectNode.class::cast);
-  }
-
-  private static void move(ObjectNode from, String oldName, ObjectNode to, String newName) {
-    if (from.has(oldName)) {
-      to.set(newName, from.remove(oldName));
-    }
+  private static Optional<Graduation> find(String apiVersion, String kind) {
+    return GRADUATIONS.stream()
+        .filter(each -> apiVersion.matches(each.stored()) && kind.matches(each.kinds()))
+        .findFirst();
   }
 }

@@ -6,11 +6,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Removes the fields that an API server sets, or that it refuses in a new object. */
 final class ServerFields {
 
   private static final String ANNOTATIONS = "/metadata/annotations";
+
+  private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   private final ObjectNode object;
   private final Set<String> removed = new TreeSet<>();
@@ -20,9 +24,10 @@ final class ServerFields {
   }
 
   /** Changes the object, and returns the names of the removed fields that had a value. */
-  static Set<String> strip(ObjectId id, ObjectNode object, Definitions definitions) {
+  static Set<String> strip(
+      ObjectId id, ObjectNode object, Definitions definitions, Purpose purpose) {
     ServerFields fields = new ServerFields(object);
-    fields.stripOfKind(id.kind());
+    fields.stripOfKind(id, purpose);
     if (!definitions.isStatusData(id, object)) {
       fields.remove("", "status");
     }
@@ -38,20 +43,28 @@ final class ServerFields {
         "deletionTimestamp",
         "deletionGracePeriodSeconds",
         "managedFields");
-    fields.remove(ANNOTATIONS, "kubectl.kubernetes.io/last-applied-configuration");
+    // The user's next 'kubectl apply' needs this copy to remove fields. But it would outlive a
+    // password.
+    if (purpose == Purpose.OVERWRITE
+        || StoredObject.holdsSecret(id, object)
+        || StorageRules.isStorage(id)) {
+      fields.remove(ANNOTATIONS, LAST_APPLIED);
+    }
     if (object.path("metadata") instanceof ObjectNode metadata) {
       metadata.removeIf(ServerFields::isBlank);
     }
     return fields.removed;
   }
 
-  private void stripOfKind(String kind) {
-    switch (kind) {
+  private void stripOfKind(ObjectId id, Purpose purpose) {
+    switch (id.kind()) {
+      case "serviceaccounts" -> stripGeneratedSecrets(id.name());
       case "deployments" -> remove(ANNOTATIONS, "deployment.kubernetes.io/revision");
       case "jobs" -> stripGeneratedSelector();
       case "services" -> {
-        // Another Service may have got the address meanwhile.
+        // Another Service may have got the address meanwhile. But an operator may have recorded it.
         if (!object.at("/spec/clusterIP").asText().equals("None")
+            && !(purpose == Purpose.CREATE && Owners.controllerOf(object).isPresent())
             && !isSetByClient("clusterIP")
             && !isSetByClient("clusterIPs")) {
           remove("/spec", "clusterIP", "clusterIPs");
@@ -59,6 +72,13 @@ final class ServerFields {
       }
       case "pods" -> {
         remove("/spec", "ephemeralContainers", "priority");
+        removeReferences(
+            "/spec",
+            "imagePullSecrets",
+            name ->
+                OpenShiftRules.isPullSecretOf(
+                    object.at("/spec/serviceAccountName").asText(), name));
+        remove(ANNOTATIONS, "k8s.ovn.org/pod-networks", "k8s.v1.cni.cncf.io/network-status");
         stripMergedKeys("matchLabelKeys", "In");
         stripMergedKeys("mismatchLabelKeys", "NotIn");
         if (!isSetByClient("nodeName")) {
@@ -73,6 +93,10 @@ final class ServerFields {
               "pv.kubernetes.io/bound-by-controller");
       // The claim's name stays, so that no other claim gets the volume.
       case ObjectId.VOLUMES -> remove("/spec/claimRef", "uid", "resourceVersion");
+      case ObjectId.SNAPSHOT_CONTENTS -> {
+        remove("/spec/volumeSnapshotRef", "uid", "resourceVersion");
+        remove(ANNOTATIONS, "snapshot.storage.kubernetes.io/volumesnapshot-being-deleted");
+      }
       case "secrets" -> {
         // The token is valid only for the old account's UID. The token controller makes a new one.
         if (object.path("type").asText().equals("kubernetes.io/service-account-token")) {
@@ -81,6 +105,30 @@ final class ServerFields {
         }
       }
       default -> {}
+    }
+  }
+
+  /** OpenShift gives a new account new Secrets, with other names. */
+  private void stripGeneratedSecrets(String account) {
+    Predicate<String> pullSecret = name -> OpenShiftRules.isPullSecretOf(account, name);
+    if (object.path("secrets").findValuesAsText("name").stream().anyMatch(pullSecret)) {
+      removeReferences(
+          "",
+          "secrets",
+          pullSecret.or(name -> name.matches(Pattern.quote(account) + "-token-\\w{5}")));
+    }
+    removeReferences("", "imagePullSecrets", pullSecret);
+    remove(ANNOTATIONS, OpenShiftRules.PULL_SECRET);
+  }
+
+  private void removeReferences(String pointer, String field, Predicate<String> generated) {
+    if (object.at(pointer).path(field) instanceof ArrayNode references
+        && references.findValuesAsText("name").stream().anyMatch(generated)) {
+      references.removeIf(reference -> generated.test(reference.path("name").asText()));
+      removed.add("generated " + field);
+      if (references.isEmpty()) {
+        remove(pointer, field);
+      }
     }
   }
 

@@ -17,13 +17,15 @@ final class StorageRules {
           ObjectId.VOLUMES,
           "persistentVolumeReclaimPolicy",
           ObjectId.SNAPSHOT_CONTENTS,
+          "deletionPolicy",
+          "volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io",
           "deletionPolicy");
   private static final Set<String> ERASING = Set.of("Delete", "Recycle");
 
   private StorageRules() {}
 
   static boolean isStorage(ObjectId id) {
-    return POLICY_FIELDS.containsKey(id.kind());
+    return POLICY_FIELDS.containsKey(id.kind()) || id.is(ObjectId.VOLUME_SNAPSHOTS);
   }
 
   /** Changes a policy that erases data to {@code Retain}, and returns the former one. */

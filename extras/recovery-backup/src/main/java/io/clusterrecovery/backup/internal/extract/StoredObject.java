@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
@@ -50,13 +51,20 @@ public record StoredObject(ObjectNode tree, List<String> unknownFields) {
       Pattern.compile(
           "(?:([a-z]{1,30})(?:(?:\\.[a-z]+)?\\.k8s\\.io)?/)?v(\\d(?:(?:alpha|beta)\\d)?)");
 
+  /** Decodes a value in the version in which it is stored. */
   static StoredObject decode(SnapshotEntry entry, EncryptionKeys keys)
       throws UnreadableValueException {
-    return decode(keys.decrypt(entry.key(), entry.value()));
+    return decodeAsStored(keys.decrypt(entry.key(), entry.value()));
   }
 
-  /** Decodes a value that is not encrypted. */
+  /** Decodes a value that is not encrypted, and converts a beta version to the stable one. */
   public static StoredObject decode(byte[] value) throws UnreadableValueException {
+    StoredObject object = decodeAsStored(value);
+    ServedVersions.convert(object.tree, version -> false);
+    return object;
+  }
+
+  private static StoredObject decodeAsStored(byte[] value) throws UnreadableValueException {
     if (!hasKnownFormat(value)) {
       throw new UnreadableValueException(
           "its value is neither Kubernetes' protobuf nor a JSON object");
@@ -78,7 +86,7 @@ public record StoredObject(ObjectNode tree, List<String> unknownFields) {
         .allMatch(field -> object.tree.at(field).isTextual())) {
       throw new UnreadableValueException("its value lacks apiVersion, kind or name");
     }
-    ServedVersions.convert(object.tree);
+
     return object;
   }
 
@@ -99,7 +107,8 @@ public record StoredObject(ObjectNode tree, List<String> unknownFields) {
     String apiVersion = (String) ProtobufJson.field(typeMeta, "apiVersion");
     String kind = (String) ProtobufJson.field(typeMeta, "kind");
     Descriptor type =
-        typesOf(ServedVersions.stableVersion(apiVersion, kind))
+        typesOf(ServedVersions.describedAs(apiVersion, kind))
+            .or(() -> KindTable.typesOf(apiVersion))
             .map(types -> types.findMessageTypeByName(kind))
             .orElseThrow(
                 () ->
@@ -110,6 +119,7 @@ public record StoredObject(ObjectNode tree, List<String> unknownFields) {
     ObjectNode tree = JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
     ProtobufJson converter = new ProtobufJson(JSON);
     converter.addFields(message, "", tree);
+    ServedVersions.renameShares(tree);
     return new StoredObject(tree, converter.unknownFields());
   }
 
@@ -141,6 +151,13 @@ public record StoredObject(ObjectNode tree, List<String> unknownFields) {
     } catch (ReflectiveOperationException unknown) {
       return Optional.empty();
     }
+  }
+
+  /** Below an unknown prefix, the key does not show the kind. */
+  static boolean holdsSecret(ObjectId id, JsonNode object) {
+    return id.is("secrets")
+        || object.path("kind").asText().equals("Secret")
+        || OpenShiftRules.holdsSecret(object);
   }
 
   boolean isBeingDeleted() {

@@ -1,7 +1,7 @@
 /**
  * Turns etcd's values into manifests. {@code Extraction} takes each key through {@code Selection},
- * {@code EncryptionKeys}, {@code StoredObject}, {@code OmissionRules} and {@code ServerFields} into
- * the {@code ManifestFile}.
+ * {@code EncryptionKeys}, {@code StoredObject}, {@code OmissionRules}, {@code Owners} and {@code
+ * Draft} into the {@code OutputFiles}.
  */
 @NullMarked
 package io.clusterrecovery.backup.internal.extract;

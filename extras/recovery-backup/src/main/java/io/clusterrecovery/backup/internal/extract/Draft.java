@@ -1,0 +1,48 @@
+package io.clusterrecovery.backup.internal.extract;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * An object as it goes into a file.
+ *
+ * @param problems the ends of sentences that begin with the object's name
+ */
+record Draft(ObjectNode tree, Set<String> removedFields, List<String> problems) {
+
+  /** Leaves the stored object as it is. */
+  static Draft of(ObjectId id, StoredObject stored, Definitions definitions, Purpose purpose) {
+    ObjectNode tree = stored.tree().deepCopy();
+    List<String> problems = new ArrayList<>();
+    if (definitions.isUnserved(id, tree)) {
+      problems.add(
+          "is written as %.100s, which its definition does not serve. Convert it by hand, or serve that version again"
+              .formatted(tree.path("apiVersion").asText()));
+    }
+    if (purpose == Purpose.READ) {
+      return new Draft(tree, Set.of(), problems);
+    }
+    definitions
+        .whyUnreadable(id)
+        .map(
+            "is written without its status and in its stored version, because its definition is unreadable: "
+                ::concat)
+        .ifPresent(problems::add);
+    StatusLinks.keep(id, tree).ifPresent(problems::add);
+    Set<String> removed = ServerFields.strip(id, tree, definitions, purpose);
+    Set<String> faults = RefusedForms.convert(id, tree, definitions);
+    if (!faults.isEmpty()) {
+      problems.add(
+          "is written in a form that an API server can refuse: %s. Correct it by hand"
+              .formatted(String.join("; ", faults)));
+    }
+    return new Draft(tree, removed, problems);
+  }
+
+  @Override
+  public String toString() {
+    return "draft of " + tree.path("kind").asText();
+  }
+}

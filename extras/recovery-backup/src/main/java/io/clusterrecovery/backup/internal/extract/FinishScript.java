@@ -1,0 +1,119 @@
+package io.clusterrecovery.backup.internal.extract;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterrecovery.Printable;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Quoting;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Collects the patches that {@code finish.sh} makes after the objects exist.
+ *
+ * <p>The creator of an object becomes the manager of all its fields; only a later update can set
+ * {@code managedFields} (apimachinery, {@code managedfields/internal/fieldmanager.go}). Applying
+ * the file in Helm's name would give Helm the fields of others too, such as a claim's {@code
+ * volumeName}, and its next upgrade would try to remove them.
+ */
+final class FinishScript implements AutoCloseable {
+
+  // The parts of the script. A namespace keeps our manager until its defaults are restored.
+  private static final int HEAD = 0;
+  private static final int DEFAULTS = 1;
+  private static final int CHECK = 2;
+  private static final int MANAGERS = 3;
+  private static final int NAMESPACES = 4;
+  private static final int END = 5;
+
+  private final Spool lines;
+  private final Set<String> writtenNamespaces = new HashSet<>();
+  private final Map<ObjectId, String> defaults = new HashMap<>();
+
+  FinishScript(Spool lines) {
+    this.lines = lines;
+  }
+
+  void add(ObjectId id, JsonNode stored, JsonNode written) {
+    if (id.is("namespaces")) {
+      writtenNamespaces.add(id.name());
+    }
+    if (OmissionRules.isChangedDefault(id, written)) {
+      defaults.put(id, call("restore_default", id, written));
+    }
+    List<ObjectNode> managers =
+        Trees.objectsIn(stored.path("metadata"), "managedFields")
+            .filter(entry -> !entry.path("subresource").asText().equals("status"))
+            .toList();
+    if (managers.stream().anyMatch(entry -> dependsOnItsFields(entry, stored))) {
+      // With its group, a built-in kind cannot be taken for a custom one.
+      String group = written.path("apiVersion").asText().replaceFirst("/?[^/]*$", "");
+      String resource = id.hasGroup() || group.isEmpty() ? id.kind() : id.kind() + "." + group;
+      addManagers(MANAGERS, new ObjectId(resource, id.namespace(), id.name()), managers);
+    }
+  }
+
+  /**
+   * Helm 4 can turn the fields of Helm 3 into applied ones ({@code upgradeClientSideFieldManager}).
+   * It never applies its own records.
+   */
+  private static boolean dependsOnItsFields(JsonNode manager, JsonNode object) {
+    return manager.path("operation").asText().equals("Apply")
+        || (manager.path("manager").asText().equals("helm")
+            && object.at("/metadata/annotations").has("meta.helm.sh/release-name"));
+  }
+
+  private void addManagers(int part, ObjectId id, List<ObjectNode> managers) {
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("metadata").putArray("managedFields").addAll(managers);
+    lines.add(part, id.toString(), call("restore_managers", id, patch));
+  }
+
+  private static String call(String function, ObjectId id, JsonNode patch) {
+    return function
+        + " "
+        + Quoting.line(
+            Stream.of(id.kind(), id.namespace(), id.name(), patch.toString())
+                .map(Printable::line)
+                .toList())
+        + "\n";
+  }
+
+  /** Writes the script if it has anything to do. It changes only what this manager has written. */
+  Optional<Path> writeTo(Path file, String manager) throws IOException {
+    defaults.keySet().removeIf(id -> !writtenNamespaces.contains(id.namespace()));
+    defaults.forEach((id, line) -> lines.add(DEFAULTS, id.toString(), line));
+    // One empty entry clears the managers, so that a second run leaves the namespace's defaults
+    // alone.
+    defaults.keySet().stream()
+        .map(ObjectId::namespace)
+        .distinct()
+        .forEach(
+            name ->
+                addManagers(
+                    NAMESPACES,
+                    new ObjectId("namespaces", "", name),
+                    List.of(JsonNodeFactory.instance.objectNode())));
+    if (lines.isEmpty()) {
+      return Optional.empty();
+    }
+    lines.add(
+        HEAD, "", HostScripts.text(FinishScript.class, "finish.sh") + "manager=" + manager + "\n");
+    lines.add(CHECK, "", "stop_if_failed\n");
+    lines.add(END, "", "stop_if_failed\n");
+    return Optional.of(lines.writeTo(file));
+  }
+
+  @Override
+  public void close() throws IOException {
+    lines.close();
+  }
+}
