@@ -210,5 +210,35 @@ class ExtractRulesTest extends ExtractFixture {
         .content()
         .contains("restore_default 'serviceaccounts' 'a' 'default'", "mine");
     assertThat(write(extractor().kinds("sa")).files()).hasSize(1);
+    assertThat(write(extractor().overwriteExisting()).files()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "'size':1,'gone':1,'open':[{'kept':1}] | {'size':1,'open':[{'kept':1}]} | []",
+        "'size':9 | {'size':9} | .spec.size breaks the rule 'maximum'",
+        "'size':'s' | {'size':'s'} | rule 'type'",
+        "'description':'d' | {'description':'d'} | requires .spec.size"
+      })
+  void writeTo_schemaHasChanged_prunesTheObjectOrNamesIt(
+      String spec, String written, String problems) throws IOException {
+    put(
+        "apiextensions.k8s.io/customresourcedefinitions/mice.ex.io",
+        "",
+        """
+    ,'spec':{'group':'ex.io','versions':[{'name':'v1','served':true,'schema':{'openAPIV3Schema':{'properties':{
+      'spec':{'required':['size','color'],'properties':{
+        'size':{'type':'integer','maximum':5},'color':{'default':'red'},'description':{},
+        'open':{'x-kubernetes-preserve-unknown-fields':true,'items':{}}}}}}}}]}
+    """);
+    put("ex.io/mice/a/m", "", ",'spec':{" + spec + "}");
+
+    ExtractedObjects result = write(extractor().kinds("mice"));
+
+    assertThat(first(result)).endsWith("{'name':'m'},'spec':" + written + "}");
+    assertThat(result.problems().toString()).contains(problems);
   }
 }

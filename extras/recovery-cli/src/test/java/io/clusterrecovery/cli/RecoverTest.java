@@ -124,6 +124,7 @@ class RecoverTest {
         .isEqualTo(1);
     assertThat(new ObjectMapper().readTree(out.toString()).at("/problems/0").asText())
         .contains("no namespace 'shop'");
+    assertThat(out.toString()).contains("\"leftOutObjects\"", "\"files\"");
     assertThat(folder.resolve("shop.yaml")).doesNotExist();
     assertThat(recover("extract", "snapshot.db.gz", "-o", "yaml")).isEqualTo(2);
   }

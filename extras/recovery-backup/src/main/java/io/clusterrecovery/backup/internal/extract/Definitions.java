@@ -1,9 +1,11 @@
 package io.clusterrecovery.backup.internal.extract;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.Snapshot;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,10 +19,14 @@ import org.jspecify.annotations.Nullable;
 /** What a snapshot's cluster serves, from its CustomResourceDefinitions and APIServices. */
 public final class Definitions {
 
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int MOST_PARSED = 50;
+
   private final Snapshot snapshot;
   private final EncryptionKeys keys;
   private final Map<String, String> unreadable = new HashMap<>();
   private final Set<String> apiServices = new HashSet<>();
+  private final Map<String, JsonNode> parsedSchemas = new HashMap<>();
   private @Nullable Map<String, Definition> byKind;
 
   private record Definition(List<String> names, List<Version> served, boolean needsWebhook) {
@@ -31,7 +37,12 @@ public final class Definitions {
     }
   }
 
-  private record Version(String apiVersion, boolean storage, boolean statusSubresource) {}
+  private record Version(
+      String apiVersion,
+      boolean storage,
+      boolean statusSubresource,
+      boolean prunes,
+      String schema) {}
 
   /**
    * Reads nothing until a kind with a group or a beta version comes up, because that takes a pass
@@ -42,7 +53,6 @@ public final class Definitions {
     this.keys = keys;
   }
 
-  /** Reads all definitions, but keeps none of their schemas. */
   private Map<String, Definition> read() {
     Map<String, Definition> definitions = new HashMap<>();
     snapshot.forEachEntry(
@@ -79,7 +89,9 @@ public final class Definitions {
                     new Version(
                         spec.path("group").asText() + "/" + version.path("name").asText(),
                         version.path("storage").asBoolean(),
-                        version.at("/subresources/status").isObject()))
+                        version.at("/subresources/status").isObject(),
+                        !spec.path("preserveUnknownFields").asBoolean(),
+                        compact(version.at("/schema/openAPIV3Schema"))))
             .toList();
     return new Definition(
         names.map(JsonNode::asText).toList(),
@@ -94,6 +106,43 @@ public final class Definitions {
   boolean serves(String apiVersion) {
     readOnce();
     return apiServices.contains(apiVersion.replaceFirst("(.*)/(.*)", "$2.$1"));
+  }
+
+  /** See {@link SchemaFit}. */
+  void fitToSchema(ObjectId id, ObjectNode object, Set<String> removed, Set<String> faults) {
+    find(id.kind())
+        .flatMap(found -> found.versionOf(object))
+        .ifPresent(
+            version ->
+                new SchemaFit(version.prunes(), removed, faults).fit(object, schemaOf(version)));
+  }
+
+  /** A cluster's schemas can outgrow the heap as trees, and consist mostly of descriptions. */
+  private static String compact(JsonNode schema) {
+    removeDescriptions(schema);
+    return schema.toString();
+  }
+
+  private static void removeDescriptions(JsonNode node) {
+    if (node instanceof ObjectNode object && object.path("description").isTextual()) {
+      object.remove("description");
+    }
+    node.forEach(Definitions::removeDescriptions);
+  }
+
+  private JsonNode schemaOf(Version version) {
+    if (parsedSchemas.size() > MOST_PARSED) {
+      parsedSchemas.clear();
+    }
+    return parsedSchemas.computeIfAbsent(
+        version.schema(),
+        text -> {
+          try {
+            return JSON.readTree(text);
+          } catch (IOException e) {
+            throw new IllegalStateException("a schema was not kept as JSON", e);
+          }
+        });
   }
 
   boolean defines(String kind) {

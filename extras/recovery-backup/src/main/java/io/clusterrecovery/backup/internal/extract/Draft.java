@@ -33,6 +33,7 @@ record Draft(ObjectNode tree, Set<String> removedFields, List<String> problems) 
     StatusLinks.keep(id, tree).ifPresent(problems::add);
     Set<String> removed = ServerFields.strip(id, tree, definitions, purpose);
     Set<String> faults = RefusedForms.convert(id, tree, definitions);
+    definitions.fitToSchema(id, tree, removed, faults);
     if (!faults.isEmpty()) {
       problems.add(
           "is written in a form that an API server can refuse: %s. Correct it by hand"

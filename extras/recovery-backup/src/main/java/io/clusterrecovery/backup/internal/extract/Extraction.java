@@ -228,6 +228,11 @@ public record Extraction(
     findings.removedFields().addAll(draft.removedFields());
     if (purpose == Purpose.CREATE) {
       noteLostState(id, object, draft);
+    } else if (purpose == Purpose.OVERWRITE) {
+      findings
+          .notes()
+          .add(
+              "A field that was added after the snapshot can stay, and Helm then no longer removes it. For a release of Helm, prefer 'helm rollback'.");
     }
     String lost = String.join(", ", lostFields(object));
     if (!lost.isEmpty()) {

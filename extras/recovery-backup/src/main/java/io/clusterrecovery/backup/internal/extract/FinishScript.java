@@ -42,13 +42,16 @@ final class FinishScript implements AutoCloseable {
     this.lines = lines;
   }
 
-  void add(ObjectId id, JsonNode stored, JsonNode written) {
+  void addDefault(ObjectId id, JsonNode written) {
     if (id.is("namespaces")) {
       writtenNamespaces.add(id.name());
     }
     if (OmissionRules.isChangedDefault(id, written)) {
       defaults.put(id, call("restore_default", id, written));
     }
+  }
+
+  void addManagers(ObjectId id, JsonNode stored, JsonNode written) {
     List<ObjectNode> managers =
         Trees.objectsIn(stored.path("metadata"), "managedFields")
             .filter(entry -> !entry.path("subresource").asText().equals("status"))

@@ -46,8 +46,11 @@ public final class OutputFiles implements AutoCloseable {
         CreationOrder.rankOf(id, stored),
         id.toString(),
         "---\n" + comments + YamlWriter.write(written));
+    if (purpose == Purpose.CREATE) {
+      script.addDefault(id, written);
+    }
     if (purpose != Purpose.READ) {
-      script.add(id, stored, written);
+      script.addManagers(id, stored, written);
     }
   }
 
@@ -57,7 +60,7 @@ public final class OutputFiles implements AutoCloseable {
    */
   void addDefinition(ObjectId id, JsonNode stored, JsonNode written) {
     definitions.add(0, id.name(), "---\n" + YamlWriter.write(written));
-    script.add(id, stored, written);
+    script.addManagers(id, stored, written);
   }
 
   /**

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class RefusedForms {
 
-  private static final String PRESERVE = "x-kubernetes-preserve-unknown-fields";
+  static final String PRESERVE = "x-kubernetes-preserve-unknown-fields";
   private static final Pattern ZONED_SCHEDULE = Pattern.compile("(?:CRON_)?TZ=(\\S+) +(.*)");
   private static final Pattern LABEL_VALUE =
       Pattern.compile("(\\p{Alnum}([\\w.-]{0,61}\\p{Alnum})?)?");
