@@ -137,6 +137,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- AdvisedCommandsTest loads the command. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

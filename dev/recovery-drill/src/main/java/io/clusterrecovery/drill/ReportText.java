@@ -8,22 +8,19 @@ import com.fasterxml.jackson.databind.deser.std.FromStringDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.clusterrecovery.Change;
-import io.clusterrecovery.Code;
 import io.clusterrecovery.Outcome;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.StepFailedException;
-import io.clusterrecovery.internal.shared.StoredTexts;
 import java.time.Instant;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the JSON of a report of another process back. The failure is not part of the JSON; the
- * decisions are, but a report takes them from its timeline.
+ * Reads the JSON of a report of another process back. A report takes its decisions from its
+ * timeline.
  */
 final class ReportText {
   private static final ObjectMapper MAPPER =
@@ -32,29 +29,21 @@ final class ReportText {
           .addModule(new SimpleModule().addDeserializer(Instant.class, new Moments()))
           .build();
 
-  private static final Pattern FAILURE =
-      Pattern.compile(
-          "(?sm)^ *([A-Z_]{4,}): (.*?)(?:\\s+Changed so far: .*?)?\\s+Next: (.*?)(?=^ *[A-Z_]{4,}: |\\z)");
-
   private ReportText() {}
 
-  /** {@return the report with its failure's code, finding and advice, which only its text has} */
-  static Report read(String json, String text) {
+  /** {@return the report with its failure's code, finding and advice} */
+  static Report readWithFailure(String json) {
     Report report = read(json);
-    Matcher told = FAILURE.matcher(StoredTexts.withoutTasks(text));
-    if (report.outcome() == Outcome.DONE || !told.find()) {
+    List<Refusal> reasons = parse(json, Failure.class).refusals();
+    if (reasons == null) {
       return report;
     }
-    Refusal reason =
-        new Refusal(
-            Code.valueOf(told.group(1)),
-            told.group(2).replaceAll("\\s+", " "),
-            told.group(3).strip().replaceAll("\\s+", " "));
+    Refusal reason = reasons.get(0);
     List<Change> changed =
         report.steps().stream().flatMap(step -> step.changes().stream()).toList();
     RecoveryException failure =
         report.outcome() == Outcome.REFUSED
-            ? new RefusedException(List.of(reason))
+            ? new RefusedException(reasons)
             : new StepFailedException(
                 reason.code(),
                 reason.found(),
@@ -75,8 +64,14 @@ final class ReportText {
   }
 
   static Report read(String json) {
+    return parse(json, Report.class);
+  }
+
+  private record Failure(@Nullable List<Refusal> refusals) {}
+
+  private static <T> T parse(String json, Class<T> type) {
     try {
-      return MAPPER.readValue(json, Report.class);
+      return MAPPER.readValue(json, type);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("not a report", e);
     }

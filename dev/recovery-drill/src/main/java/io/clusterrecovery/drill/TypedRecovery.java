@@ -112,8 +112,7 @@ final class TypedRecovery {
               .orElseThrow(() -> new Stopped(typed));
     }
     Files.copy(run.resolve("journal"), home.resolveSibling("journal"));
-    return ReportText.read(
-        Files.readString(run.resolve("report.json")), Files.readString(run.resolve("report.txt")));
+    return ReportText.readWithFailure(Files.readString(run.resolve("report.json")));
   }
 
   private String expect(int status, String command) {

@@ -25,13 +25,13 @@ class ReportTextTest {
   }
 
   @Test
-  void read_withTheTextOfAStoppedRun_hasItsFailure() {
+  void readWithFailure_stoppedRun_hasItsFailure() {
     Runbook.Builder book = Runbook.named("book").confirming((step, change) -> step.equals("one"));
     book.step("one", new Changing());
     book.step("two", new Changing());
     Report report = book.build().run();
 
-    assertThat(ReportText.read(report.toJson(), report.toString()).failure())
+    assertThat(ReportText.readWithFailure(report.toJson()).failure())
         .hasMessage(Objects.requireNonNull(report.failure()).getMessage());
   }
 

@@ -3,8 +3,10 @@ package io.clusterrecovery.cli;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.Wrapped;
 import io.clusterrecovery.testkit.internal.release.Checkout;
@@ -135,6 +137,19 @@ class RecoverVocabularyTest {
     assertThat(found("key '(\\w+):'", words))
         .isNotEmpty()
         .allMatch(key -> schema.contains("\"" + key + "\":"));
+  }
+
+  @Test
+  void screenCheck_adviceThatCannotBeFollowed_isFound() {
+    assertThat(
+            new ScreenCheck()
+                .apply(
+                    "rewind",
+                    Refusals.refused(
+                        Code.UNEXPECTED,
+                        "No.",
+                        "Use melt(PT1H), --former, --lost, or 'recover add --own-data'.")))
+        .containsExactly("rewind shows melt(", "add rejects --own-data", "rewind rejects --lost");
   }
 
   private static List<String> found(String pattern, String text) {

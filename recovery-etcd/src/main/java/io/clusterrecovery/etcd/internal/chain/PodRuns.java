@@ -58,6 +58,16 @@ final class PodRuns {
       return printed.text("ending").matches("(?i).*finishedAt:(0|0001|1970)( .*)?");
     }
 
+    boolean hasSucceeded() {
+      String ending = printed.text("ending");
+      return !ending.contains("OOMKilled")
+          && EXIT_CODE
+              .matcher(ending)
+              .results()
+              .limit(1)
+              .anyMatch(code -> code.group(1).equals("0"));
+    }
+
     String how() {
       String ending = printed.text("ending");
       return EXIT_CODE
@@ -127,7 +137,7 @@ final class PodRuns {
   }
 
   private static Optional<String> failedInit(Run run) {
-    boolean failed = run.how().isEmpty() ? run.count() > 1 : !run.how().equals("status 0");
+    boolean failed = run.how().isEmpty() ? run.count() > 1 : !run.hasSucceeded();
     return failed
         ? Optional.of(
             "Its init container %s fails%s"

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -157,7 +158,7 @@ final class Attempt {
       }
     } catch (RecoveryException e) {
       failure = e;
-      site.screens.show(e);
+      site.screens.show(typed(), e);
     } catch (Kill e) {
       world.tell("killed");
     }
@@ -193,7 +194,7 @@ final class Attempt {
   private void runAccepted(Runbook book) {
     RunbookPlan plan = look(() -> book.isBegun() ? book.planResume() : book.plan());
     world.tell(plan.toString());
-    site.screens.show(plan);
+    site.screens.show(typed(), plan);
     if (!plan.refusals().isEmpty()) {
       throw new RefusedException(plan.refusals());
     }
@@ -206,7 +207,7 @@ final class Attempt {
   private void run(Supplier<Report> run) {
     report = world.scheduler().runAtOnce(run);
     failure = report.failure();
-    site.screens.show(report);
+    site.screens.show(typed(), report);
   }
 
   private synchronized void hear(Event event) {
@@ -228,5 +229,13 @@ final class Attempt {
               world.tell("meanwhile: " + fault);
               oracle.strike(fault);
             });
+  }
+
+  /** {@return the command of {@code recover} that makes this attempt} */
+  private String typed() {
+    if (kind != Kind.RUN) {
+      return kind.name().toLowerCase(Locale.ROOT);
+    }
+    return command.step().is("own", "copy", "restore") ? "run" : command.step().verb();
   }
 }

@@ -105,7 +105,7 @@ final class ScreenFollower {
     Diagnosis found =
         world.failingReads.record(() -> world.scheduler().runAtOnce(diagnoser::diagnose));
     world.tell(found.toString());
-    site.screens.show(found);
+    site.screens.show("diagnose", found);
     if (found.isHealthy()
         && !(servesAsOne() && site.masters.stream().allMatch(world.etcd()::reads))) {
       world.violated("a broken cluster is called healthy");

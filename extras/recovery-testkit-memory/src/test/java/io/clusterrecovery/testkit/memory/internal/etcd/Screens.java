@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunbookPlan;
-import io.clusterrecovery.site.Diagnosis;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,49 +13,45 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The plans, reports, failures and diagnoses that a story has shown. */
 final class Screens {
-  private final List<Supplier<String>> texts = new ArrayList<>();
+  /** Each one with the command of {@code recover} that shows it. */
+  final List<Map.Entry<String, Object>> all = new ArrayList<>();
+
   private final Path folder;
 
   Screens(Path folder) {
     this.folder = folder;
   }
 
-  void show(RunbookPlan plan) {
-    texts.add(
-        () -> {
-          RunbookPlan steady = RunbookPlan.fromJson(mask(plan.toJson()));
-          // Checks run at the same time, and the first one notes the locks.
-          return steady
-              + "\n"
-              + steady.toJson().replaceAll(",\"notes\":\\[.*?](?=},\"scope\")", "");
-        });
+  void show(String command, Object shown) {
+    all.add(Map.entry(command, shown));
   }
 
-  void show(Report report) {
-    texts.add(
-        () ->
-            report.summary().replaceFirst(" after .*", "")
-                + "\nfields: "
-                + Pattern.compile("(?m)^  \"(\\w+)\"")
-                    .matcher(report.toJson())
-                    .results()
-                    .map(field -> field.group(1))
-                    .toList());
-  }
-
-  void show(RecoveryException failure) {
-    texts.add(failure::getMessage);
-  }
-
-  void show(Diagnosis found) {
-    // The length of the folder's name decides where a command is broken.
-    texts.add(() -> found.toString().replaceAll(" \\\\\n +", " "));
+  private String text(Object shown) {
+    if (shown instanceof RunbookPlan plan) {
+      RunbookPlan steady = RunbookPlan.fromJson(mask(plan.toJson()));
+      // Notes vary: checks run at the same time, and the first one notes the locks.
+      return steady + "\n" + steady.toJson().replaceAll(",\"notes\":\\[.*?](?=},\"scope\")", "");
+    }
+    if (shown instanceof Report report) {
+      return report.summary().replaceFirst(" after .*", "")
+          + "\nfields: "
+          + Pattern.compile("(?m)^  \"(\\w+)\"")
+              .matcher(report.toJson())
+              .results()
+              .map(field -> field.group(1))
+              .toList();
+    }
+    if (shown instanceof RecoveryException failure) {
+      return String.valueOf(failure.getMessage());
+    }
+    // The length of the folder's name decides where a diagnosis breaks a command.
+    return shown.toString().replaceAll(" \\\\\n +", " ");
   }
 
   /** Compares them with the story's file in {@code screens}, which {@code -Drecord} writes anew. */
@@ -66,7 +61,10 @@ final class Screens {
             .resolve("src/test/screens")
             .resolve(story.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-") + ".txt");
     String shown =
-        mask(texts.stream().map(Supplier::get).collect(Collectors.joining("\n\n", "", "\n")));
+        mask(
+            all.stream()
+                .map(each -> text(each.getValue()))
+                .collect(Collectors.joining("\n\n", "", "\n")));
     if (System.getProperty("record") != null) {
       Files.writeString(file, shown);
     }

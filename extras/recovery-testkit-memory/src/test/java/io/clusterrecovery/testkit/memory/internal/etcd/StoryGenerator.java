@@ -64,6 +64,10 @@ final class StoryGenerator {
     return new Story(states, player.played);
   }
 
+  Screens screens() {
+    return site.screens;
+  }
+
   private void write(StoryPlayer on) {
     player = on;
     site = on.site;
