@@ -6,12 +6,16 @@ import io.clusterrecovery.LostMastersRecovery;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
 import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -149,5 +153,24 @@ class RecoveryTasksTest {
 
     assertThat(PlanNotes.CLOSES.in(plan))
         .containsExactly(TaskSubject.address("etcd-1.cluster.test"));
+  }
+
+  @Test
+  void plan_ownDnsStepMovesAListedName_showsNeitherWarningNorTask() {
+    Task listed = Task.about(TaskSubject.address("etcd-1.cluster.test"), "Mend --etcd-servers.");
+    Plan.Builder seen = Plan.of("look", "m0");
+    OpenTasks.warn(seen, listed);
+    OpenTasks.plan(seen, listed);
+    var look =
+        new ForwardingStep<Boolean>(
+            cluster.dnsUpdater().record("etcd-0", "10.9.9.8").build(),
+            run -> new Prepared<>(seen.build(), acting -> true));
+    var recovery = recovery(master("m1")).masters(new Master("m3", "10.9.9.9")).check(look);
+    assertThat(book(recovery).plan().summary()).contains("WARNING: Mend", "- Mend");
+
+    Runbook book = book(recovery.dns(cluster.dnsUpdater().asPort()));
+
+    assertThat(book.plan().summary()).doesNotContain("--etcd-servers");
+    assertThat(book.run().orThrow().remaining()).doesNotContain(listed.text());
   }
 }
