@@ -3,8 +3,8 @@ package io.clusterrecovery.etcd.internal.chain;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.chain.NamedThings.Listener;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
+import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
-import io.clusterrecovery.etcd.internal.setup.Setting;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.LogQuotes;
 import java.net.URI;
@@ -31,7 +31,7 @@ record AddressRules(NamedThings there, Map<URI, PeerPort> ports) {
   };
 
   /** {@return the URLs of a setting that have a host, without path or credentials} */
-  static List<URI> urls(Setting setting) {
+  static List<URI> urls(ProgramSetting setting) {
     return setting.values().stream().flatMap(AddressRules::url).toList();
   }
 
@@ -92,7 +92,7 @@ record AddressRules(NamedThings there, Map<URI, PeerPort> ports) {
         .toList();
   }
 
-  private Mismatch foreign(Setting setting, String address) {
+  private Mismatch foreign(ProgramSetting setting, String address) {
     return new Mismatch(
         "%s has the address %s. The host has only %s."
             .formatted(setting, address, String.join(", ", there.ownAddresses())),
@@ -128,7 +128,7 @@ record AddressRules(NamedThings there, Map<URI, PeerPort> ports) {
   static int port(Component component, ProgramSettings settings) {
     return settings
         .find("secure-port")
-        .map(Setting::value)
+        .map(ProgramSetting::value)
         .filter(value -> value.matches("\\d{1,5}"))
         .map(Integer::parseInt)
         .or(

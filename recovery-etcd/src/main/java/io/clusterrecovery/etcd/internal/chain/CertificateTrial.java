@@ -10,8 +10,8 @@ import io.clusterrecovery.etcd.internal.client.PeerConnection;
 import io.clusterrecovery.etcd.internal.client.PeerKey;
 import io.clusterrecovery.etcd.internal.client.PemFile;
 import io.clusterrecovery.etcd.internal.host.PeerCertificate;
+import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
-import io.clusterrecovery.etcd.internal.setup.Setting;
 import io.clusterrecovery.internal.shared.LogQuotes;
 import java.net.URI;
 import java.security.cert.CertificateException;
@@ -58,7 +58,8 @@ record CertificateTrial(RemoteHost host, Instant now) {
     return found;
   }
 
-  private Optional<Mismatch> tryPair(ProgramSettings settings, Setting certificate, Setting key) {
+  private Optional<Mismatch> tryPair(
+      ProgramSettings settings, ProgramSetting certificate, ProgramSetting key) {
     return unlessInvalid(
         () ->
             read(settings, certificate, key)
@@ -155,7 +156,7 @@ record CertificateTrial(RemoteHost host, Instant now) {
                   authority.name()));
     }
     String name =
-        client.settings().find("tls-server-name").map(Setting::value).orElse(Urls.host(url));
+        client.settings().find("tls-server-name").map(ProgramSetting::value).orElse(Urls.host(url));
     try {
       PeerCertificate certificate = PeerCertificate.of(chain.get(0));
       return certificate.isFor(name)
@@ -192,12 +193,13 @@ record CertificateTrial(RemoteHost host, Instant now) {
     }
   }
 
-  private Optional<PeerKey> read(ProgramSettings settings, Setting certificate, Setting key) {
+  private Optional<PeerKey> read(
+      ProgramSettings settings, ProgramSetting certificate, ProgramSetting key) {
     return read(settings, certificate)
         .flatMap(shown -> read(settings, key).map(secret -> PeerKey.of(shown, secret)));
   }
 
-  private Optional<PemFile> read(ProgramSettings settings, Setting setting) {
+  private Optional<PemFile> read(ProgramSettings settings, ProgramSetting setting) {
     Optional<byte[]> content =
         isEmbedded(setting)
             ? Optional.of(decode(setting.value()))
@@ -217,11 +219,11 @@ record CertificateTrial(RemoteHost host, Instant now) {
     }
   }
 
-  private static boolean isEmbedded(Setting setting) {
+  private static boolean isEmbedded(ProgramSetting setting) {
     return setting.name().endsWith("-data");
   }
 
-  private static String named(Setting setting) {
+  private static String named(ProgramSetting setting) {
     return "%s (%s)"
         .formatted(isEmbedded(setting) ? setting.file() : setting.value(), setting.name());
   }

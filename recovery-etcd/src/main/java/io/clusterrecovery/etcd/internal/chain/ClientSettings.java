@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.chain;
 
+import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
-import io.clusterrecovery.etcd.internal.setup.Setting;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param address the setting with the server's URLs
  * @param settings the settings that have the credentials
  */
-record ClientSettings(String program, Setting address, ProgramSettings settings) {
+record ClientSettings(String program, ProgramSetting address, ProgramSettings settings) {
   static Optional<ClientSettings> of(Installation installed, ProgramSettings all) {
     ProgramSettings own =
         all.find("kubeconfig")
@@ -27,15 +27,15 @@ record ClientSettings(String program, Setting address, ProgramSettings settings)
     return AddressRules.urls(address);
   }
 
-  Optional<Setting> authority() {
+  Optional<ProgramSetting> authority() {
     return settings.find("etcd-cafile", "certificate-authority", "certificate-authority-data");
   }
 
-  Optional<Setting> certificate() {
+  Optional<ProgramSetting> certificate() {
     return settings.find("etcd-certfile", "client-certificate", "client-certificate-data");
   }
 
-  Optional<Setting> key() {
+  Optional<ProgramSetting> key() {
     return settings.find("etcd-keyfile", "client-key", "client-key-data");
   }
 

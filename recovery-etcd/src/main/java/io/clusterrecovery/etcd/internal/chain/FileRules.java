@@ -2,8 +2,8 @@ package io.clusterrecovery.etcd.internal.chain;
 
 import io.clusterrecovery.etcd.internal.setup.NamedFiles;
 import io.clusterrecovery.etcd.internal.setup.NamedFiles.NamedFile;
+import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
-import io.clusterrecovery.etcd.internal.setup.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -65,7 +65,7 @@ record FileRules(Installation installed, ProgramSettings settings) {
   }
 
   private static NamedFile named(String key, String path) {
-    return new NamedFile(new Setting(key, path, ""), path, path);
+    return new NamedFile(new ProgramSetting(key, path, ""), path, path);
   }
 
   /**
@@ -123,17 +123,17 @@ record FileRules(Installation installed, ProgramSettings settings) {
         : Optional.of("is empty").filter(any -> there.isEmptyFile(path));
   }
 
-  private Optional<Setting> socket() {
+  private Optional<ProgramSetting> socket() {
     return settings
         .find("container-runtime-endpoint")
         .filter(setting -> socketPath(setting).startsWith("/"));
   }
 
-  private static String socketPath(Setting setting) {
+  private static String socketPath(ProgramSetting setting) {
     return setting.value().replaceFirst("^unix://", "");
   }
 
-  private static Mismatch missingSocket(Setting setting, NamedThings there) {
+  private static Mismatch missingSocket(ProgramSetting setting, NamedThings there) {
     String others =
         there.runtimeSockets().isEmpty()
             ? ""

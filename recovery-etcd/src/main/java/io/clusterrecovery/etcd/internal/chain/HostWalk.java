@@ -6,8 +6,8 @@ import io.clusterrecovery.Link.State;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.client.PeerConnection;
+import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
-import io.clusterrecovery.etcd.internal.setup.Setting;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.URI;
 import java.time.Instant;
@@ -214,7 +214,7 @@ public final class HostWalk {
     String address =
         settings
             .find("bind-address")
-            .map(Setting::value)
+            .map(ProgramSetting::value)
             .filter(
                 value -> IpAddresses.parse(value).filter(ip -> !ip.isAnyLocalAddress()).isPresent())
             .orElse("127.0.0.1");

@@ -4,8 +4,8 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostPath;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
+import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
-import io.clusterrecovery.etcd.internal.setup.Setting;
 import io.clusterrecovery.etcd.internal.survivor.UsualData;
 import java.net.URI;
 import java.util.ArrayList;
@@ -122,7 +122,7 @@ final class SettingsTrial {
             own ->
                 own.invocation()
                     .onHost()
-                    .apply(own.find("name").map(Setting::value).orElse("default") + ".etcd"))
+                    .apply(own.find("name").map(ProgramSetting::value).orElse("default") + ".etcd"))
         .filter(used -> !used.startsWith("~"))
         .flatMap(
             used ->

@@ -17,7 +17,7 @@ public final class NamedFiles {
    * @param path as the program sees it
    * @param onHost the host's path for it
    */
-  public record NamedFile(Setting setting, String path, String onHost) {}
+  public record NamedFile(ProgramSetting setting, String path, String onHost) {}
 
   private NamedFiles() {}
 
@@ -26,7 +26,7 @@ public final class NamedFiles {
    */
   public static List<NamedFile> of(ProgramSettings settings) {
     Map<String, NamedFile> files = new LinkedHashMap<>();
-    for (Setting setting : settings.all()) {
+    for (ProgramSetting setting : settings.all()) {
       if (namesInput(setting)) {
         setting.values().stream()
             .map(path -> setting.is("tls-sni-cert-key") ? path.replaceFirst(":.*", "") : path)
@@ -43,13 +43,13 @@ public final class NamedFiles {
   }
 
   /** {@return the settings whose paths only a shell knows} */
-  static List<Setting> unknownIn(ProgramSettings settings) {
+  static List<ProgramSetting> unknownIn(ProgramSettings settings) {
     return settings.all().stream()
         .filter(one -> namesInput(one) && one.value().matches(".*[$`].*"))
         .toList();
   }
 
-  private static boolean namesInput(Setting setting) {
+  private static boolean namesInput(ProgramSetting setting) {
     return INPUT.matcher(setting.key()).matches()
         && !setting.is("log-file", "lock-file", "termination-log-file", "termination-touch-file");
   }
@@ -59,7 +59,7 @@ public final class NamedFiles {
    * whose keys end with {@code File}, it begins in that file's folder
    * (pkg/kubelet/kubeletconfig/configfiles).
    */
-  private static String resolved(String path, Setting setting, Invocation program) {
+  private static String resolved(String path, ProgramSetting setting, Invocation program) {
     if (program.origin() != Invocation.Origin.UNIT
         || !setting.name().matches(".*([-_](file|FILE)|File|(ca|cert|key)file|kubeconfig)|--config")
         || !path.matches("[\\w.][\\w./ -]*")) {

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * @param all flags first, because they count most
  * @param invalid the settings whose file has text, and is no YAML object
  */
-public record ProgramSettings(Invocation invocation, List<Setting> all, List<Setting> invalid) {
+public record ProgramSettings(
+    Invocation invocation, List<ProgramSetting> all, List<ProgramSetting> invalid) {
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
   /** Reads the files that have further settings. Changes nothing. */
@@ -38,18 +39,20 @@ public record ProgramSettings(Invocation invocation, List<Setting> all, List<Set
    * @param files reads a file by the program's path for it
    */
   public static ProgramSettings of(Invocation program, Function<String, Optional<String>> files) {
-    List<Setting> all = new ArrayList<>();
+    List<ProgramSetting> all = new ArrayList<>();
     new TreeMap<>(program.flags())
-        .forEach((flag, value) -> all.add(new Setting("--" + flag, value, "")));
+        .forEach((flag, value) -> all.add(new ProgramSetting("--" + flag, value, "")));
     new TreeMap<>(program.environment())
         .entrySet().stream()
             .filter(variable -> variable.getKey().startsWith("ETCD_"))
-            .forEach(variable -> all.add(new Setting(variable.getKey(), variable.getValue(), "")));
-    List<Setting> invalid = new ArrayList<>();
+            .forEach(
+                variable ->
+                    all.add(new ProgramSetting(variable.getKey(), variable.getValue(), "")));
+    List<ProgramSetting> invalid = new ArrayList<>();
     Set<String> read = new HashSet<>();
     // The list grows: a configuration file can name a kubeconfig.
     for (int i = 0; i < all.size(); i++) {
-      Setting setting = all.get(i);
+      ProgramSetting setting = all.get(i);
       if (namesSettings(setting) && read.add(setting.value())) {
         files
             .apply(setting.value())
@@ -66,7 +69,7 @@ public record ProgramSettings(Invocation invocation, List<Setting> all, List<Set
   }
 
   /** {@return the setting that counts for one of these flags} */
-  public Optional<Setting> find(String... flags) {
+  public Optional<ProgramSetting> find(String... flags) {
     return all.stream().filter(one -> one.is(flags) && !one.value().isEmpty()).findFirst();
   }
 
@@ -76,14 +79,14 @@ public record ProgramSettings(Invocation invocation, List<Setting> all, List<Set
         invocation, all.stream().filter(one -> one.file().equals(file)).toList(), List.of());
   }
 
-  private static boolean namesSettings(Setting setting) {
+  private static boolean namesSettings(ProgramSetting setting) {
     return isKubeconfig(setting)
         || (setting.file().isEmpty()
             && setting.is("config", "config-file", "openshift-config")
             && !setting.value().matches(".*\\.toml|.*crio.*"));
   }
 
-  private static boolean isKubeconfig(Setting setting) {
+  private static boolean isKubeconfig(ProgramSetting setting) {
     return setting.key().endsWith("kubeconfig");
   }
 
@@ -95,12 +98,12 @@ public record ProgramSettings(Invocation invocation, List<Setting> all, List<Set
     }
   }
 
-  private static List<Setting> contentOf(Setting naming, JsonNode document) {
+  private static List<ProgramSetting> contentOf(ProgramSetting naming, JsonNode document) {
     String file = naming.value();
     if (naming.is("config-file")) {
       return ConfigFile.parse(document.toString()).stream()
           .flatMap(etcd -> new TreeMap<>(etcd.values()).entrySet().stream())
-          .map(entry -> new Setting(entry.getKey(), entry.getValue(), file))
+          .map(entry -> new ProgramSetting(entry.getKey(), entry.getValue(), file))
           .toList();
     }
     if (!isKubeconfig(naming)) {
@@ -114,12 +117,12 @@ public record ProgramSettings(Invocation invocation, List<Setting> all, List<Set
   }
 
   /** A kubeconfig's paths begin in its folder (client-go, {@code clientcmd.ResolveLocalPaths}). */
-  private static Setting resolved(Setting setting) {
+  private static ProgramSetting resolved(ProgramSetting setting) {
     boolean relative =
         setting.is("certificate-authority", "client-certificate", "client-key", "tokenFile")
             && setting.value().matches("[^/].*");
     return relative
-        ? new Setting(
+        ? new ProgramSetting(
             setting.name(),
             setting.file().replaceFirst("[^/]*$", "") + setting.value(),
             setting.file())
@@ -136,7 +139,7 @@ public record ProgramSettings(Invocation invocation, List<Setting> all, List<Set
         .orElseGet(YAML::createObjectNode);
   }
 
-  private static Stream<Setting> leaves(String name, JsonNode node, String file) {
+  private static Stream<ProgramSetting> leaves(String name, JsonNode node, String file) {
     if (node.isObject()) {
       return node.propertyStream().flatMap(field -> leaves(field.getKey(), field.getValue(), file));
     }
@@ -147,6 +150,6 @@ public record ProgramSettings(Invocation invocation, List<Setting> all, List<Set
         node.isArray()
             ? node.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
             : node.asText("");
-    return Stream.of(new Setting(name, value, file));
+    return Stream.of(new ProgramSetting(name, value, file));
   }
 }

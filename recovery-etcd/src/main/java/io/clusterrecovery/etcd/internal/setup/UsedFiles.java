@@ -118,7 +118,7 @@ public final class UsedFiles {
    * {@return the flag that takes the same kind of file, if an API server's setting names one with
    * further paths}
    */
-  private static Optional<String> flagToRead(Setting setting) {
+  private static Optional<String> flagToRead(ProgramSetting setting) {
     if (setting.key().matches(".*(webhookconfig|kubeconfig)file")) {
       return Optional.of("--kubeconfig");
     }
@@ -149,7 +149,7 @@ public final class UsedFiles {
   }
 
   /** Follows the precedence of {@link EtcdSettings}. */
-  private static boolean isIgnored(Setting setting, ProgramSettings settings) {
+  private static boolean isIgnored(ProgramSetting setting, ProgramSettings settings) {
     boolean overridden =
         setting.name().startsWith("ETCD_")
             && settings.find(setting.name()).filter(setting::equals).isEmpty();

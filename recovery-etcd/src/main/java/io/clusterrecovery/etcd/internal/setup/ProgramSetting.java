@@ -11,10 +11,10 @@ import java.util.stream.Stream;
  * @param value the elements of a list are joined by commas
  * @param file the configuration file or kubeconfig that has it; empty for a flag or a variable
  */
-public record Setting(String name, String value, String file) {
+public record ProgramSetting(String name, String value, String file) {
   /** {@return whether it is one of these flags, in any of the three spellings} */
   public boolean is(String... flags) {
-    return Stream.of(flags).map(Setting::keyOf).anyMatch(key()::equals);
+    return Stream.of(flags).map(ProgramSetting::keyOf).anyMatch(key()::equals);
   }
 
   String key() {
