@@ -12,7 +12,7 @@ public interface SnapshotEntry {
    */
   String kind();
 
-  /** {@return {@code NAMESPACE/NAME}, or only the name} */
+  /** {@return {@code NAMESPACE/NAME}, or only the name} A name that is a login token is hidden. */
   String name();
 
   /** {@return a copy of the stored bytes} */

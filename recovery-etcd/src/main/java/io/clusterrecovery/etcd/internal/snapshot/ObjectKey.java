@@ -46,7 +46,10 @@ record ObjectKey(String kind, String name) {
       return new ObjectKey(kind, joined(parts, 2));
     }
     if (parts.size() > 2 && first.equals("oauth")) {
-      return new ObjectKey(first + parts.get(1), joined(parts, 2));
+      String name = joined(parts, 2);
+      // Without this prefix, the name of OpenShift's login token is the token itself.
+      boolean secret = parts.get(1).endsWith("tokens") && !name.startsWith("sha256~");
+      return new ObjectKey(first + parts.get(1), secret ? "(secret name)" : name);
     }
     return new ObjectKey(KINDS.getOrDefault(first, first), joined(parts, 1));
   }

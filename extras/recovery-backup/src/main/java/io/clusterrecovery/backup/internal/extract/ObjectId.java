@@ -36,10 +36,7 @@ record ObjectId(String kind, String namespace, String name) {
 
   @Override
   public String toString() {
-    // The name of an old login token of OpenShift is the token itself.
-    if ((is("oauthaccesstokens") || is("oauthauthorizetokens")) && !name.startsWith("sha256~")) {
-      return kind + " (secret name)";
-    }
+
     return kind + " " + (namespace.isEmpty() ? "" : namespace + "/") + name;
   }
 }
