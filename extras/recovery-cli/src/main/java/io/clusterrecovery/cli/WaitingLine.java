@@ -40,7 +40,7 @@ final class WaitingLine {
           pause(true);
           return () -> pause(false);
         });
-    Runnable stop = start(this::show);
+    Runnable stop = start(terminal ? 3 : 20, this::show);
     try {
       return work.get();
     } finally {
@@ -54,6 +54,7 @@ final class WaitingLine {
    */
   Runnable showWhileWaiting() {
     return start(
+        5,
         () -> {
           if (!Questions.isAsking() && PendingCalls.newestOlderThan(SLOW_CALL).isPresent()) {
             show();
@@ -61,11 +62,11 @@ final class WaitingLine {
         });
   }
 
-  private Runnable start(Runnable tick) {
+  private Runnable start(int firstAfter, Runnable tick) {
     ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("waiting-line"));
     Future<?> ticks =
-        timer.scheduleWithFixedDelay(tick, terminal ? 3 : 20, terminal ? 1 : 20, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(tick, firstAfter, terminal ? 1 : 20, TimeUnit.SECONDS);
     return () -> {
       ticks.cancel(false);
       timer.shutdown();

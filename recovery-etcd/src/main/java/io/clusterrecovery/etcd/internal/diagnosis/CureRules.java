@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -74,7 +75,8 @@ record CureRules(ClusterLook seen, Roster roster) {
               Kind.UNDESCRIBED_MEMBER,
               serving,
               "etcd has a member that the description lacks: %s.".formatted(entry.phrase()),
-              "Add its host to the site file, or diagnose %s without one.".formatted(serving),
+              "Give the site file the hosts of etcd's present members, or diagnose %s without one."
+                  .formatted(serving),
               List.of()));
     }
     Set<Object> once = new HashSet<>();
@@ -212,14 +214,14 @@ record CureRules(ClusterLook seen, Roster roster) {
                 Collectors.groupingBy(
                     Cause::cure,
                     LinkedHashMap::new,
-                    Collectors.mapping(Cause::host, Collectors.joining(", "))))
+                    Collectors.mapping(Cause::host, Collectors.toCollection(LinkedHashSet::new))))
             .entrySet()
             .stream()
             .map(
                 cure ->
                     first == Kind.UNFINISHED_RUN
                         ? cure.getKey()
-                        : "On %s: %s".formatted(cure.getValue(), cure.getKey()))
+                        : "On %s: %s".formatted(String.join(", ", cure.getValue()), cure.getKey()))
             .collect(Collectors.joining(" "));
     boolean exact = same.stream().noneMatch(cause -> cause.commands().isEmpty());
     return List.of(

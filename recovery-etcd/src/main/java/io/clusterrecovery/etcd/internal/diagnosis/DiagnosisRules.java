@@ -188,8 +188,8 @@ public final class DiagnosisRules {
                   ? ""
                   : " Something else is wrong.");
       case MINORITY_BROKEN ->
-          "etcd has quorum, but only %s of %s hosts %s."
-              .formatted(serving, roster.looks().size(), serving == 1 ? "serves" : "serve");
+          "etcd has quorum, but the SDK sees only %s of %s hosts serve."
+              .formatted(serving, roster.looks().size());
       case QUORUM_LOST -> summaryWithoutQuorum();
       case NO_SOUND_DATA ->
           roster.looks().stream().anyMatch(MemberLook::mayHideData)

@@ -227,7 +227,8 @@ final class MasterLogin {
       return false;
     }
     try (OutputStream terminal = new FileOutputStream(TERMINAL)) {
-      terminal.write(Printable.lines(text).getBytes(UTF_8));
+      // A line of progress may be there, without its end.
+      terminal.write(("\r\u001b[K" + Printable.lines(text)).getBytes(UTF_8));
       return true;
     } catch (IOException e) {
       return false;
