@@ -50,7 +50,7 @@ record CertificateTrial(RemoteHost host, Instant now) {
           .forEach(
               certificate ->
                   settings
-                      .in(certificate.file())
+                      .beside(certificate)
                       .find(pair.get(1))
                       .flatMap(key -> tryPair(settings, certificate, key))
                       .ifPresent(found::add));

@@ -10,8 +10,15 @@ import java.util.stream.Stream;
  * @param name as it is written: {@code --cert-file}, {@code ETCD_CERT_FILE} or {@code clientCAFile}
  * @param value the elements of a list are joined by commas
  * @param file the configuration file or kubeconfig that has it; empty for a flag or a variable
+ * @param section the keys and list positions above it in that file, such as {@code
+ *     /servingInfo/namedCertificates/0}; empty at the top
  */
-public record ProgramSetting(String name, String value, String file) {
+public record ProgramSetting(String name, String value, String file, String section) {
+  /** Makes a setting outside any section. */
+  public ProgramSetting(String name, String value, String file) {
+    this(name, value, file, "");
+  }
+
   /** {@return whether it is one of these flags, in any of the three spellings} */
   public boolean is(String... flags) {
     return Stream.of(flags).map(ProgramSetting::keyOf).anyMatch(key()::equals);

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -79,6 +80,16 @@ public record ProgramSettings(
         invocation, all.stream().filter(one -> one.file().equals(file)).toList(), List.of());
   }
 
+  /** {@return only the settings from the same section or list entry as this one} */
+  public ProgramSettings beside(ProgramSetting setting) {
+    return new ProgramSettings(
+        invocation,
+        in(setting.file()).all.stream()
+            .filter(one -> one.section().equals(setting.section()))
+            .toList(),
+        List.of());
+  }
+
   private static boolean namesSettings(ProgramSetting setting) {
     return isKubeconfig(setting)
         || (setting.file().isEmpty()
@@ -107,11 +118,11 @@ public record ProgramSettings(
           .toList();
     }
     if (!isKubeconfig(naming)) {
-      return leaves("", document, file).toList();
+      return fields(document, file, "").toList();
     }
     JsonNode context = entry(document, "context", document.path("current-context"));
     return Stream.of("cluster", "user")
-        .flatMap(kind -> leaves("", entry(document, kind, context.path(kind)), file))
+        .flatMap(kind -> fields(entry(document, kind, context.path(kind)), file, "/" + kind))
         .map(ProgramSettings::resolved)
         .toList();
   }
@@ -125,7 +136,8 @@ public record ProgramSettings(
         ? new ProgramSetting(
             setting.name(),
             setting.file().replaceFirst("[^/]*$", "") + setting.value(),
-            setting.file())
+            setting.file(),
+            setting.section())
         : setting;
   }
 
@@ -139,17 +151,27 @@ public record ProgramSettings(
         .orElseGet(YAML::createObjectNode);
   }
 
-  private static Stream<ProgramSetting> leaves(String name, JsonNode node, String file) {
+  private static Stream<ProgramSetting> fields(JsonNode object, String file, String section) {
+    return object
+        .propertyStream()
+        .flatMap(field -> leaves(field.getKey(), field.getValue(), file, section));
+  }
+
+  private static Stream<ProgramSetting> leaves(
+      String name, JsonNode node, String file, String section) {
+    String below = section + "/" + name;
     if (node.isObject()) {
-      return node.propertyStream().flatMap(field -> leaves(field.getKey(), field.getValue(), file));
+      return fields(node, file, below);
     }
     if (node.path(0).isContainerNode()) {
-      return node.valueStream().flatMap(element -> leaves(name, element, file));
+      return IntStream.range(0, node.size())
+          .boxed()
+          .flatMap(i -> fields(node.get(i), file, below + "/" + i));
     }
     String value =
         node.isArray()
             ? node.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
             : node.asText("");
-    return Stream.of(new ProgramSetting(name, value, file));
+    return Stream.of(new ProgramSetting(name, value, file, section));
   }
 }

@@ -96,10 +96,8 @@ public final class UsedFiles {
       flagToRead(file.setting()).ifPresent(flag -> follow(flag, file.path(), onHost, counts));
     }
     // An AdmissionConfiguration names the file of each plugin as its "path".
-    if (settings
-        .find("kind")
-        .filter(kind -> kind.value().equals("AdmissionConfiguration"))
-        .isPresent()) {
+    if (settings.all().stream()
+        .anyMatch(one -> one.is("kind") && one.value().equals("AdmissionConfiguration"))) {
       settings.all().stream()
           .filter(one -> one.is("path") && !one.value().isEmpty())
           .forEach(
