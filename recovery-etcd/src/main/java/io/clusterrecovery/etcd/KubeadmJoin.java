@@ -118,6 +118,11 @@ public final class KubeadmJoin implements MemberStarter {
   }
 
   @Override
+  public List<Refusal> checkNew(String name, RemoteHost host) {
+    return KubeadmStart.checkNew(name, host, dataDirectory);
+  }
+
+  @Override
   public String toString() {
     return "kubeadm join";
   }

@@ -188,6 +188,11 @@ public final class KubeadmStaticPods extends SupervisedEtcd
   }
 
   @Override
+  public List<Refusal> checkNew(String name, RemoteHost host) {
+    return method().checkNew(name, host);
+  }
+
+  @Override
   EtcdService service() {
     return new StaticPodService();
   }

@@ -49,6 +49,17 @@ public interface MemberStarter {
   }
 
   /**
+   * {@return the result of {@link #check}, and the refusal of etcd data that the join would not
+   * move aside} A restore asks this in place of {@code check} for a new host that it does not
+   * fence. The default implementation calls {@code check}.
+   *
+   * @param name the name of the new member
+   */
+  default List<Refusal> checkNew(String name, RemoteHost host) {
+    return check(name, host);
+  }
+
+  /**
    * A new member.
    *
    * @param name its name

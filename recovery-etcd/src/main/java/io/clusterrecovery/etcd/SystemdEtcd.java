@@ -183,6 +183,11 @@ public final class SystemdEtcd extends SupervisedEtcd implements RestoreMethod, 
   }
 
   @Override
+  public List<Refusal> checkNew(String name, RemoteHost host) {
+    return method().checkNew(name, host);
+  }
+
+  @Override
   EtcdService service() {
     return new SystemdService(unit);
   }

@@ -51,7 +51,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   /** {@return the recovery that begins with a restore} */
   LostMastersRecoveryBuilder<RestoreResult> builder() {
     LostMastersRecoveryBuilder<RestoreResult> recovery =
-        etcdParts(LostMastersRecovery.restoring(restorer()));
+        etcdParts(LostMastersRecovery.restoring(restorer()), true);
     layout().first().ifPresent(first -> addSetUp(recovery, first));
     if (!settings.masters().there().isEmpty()) {
       recovery.check(newHostsData());
@@ -118,7 +118,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   /** {@return the recovery that begins with another step, while etcd has quorum} */
   LostMastersRecoveryBuilder<RestoreResult> startingWith(RecoveryStep<RestoreResult> first) {
     LostMastersRecoveryBuilder<RestoreResult> recovery =
-        etcdParts(LostMastersRecovery.startingWith(first));
+        etcdParts(LostMastersRecovery.startingWith(first), false);
     if (layout().hasKubernetes() && (settings.masters().any() || !settings.lost().isEmpty())) {
       recovery
           .optionallyAfter(
@@ -139,7 +139,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
 
   /** Redundancy comes first: hosts that are there join before anything waits for the API. */
   private LostMastersRecoveryBuilder<RestoreResult> etcdParts(
-      LostMastersRecoveryBuilder<RestoreResult> recovery) {
+      LostMastersRecoveryBuilder<RestoreResult> recovery, boolean restored) {
     recovery
         .survivors(
             Stream.of(List.of(settings.survivor()), layout().staying(), layout().rejoining())
@@ -150,7 +150,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                 .toArray(Master[]::new))
         .order(layout().stacked() ? settings.order() : RecoveryOrder.GROWTH_LAST)
         .check(Preflight.of(mastersThere().map(site::host).toList()).build())
-        .check(new PlanCheck("check the hosts that join", "", this::checkJoining));
+        .check(
+            new PlanCheck("check the hosts that join", "", plan -> checkJoining(restored, plan)));
     if (settings.givenOrder().isEmpty()) {
       recovery.startEarly();
     }
@@ -226,7 +227,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     return layout().stacked() ? settings.platform().joining(site) : settings.platform().rejoining();
   }
 
-  private void checkJoining(Plan.Builder plan) {
+  /** Without a restore, the first plan forecasts the growth, and so judges the new hosts' data. */
+  private void checkJoining(boolean restored, Plan.Builder plan) {
 
     for (Master master : layout().rejoining()) {
       settings
@@ -239,18 +241,26 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                       .forEach(plan::refuse));
     }
     for (Master master : settings.masters().there()) {
+      String member = settings.memberName(master);
       newStarter()
-          .ifPresent(
+          .map(
               starter ->
-                  starter
-                      .check(settings.memberName(master), site.host(master))
-                      .forEach(plan::refuse));
+                  restored && !mayBeFenced(master)
+                      ? starter.checkNew(member, site.host(master))
+                      : starter.check(member, site.host(master)))
+          .ifPresent(refusals -> refusals.forEach(plan::refuse));
     }
     probeTunnels(plan);
     masterNames().addTo(plan);
     if (layout().stacked()) {
       layout().retired().forEach(master -> plan.remains(retirementTask(master)));
     }
+  }
+
+  /** The restore fences the host of an old master, and the growth then moves damaged data aside. */
+  private boolean mayBeFenced(Master fresh) {
+    return Stream.concat(settings.lost().stream(), settings.remaining().stream())
+        .anyMatch(old -> old.address().equals(fresh.address()));
   }
 
   /** The steps that need these tunnels are planned only after the first changes. */

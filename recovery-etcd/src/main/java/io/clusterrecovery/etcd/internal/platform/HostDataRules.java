@@ -43,12 +43,22 @@ public record HostDataRules(JoiningMember joining, HostData data, boolean runnin
               .formatted(of.owner().memberId(), of.owner().clusterId());
       return running ? refused("runs etcd with " + whose) : new Verdict.Old(whose);
     }
-    if (data instanceof HostData.Unreadable unreadable) {
-      return refused(
-          "has etcd data already, and the SDK cannot tell which member it belongs to: "
-              + unreadable.why());
-    }
-    return running ? refused("runs etcd already, without data") : new Verdict.Fresh();
+    return againstUnreadable(joining.host().name(), joining.name(), data)
+        .<Verdict>map(Verdict.Refused::new)
+        .orElseGet(
+            () -> running ? refused("runs etcd already, without data") : new Verdict.Fresh());
+  }
+
+  /** {@return the refusal of data without a known owner} This needs no member list. */
+  public static Optional<Refusal> againstUnreadable(String host, String member, HostData data) {
+    return data instanceof HostData.Unreadable unreadable
+        ? Optional.of(
+            refusal(
+                host,
+                member,
+                "has etcd data already, and the SDK cannot tell which member it belongs to: "
+                    + unreadable.why()))
+        : Optional.empty();
   }
 
   /**
@@ -101,11 +111,13 @@ public record HostDataRules(JoiningMember joining, HostData data, boolean runnin
   }
 
   private Verdict refused(String found) {
-    return new Verdict.Refused(
-        new Refusal(
-            Code.MEMBER_ALREADY_THERE,
-            "%s cannot become the new member %s, because it %s."
-                .formatted(joining.host().name(), joining.name(), found),
-            "Check that this is the right host. If its data is old, stop etcd there, move its data directory aside, and plan again."));
+    return new Verdict.Refused(refusal(joining.host().name(), joining.name(), found));
+  }
+
+  private static Refusal refusal(String host, String member, String found) {
+    return new Refusal(
+        Code.MEMBER_ALREADY_THERE,
+        "%s cannot become the new member %s, because it %s.".formatted(host, member, found),
+        "Check that this is the right host. If its data is old, stop etcd there, move its data directory aside, and plan again.");
   }
 }

@@ -105,9 +105,13 @@ record StandardJoin(
       }
       return new HostDataRules(member, data, running);
     }
-    // The member that an interrupted run has started may just be writing its first log.
-    boolean coming = data instanceof HostData.Unreadable && (join.isRunning() || join.hasBegun());
+    boolean coming = data instanceof HostData.Unreadable && mayWriteFirstLog(join);
     return new HostDataRules(member, coming ? new HostData.None() : data, false);
+  }
+
+  /** The member that an interrupted run has started may just be writing its first log. */
+  static boolean mayWriteFirstLog(Join join) {
+    return join.isRunning() || join.hasBegun();
   }
 
   @Override

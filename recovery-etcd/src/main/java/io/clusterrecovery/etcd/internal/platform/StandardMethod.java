@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.RestoreMethod.Undo;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
+import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
 import java.net.URI;
@@ -100,7 +101,21 @@ public record StandardMethod(EtcdRuntime.Reader runtimes, Optional<Path> tool) {
 
   /** {@return why a host cannot join, whatever the state of the cluster} */
   public List<Refusal> check(String name, RemoteHost host) {
+    return setUpRefusals(name, runtimes.read(host, NOWHERE).behindFence());
+  }
+
+  /** {@return the same, and the refusal of unreadable data that the join would meet} */
+  public List<Refusal> checkNew(String name, RemoteHost host) {
     EtcdRuntime etcd = runtimes.read(host, NOWHERE).behindFence();
+    Optional<Refusal> data =
+        etcd.dataDirectory()
+            .flatMap(
+                path -> HostDataRules.againstUnreadable(host.name(), name, HostData.on(host, path)))
+            .filter(any -> !etcd.join().isFenced() && !StandardJoin.mayWriteFirstLog(etcd.join()));
+    return Stream.concat(setUpRefusals(name, etcd).stream(), data.stream()).toList();
+  }
+
+  private static List<Refusal> setUpRefusals(String name, EtcdRuntime etcd) {
     return Stream.of(etcd.refusals(name), etcd.join().refusals(), etcd.startRefusals(false))
         .flatMap(List::stream)
         .toList();

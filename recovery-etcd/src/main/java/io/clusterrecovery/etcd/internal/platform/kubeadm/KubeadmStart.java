@@ -24,12 +24,14 @@ import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
+import io.clusterrecovery.etcd.internal.platform.HostDataRules;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A new member on a host that joins the control plane by kubeadm. */
@@ -92,6 +94,14 @@ public final class KubeadmStart implements Start {
   /** {@return what keeps a host from joining, whatever the state of the cluster} */
   public static List<Refusal> check(String member, RemoteHost host) {
     return KubeadmHost.check(member, host);
+  }
+
+  /** {@return the same, and the refusal of unreadable data that no join of the SDK has written} */
+  public static List<Refusal> checkNew(String member, RemoteHost host, String dataDirectory) {
+    Optional<Refusal> data =
+        HostDataRules.againstUnreadable(host.name(), member, HostData.on(host, dataDirectory))
+            .filter(any -> !new KubeadmJob(host, member).exists());
+    return Stream.concat(check(member, host).stream(), data.stream()).toList();
   }
 
   @Override

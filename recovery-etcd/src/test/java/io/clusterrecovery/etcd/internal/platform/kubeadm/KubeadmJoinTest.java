@@ -10,6 +10,7 @@ import static org.mockito.Mockito.when;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.DetachedCommand;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
@@ -73,6 +74,29 @@ class KubeadmJoinTest {
             new CommandResult(0, "kubeadm\nport 094B 00000000\nlooked\n", "", Duration.ZERO));
 
     assertThat(KubeadmHost.check("m", host)).singleElement().asString().contains("its port 2379");
+  }
+
+  @Test
+  void checkNew_dataWithoutALog_isRefusedUnlessTheSdkHasBegunTheJoin() {
+    RemoteHost host = mock(RemoteHost.class);
+    when(host.run(any()))
+        .thenAnswer(
+            call ->
+                new CommandResult(
+                    0,
+                    call.<Command>getArgument(0).arguments().contains("data=/data")
+                        ? "#section data /data\nmember=yes\n#section log /data/member/wal\n#section end\nlooked\n"
+                        : "kubeadm\nlooked\n",
+                    "",
+                    Duration.ZERO));
+
+    assertThat(KubeadmStart.checkNew("m", host, "/data"))
+        .singleElement()
+        .asString()
+        .contains("the data has no log");
+
+    when(host.find(any())).thenReturn(Optional.of(mock(DetachedCommand.class)));
+    assertThat(KubeadmStart.checkNew("m", host, "/data")).isEmpty();
   }
 
   @Test

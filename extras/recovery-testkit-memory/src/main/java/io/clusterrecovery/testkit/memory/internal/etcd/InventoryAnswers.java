@@ -26,9 +26,12 @@ final class InventoryAnswers {
           case "open-logs" ->
               (machine.runs ? "log data host etcd " + DataAnswers.logHead(machine) + "\n" : "")
                   + (machine.portTaken ? "port 094C\n" : "");
-          case "data" -> machine.data == null ? "" : "member=yes\ndatabase=1\nchanged=0\n";
-          case "log" ->
+          case "data" ->
               machine.data == null
+                  ? (machine.logMissing ? "member=yes\n" : "")
+                  : "member=yes\ndatabase=1\nchanged=0\n";
+          case "log" ->
+              machine.data == null || machine.logMissing
                   ? ""
                   : "folder=yes\nlog=%s/0.wal\nhead=%s\n"
                       .formatted(value, DataAnswers.logHead(machine));

@@ -64,6 +64,9 @@ final class Machine {
   /** What is damaged of its data. */
   MemberHealth.Data condition = MemberHealth.Data.SOUND;
 
+  /** Its data directory has the folder {@code member}, and no log in it. */
+  boolean logMissing;
+
   /** Another program has a port of its etcd. */
   boolean portTaken;
 

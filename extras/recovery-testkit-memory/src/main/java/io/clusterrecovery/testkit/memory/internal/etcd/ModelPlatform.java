@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
@@ -12,6 +13,7 @@ import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.Supervised;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
 import io.clusterrecovery.etcd.internal.platform.StandardMethod;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -107,6 +109,11 @@ final class ModelPlatform implements RestoreMethod, MemberStarter, Supervised {
     EtcdRuntime.Reader reader =
         (host, folder) -> new ModelRuntime((ModelHost) host, folder, member.peerUrl());
     return new StandardMethod(reader, Optional.empty()).prepareStart(member, run, plan);
+  }
+
+  @Override
+  public List<Refusal> checkNew(String name, RemoteHost host) {
+    return METHOD.checkNew(name, host);
   }
 
   @Override
