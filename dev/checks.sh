@@ -68,9 +68,21 @@ unpack_archive() {
   local folder=target/dist
   rm -rf "$folder" && bin/dist "$folder" && tar -xzf "$folder"/*.tar.gz -C "$folder" &&
     (cd "$folder"/*/ && sha256sum --check --quiet SHA256SUMS) &&
+    (cd "$folder" && sha256sum --check --quiet ./*.sha256) &&
+    lists_its_libraries "$folder"/*/ &&
     is_executable_in_zip "$folder"/*.zip /bin/recover &&
     env -i "PATH=$PATH" ${JAVA_HOME:+"JAVA_HOME=$JAVA_HOME"} TMPDIR=/nowhere \
       "$folder"/*/bin/recover inspect "$snapshot"
+}
+
+# The CycloneDX list has the hash of each jar, apart from the command's own and the examples.
+lists_its_libraries() {
+  local jar
+  for jar in "$1"/lib/*.jar; do
+    [[ ${jar##*/} =~ ^recovery-(cli|examples)- ]] ||
+      grep -q "$(sha256sum < "$jar" | cut -d ' ' -f 1)" "$1/sbom.cdx.json" ||
+      { echo "sbom.cdx.json lacks $jar" >&2 && return 1; }
+  done
 }
 
 is_executable_in_zip() {

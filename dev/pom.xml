@@ -19,9 +19,37 @@
     <module>recovery-compatibility</module>
   </modules>
 
-  <!-- This file only lists modules. Their parent is the POM at the top. -->
+  <!-- The parent of these modules is the POM at the top. -->
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
+
+  <!-- Maven builds this POM last, so "mvn verify" ends with this warning and its summary. -->
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>name-tests-left-out</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireProperty>
+                  <level>WARN</level>
+                  <property>skipITs</property>
+                  <regex>false</regex>
+                  <regexMessage>Maven has left out the lab tests (classes named *IT). As root, run all with bin/test, or one with bin/test --only CLASS.</regexMessage>
+                </requireProperty>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -94,7 +94,9 @@ class UploadResumeIT {
     target
         .host()
         .write("/srv/up/.file.part-" + key() + "-deadbeef-1-1", Files.readAllBytes(path), "0600");
-    upload();
+
+    assertThat(uploadOverALine()).isLessThan(1L << 20);
+    assertThat(target.inside("stat -c '%a %U' /srv/up/file")).isEqualTo("600 root");
   }
 
   @Test
