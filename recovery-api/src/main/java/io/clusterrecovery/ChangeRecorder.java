@@ -9,6 +9,7 @@ import io.clusterrecovery.internal.text.UnknownEffect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ final class ChangeRecorder {
   private final List<Change> completed = new ArrayList<>();
   private final List<Change> confirmedAhead = new ArrayList<>();
   private final List<Change> unknown = new ArrayList<>();
+
+  /** The lists of unknown results that failures from before an undo still carry. */
+  private final Set<String> outdated = new HashSet<>();
 
   ChangeRecorder(RunSettings settings, String step, @Nullable ChangeRecorder outer) {
     this.settings = settings;
@@ -75,6 +79,16 @@ final class ChangeRecorder {
     settings.memory().record(JournalEntry.Kind.DONE, key(change), ChangeText.of(change));
   }
 
+  void markUndone(Change change) {
+    synchronized (this) {
+      outdated.add(unknown());
+      unknown.removeIf(change::equals);
+    }
+    if (outer != null) {
+      outer.markUndone(change);
+    }
+  }
+
   void confirmAhead(Change change) {
     requireConfirmed(change);
     synchronized (this) {
@@ -87,6 +101,9 @@ final class ChangeRecorder {
   }
 
   private void requireConfirmed(Change change) {
+    if (!settings.confirmation().asksAbout(step, change)) {
+      return;
+    }
     if (!settings.confirmation().confirms(step, change)) {
       String found = "This change was not confirmed: " + change + ".";
       throw failure(
@@ -151,8 +168,8 @@ final class ChangeRecorder {
         told.code(), told.found(), completed(), unknown, told.next(), told);
   }
 
-  private static String joined(String ours, String theirs) {
-    if (theirs.equals(UnknownEffect.NONE) || ours.contains(theirs)) {
+  private synchronized String joined(String ours, String theirs) {
+    if (theirs.equals(UnknownEffect.NONE) || outdated.contains(theirs) || ours.contains(theirs)) {
       return ours;
     }
     return ours.equals(UnknownEffect.NONE) ? theirs : ours + "; " + theirs;

@@ -19,4 +19,13 @@ public interface Confirmation {
    * @param change the change; {@link Change#undo()} tells whether it can be taken back
    */
   boolean confirms(String step, Change change);
+
+  /**
+   * {@return whether this change needs a confirmation} If not, the run makes it without calling
+   * {@link #confirms}, and the report does not say that a person confirmed it. The default
+   * implementation returns true.
+   */
+  default boolean asksAbout(String step, Change change) {
+    return true;
+  }
 }

@@ -109,9 +109,17 @@ public final class ConsoleProgress implements EventListener {
   public synchronized Confirmation pausingFor(Confirmation asking) {
     requireNonNull(asking, "asking");
     knowsOfQuestions = true;
-    return (name, change) -> {
-      live.hide();
-      return asking.confirms(name, change);
+    return new Confirmation() {
+      @Override
+      public boolean asksAbout(String name, Change change) {
+        return asking.asksAbout(name, change);
+      }
+
+      @Override
+      public boolean confirms(String name, Change change) {
+        live.hide();
+        return asking.confirms(name, change);
+      }
     };
   }
 

@@ -112,8 +112,8 @@ public record Report(
   }
 
   /**
-   * {@return who took the run's time, the largest share first} Each moment counts once. Empty in
-   * reports of earlier releases.
+   * {@return who took the run's time, the largest share first} Each moment counts once. A resumed
+   * run has only its last attempt here. Empty in reports of earlier releases.
    */
   public List<TimeShare> timeShares() {
     return timeline.stream()
@@ -286,7 +286,11 @@ public record Report(
     }
     String ended = failure == null ? "" : "\n" + ending(failure, presenter);
     String decisions = ReportDecisions.text(decisions(), presenter);
-    String time = timeShares().isEmpty() ? "" : "\ntime: " + TimeText.words(timeShares());
+    String time =
+        timeShares().isEmpty()
+            ? ""
+            : "\n%s: %s"
+                .formatted(ReportDecisions.timeLabel(decisions()), TimeText.words(timeShares()));
     String text =
         "Run %s of '%s': %s\n%s%s%s%s"
             .formatted(run, runbook, outcome, decisions, TextTable.of(rows), time, ended);

@@ -176,6 +176,14 @@ public final class RunContext {
   }
 
   /**
+   * Records that the step has taken back whatever this failed change may have done. A failure of
+   * the step then no longer lists its result as unknown.
+   */
+  public void markUndone(Change failed) {
+    changes.markUndone(requireNonNull(failed, "failed"));
+  }
+
+  /**
    * Waits until a probe returns {@link Poll.Done}, within the wait's limit and the run's deadline.
    *
    * @return the result of the wait

@@ -142,6 +142,24 @@ class DecisionsTest {
   }
 
   @Test
+  void toString_resumedRun_saysThatTheSharesAreOfTheLastAttempt() {
+    Runbook book =
+        book("Alice Example", world.setting("a"))
+            .journal(folder.resolve("journal"))
+            .confirming(
+                (step, change) -> {
+                  clock.advance(Duration.ofSeconds(5));
+                  return false;
+                })
+            .build();
+
+    assertThat(book.run().toString()).contains("\ntime: ");
+    Report resumed = book.resume();
+    assertThat(resumed.toString()).contains("\ntime of the last attempt: ");
+    assertThat(resumed.toHtml()).contains("What took the time of the last attempt");
+  }
+
+  @Test
   void decisions_changeNotConfirmed_isNone() {
     Report report =
         book("Alice Example", world.setting("a")).confirming((s, c) -> false).build().run();

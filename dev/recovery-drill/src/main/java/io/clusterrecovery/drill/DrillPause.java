@@ -29,8 +29,13 @@ final class DrillPause implements Confirmation {
   }
 
   @Override
+  public boolean asksAbout(String step, Change change) {
+    return change.id().startsWith(RELEASE);
+  }
+
+  @Override
   public boolean confirms(String step, Change change) {
-    if (change.id().startsWith(RELEASE)) {
+    if (asksAbout(step, change)) {
       offer();
     }
     return true;

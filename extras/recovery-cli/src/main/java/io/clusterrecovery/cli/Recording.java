@@ -73,7 +73,7 @@ final class Recording {
     this.interactive = interactive;
     this.detail = detail;
     this.progress = detail.showsWholeRun() ? output.progress().withDetails() : output.progress();
-    this.confirmation = progress.pausingFor(this::confirms);
+    this.confirmation = progress.pausingFor(new ReleaseQuestion());
   }
 
   EventListener progress() {
@@ -216,16 +216,22 @@ final class Recording {
   }
 
   /** The plan was accepted as a whole. Only the controllers wait for another word. */
-  private boolean confirms(String step, Change change) {
-    if (!change.id().startsWith(RELEASE) || released) {
-      return true;
+  private final class ReleaseQuestion implements Confirmation {
+    @Override
+    public boolean asksAbout(String step, Change change) {
+      return change.id().startsWith(RELEASE) && !released;
     }
-    held = !interactive;
-    released =
-        interactive
-            && Terminal.agrees(
-                "The controllers wait. Type yes to let them act on the restored state: ", screen());
-    return released;
+
+    @Override
+    public boolean confirms(String step, Change change) {
+      held = !interactive;
+      released =
+          interactive
+              && Terminal.agrees(
+                  "The controllers wait. Type yes to let them act on the restored state: ",
+                  screen());
+      return released;
+    }
   }
 
   private void tellInterrupted(StoredRun run, Part part) {

@@ -41,6 +41,15 @@ public final class ReportDecisions {
     return text.toString();
   }
 
+  /**
+   * {@return the name of the time that a report's shares add up to} The journal keeps no shares.
+   */
+  public static String timeLabel(List<Decision> decisions) {
+    return decisions.stream().anyMatch(decision -> decision.kind() == Decision.Kind.RESUMED)
+        ? "time of the last attempt"
+        : "time";
+  }
+
   static String section(List<Decision> decisions) {
     return decisions.isEmpty()
         ? ""

@@ -121,7 +121,8 @@ public final class ReportPage {
             .toList();
     return rows.isEmpty()
         ? ""
-        : "<section><h2>What took the time</h2>"
+        : "<section><h2>What took the %s</h2>"
+                .formatted(ReportDecisions.timeLabel(report.decisions()))
             + Html.table(List.of("waited for", "took", "share"), rows)
             + "</section>\n";
   }

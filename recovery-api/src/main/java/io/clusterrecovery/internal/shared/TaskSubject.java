@@ -30,6 +30,8 @@ public enum TaskSubject {
   OLD_MACHINES("The nodes of these Machines are gone"),
   DEAD_NODE("The node (\\S+) is down\\."),
   OVN_DATABASES,
+  /** A growth has ended at two voters. Closed when a growth finds another number. */
+  TWO_VOTERS,
   OPTIONAL_STEP("The optional step '(.+?)' is not done\\. ");
 
   /** The beginnings of such tasks in journals that have no subjects. A group is the name. */

@@ -18,6 +18,8 @@ import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.InnerSteps;
+import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.TaskSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -204,6 +206,9 @@ public final class GrowthExecution {
             .every(PACE);
     List<VoterReport> reports = run.await(wait, this::agreement);
     calls.learn(reports);
+    if (reports.size() != 2) {
+      OpenTasks.close(run, TaskSubject.TWO_VOTERS.name());
+    }
     String cluster = VoterReport.clusterId(reports).orElseThrow();
     return new Membership(cluster, MembershipRules.members(reports), run.changed());
   }

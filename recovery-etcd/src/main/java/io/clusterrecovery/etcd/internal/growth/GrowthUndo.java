@@ -6,6 +6,8 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.growth.LearnerCalls.Standing;
+import io.clusterrecovery.internal.shared.TaskSubject;
+import java.util.List;
 
 /**
  * What becomes of a member whose growth has failed. A learner that may never come is not left
@@ -59,10 +61,22 @@ final class GrowthUndo {
         growth.undo(),
         () -> {
           remove(failure);
+          warnOfTwoVoters();
           disarm(failure);
           stop(failure);
         });
+    growth.actions().forEach(action -> action.change().ifPresent(run::markUndone));
     return Ended.UNDONE;
+  }
+
+  private void warnOfTwoVoters() {
+    if (learner.voters() == 2) {
+      run.remainsFor(
+          TaskSubject.TWO_VOTERS.name(),
+          List.of(
+              "Add a third voter. Without %s, etcd has 2 voters and needs both for quorum."
+                  .formatted(name())));
+    }
   }
 
   private Standing standing(RecoveryException failure) {

@@ -28,6 +28,7 @@ final class LearnerCalls {
   private final MemberGrowth growth;
   private final RunContext run;
   private String id = "";
+  private long voters;
 
   /** What a member is by the list of the cluster. */
   enum Standing {
@@ -192,6 +193,11 @@ final class LearnerCalls {
                 }));
   }
 
+  /** {@return the number of voters in the list that was proven last} */
+  long voters() {
+    return voters;
+  }
+
   /** {@return whether NOSPACE is active for the removed learner, and no other alarm is} */
   boolean leftNoSpaceAlarm() {
     Alarms all = Alarms.read(calls, run);
@@ -222,8 +228,10 @@ final class LearnerCalls {
    */
   private Optional<EtcdMember> listed(EtcdClient client) {
     client.linearizableRead();
+    List<EtcdMember> members = client.members();
+    voters = members.stream().filter(EtcdMember::votes).count();
     Optional<EtcdMember> member =
-        client.members().stream()
+        members.stream()
             .filter(m -> m.id().equals(id) || m.peerUrls().contains(peerUrl()))
             .findFirst();
     member.ifPresent(m -> id = m.id());

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.Change;
@@ -53,6 +54,34 @@ class GrowthWatchTest {
             "removed",
             "stopped");
     assertThat(etcd.members).containsOnlyKeys("1");
+  }
+
+  @Test
+  void expand_addIsUndone_leavesNoResultUnknown() {
+    etcd.inSync = false;
+    MemberExpander hurried = settings().syncLimit(Duration.ofSeconds(2)).build();
+    RunContext run = run();
+
+    assertThat(stalling()).hasMessageNotContaining("unknown result");
+    assertThat(catchThrowableOfType(TimedOutException.class, () -> run.carryOut(hurried)))
+        .hasMessageNotContaining("unknown result");
+    assertThat(run.remaining()).isEmpty();
+  }
+
+  @Test
+  void expand_addOfAThirdVoterIsUndone_saysThatBothAreNeededUntilItVotes() {
+    etcd.put(FakeEtcd.member("9", "nine", EtcdMember.Role.VOTER));
+    etcd.serve(URI.create("http://nine.test:2379"), "9");
+    etcd.inSync = false;
+    RunContext run = run();
+
+    assertThatThrownBy(() -> run.carryOut(stallingSettings().build()))
+        .hasMessageContaining("LEARNER_STALLED");
+    assertThat(run.remaining()).singleElement().asString().contains("2 voters and needs both");
+
+    etcd.inSync = true;
+    run.carryOut(stallingSettings().build());
+    assertThat(run.remaining()).noneMatch(task -> task.contains("needs both"));
   }
 
   @Test
