@@ -200,7 +200,10 @@ public enum Code {
   BACKUP_MISSING,
   /** The backup is cut short or changed, or holds something that no backup may hold. */
   BACKUP_DAMAGED,
-  /** Nothing proves who made the backup: it has no signature, or the site pins no signer. */
+  /**
+   * Nothing proves who made the backup: it has no signature, or the site pins no signer or no
+   * cluster.
+   */
   BACKUP_UNSIGNED,
   /** The backup's signature is wrong, or comes from a key that the site does not pin. */
   BACKUP_SIGNATURE_REJECTED,

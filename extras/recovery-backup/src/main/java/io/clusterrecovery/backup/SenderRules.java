@@ -108,7 +108,7 @@ record SenderRules(
         : List.of(
             new Refusal(
                 Code.BACKUP_UNSIGNED,
-                "The site file does not pin the cluster.",
+                "The site file does not pin the cluster with 'clusterUid', so the SDK cannot sign the backup: a signature names its cluster.",
                 howToPin(chosen().orElseThrow())));
   }
 

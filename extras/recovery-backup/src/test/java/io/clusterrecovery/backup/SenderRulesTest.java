@@ -72,6 +72,11 @@ class SenderRulesTest {
     assertThat(first.next()).contains(advice);
   }
 
+  @Test
+  void refusals_clusterIsNotPinned_sayWhatThatHasToDoWithSigning() {
+    assertThat(rules("c5b", "").refusals().get(0).found()).contains("'clusterUid'", "cannot sign");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "c1n c1n -, UID, has no keys",

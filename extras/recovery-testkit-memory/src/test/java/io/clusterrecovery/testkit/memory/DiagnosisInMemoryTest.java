@@ -110,6 +110,7 @@ class DiagnosisInMemoryTest {
         .extracting(Cause::evidence)
         .asString()
         .contains("m3");
+    assertThat(found.causes()).anyMatch(cause -> cause.cure().contains("present members"));
     assertThat(found.advice()).extracting(Advice::action).containsExactly(Advice.Action.CURE);
   }
 
@@ -126,6 +127,32 @@ class DiagnosisInMemoryTest {
         .run(MasterChange.of(cluster.description("m0", "m1", "m3")).remove("m3").build())
         .orThrow();
     assertThat(cluster.voters()).containsExactly("m0", "m1");
+  }
+
+  @Test
+  void remove_anotherVoterIsBroken_namesIt(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    cluster.stopEtcd("m1");
+
+    assertThat(cluster.run(MasterChange.of(cluster.description()).remove("m2").build()).failure())
+        .hasMessageContaining("Not healthy: m1 (does not answer)");
+  }
+
+  @Test
+  void rewind_snapshotListsAFormerMember_saysWhereItIsFrom(@TempDir Path folder) {
+    var cluster = InMemoryCluster.start(folder, "m0", "m1", "m2");
+    Path snapshot = cluster.saveSnapshot();
+    cluster.run(MasterChange.of(cluster.description()).remove("m2").build()).orThrow();
+    cluster.lose("m2");
+    Remedy rewind =
+        ClusterRestore.of(cluster.description("m0", "m1"))
+            .survivor("m0")
+            .restoring(restore -> restore.fromSnapshot(snapshot).rewind())
+            .build();
+
+    assertThat(cluster.run(rewind).failure())
+        .hasMessageContaining("m2 (not given as lost)")
+        .hasMessageContaining("a former member that the snapshot");
   }
 
   @Test

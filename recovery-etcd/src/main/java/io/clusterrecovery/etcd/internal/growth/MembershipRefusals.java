@@ -36,15 +36,35 @@ record MembershipRefusals(List<EtcdMember> members) {
     if (!VoterReport.showLostQuorum(reports)) {
       return new Refusal(
           Code.MEMBERSHIP_UNHEALTHY,
-          "Only %s of %s voters are healthy as seen from here, which is too few for a change."
-              .formatted(reports.stream().filter(VoterReport::isHealthy).count(), reports.size()),
+          "Only %s of %s voters are healthy as seen from here, which is too few for a change.%s"
+              .formatted(
+                  reports.stream().filter(VoterReport::isHealthy).count(),
+                  reports.size(),
+                  nameUnhealthy(reports)),
           "The others may be running. Check that this machine reaches their client URLs, then plan again.");
     }
     return new Refusal(
         Code.MEMBERSHIP_UNHEALTHY,
-        "Too few voters are healthy, so etcd has no quorum.",
+        "Too few voters are healthy, so etcd has no quorum." + nameUnhealthy(reports),
         "Start the failed voters again. If that is not possible, restore quorum %s first."
             .formatted(Setting.WITH_RESTORER));
+  }
+
+  /** {@return a sentence with a blank before it; "" if all these voters are healthy} */
+  static String nameUnhealthy(List<VoterReport> reports) {
+    List<String> names =
+        reports.stream()
+            .filter(report -> !report.isHealthy())
+            .map(
+                report ->
+                    "%s (%s)"
+                        .formatted(
+                            MemberName.label(report.voter()),
+                            report.health() == VoterReport.Health.SILENT
+                                ? "does not answer"
+                                : "cannot read"))
+            .toList();
+    return names.isEmpty() ? "" : " Not healthy: " + String.join(", ", names) + ".";
   }
 
   Refusal lagging(VoterReport report, long entries) {

@@ -62,9 +62,13 @@ record RetirementRules(List<VoterReport> reports, List<EtcdMember> removed) {
       return List.of(
           new Refusal(
               Code.MEMBERSHIP_UNHEALTHY,
-              "Without %s, etcd would have no quorum: %s of the %s voters that stay are healthy."
-                  .formatted(MemberName.labels(removed), healthy, staying().size()),
-              "Mend or remove the broken members first, and keep at least one healthy voter."));
+              "Without %s, etcd would have no quorum: %s of the %s voters that stay are healthy.%s"
+                  .formatted(
+                      MemberName.labels(removed),
+                      healthy,
+                      staying().size(),
+                      MembershipRefusals.nameUnhealthy(staying())),
+              "Repair or remove the broken members first, and keep at least one healthy voter."));
     }
     return new MembershipAgreement(staying()).refusals();
   }

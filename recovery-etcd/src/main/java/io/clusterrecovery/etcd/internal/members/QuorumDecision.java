@@ -201,7 +201,7 @@ public final class QuorumDecision {
   private Refusal isOn(MemberEvidence m) {
     return new Refusal(
         Code.LOST_MEMBER_ALIVE,
-        "A member does not answer, but its host is on: " + m.seen() + ".",
+        "A member does not answer, but its host is on: " + m.seen() + "." + explainNonVoter(m),
         "The survivor may be cut off from a cluster that still works. Check the network between the"
             + " masters first. If that host has just failed, wait until the witness notices. If only"
             + " its etcd is broken, switch the host off, or give access with "
@@ -213,7 +213,7 @@ public final class QuorumDecision {
   private Refusal stillRuns(MemberEvidence m) {
     return new Refusal(
         Code.LOST_MEMBER_ALIVE,
-        "Another member still runs: " + m.seen() + ".",
+        "Another member still runs: " + m.seen() + "." + explainNonVoter(m),
         votersKnown && m.member().votes() && runningVotersAreEnough()
             ? "Start etcd on the survivor too. Together the members are a majority, so you do not need a restore."
             : "Stop etcd on that host, then confirm it with "
@@ -248,6 +248,13 @@ public final class QuorumDecision {
         "Start etcd on the survivor first. If the cluster has quorum then, you do not need a restore. If not, stop etcd on all other members, then plan again.");
   }
 
+  /** An operator who looks for a former member in etcd's list does not find it. */
+  private static String explainNonVoter(MemberEvidence m) {
+    return m.member().votes()
+        ? ""
+        : " It is a former member that the snapshot or the database still lists, or a learner.";
+  }
+
   private static String cureOfLook(MemberEvidence m) {
     return m.host().failure().map(look -> look.why().next() + " ").orElse("");
   }
@@ -255,7 +262,10 @@ public final class QuorumDecision {
   private Refusal unknown(MemberEvidence m) {
     return new Refusal(
         Code.QUORUM_UNKNOWN,
-        "A member does not answer, but nothing proves that it is lost: " + m.seen() + ".",
+        "A member does not answer, but nothing proves that it is lost: "
+            + m.seen()
+            + "."
+            + explainNonVoter(m),
         (m.host().failure().isPresent()
                 ? cureOfLook(m)
                 : "If its host can be reached, give access with %s. "

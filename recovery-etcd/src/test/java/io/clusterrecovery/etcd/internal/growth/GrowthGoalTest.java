@@ -238,7 +238,7 @@ class GrowthGoalTest {
     etcd.leaderless = leaderless;
 
     assertThat(run().plan(MemberRemover.of(etcd.cluster(), "two")).refusals().get(0).found())
-        .contains(words);
+        .contains(words, "two (does not answer)");
   }
 
   @Test
