@@ -151,6 +151,7 @@ class ObjectExtractorTest extends ExtractFixture {
         .endsWith("\n  " + check)
         .contains("changed, not new")
         .doesNotContain("apply");
+    assertThat(plain.toString().replaceAll("\\s+", " ")).contains("'being deleted', wait until");
     assertThat(write(extractor().overwriteExisting()).commands())
         .singleElement()
         .asString()

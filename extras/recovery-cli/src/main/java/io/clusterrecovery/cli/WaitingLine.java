@@ -23,12 +23,25 @@ final class WaitingLine {
 
   private final PrintWriter screen;
   private final boolean terminal;
+  private final ScheduledExecutorService timer;
+  private final Duration slowCall;
   private final long begun = System.nanoTime();
   private boolean shown;
   private boolean paused;
   private boolean ended;
 
   WaitingLine(PrintWriter screen, boolean terminal) {
+    this(
+        screen,
+        terminal,
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("waiting-line")),
+        SLOW_CALL);
+  }
+
+  WaitingLine(
+      PrintWriter screen, boolean terminal, ScheduledExecutorService timer, Duration slowCall) {
+    this.timer = timer;
+    this.slowCall = slowCall;
     this.screen = screen;
     this.terminal = terminal;
   }
@@ -56,15 +69,14 @@ final class WaitingLine {
     return start(
         5,
         () -> {
-          if (!Questions.isAsking() && PendingCalls.newestOlderThan(SLOW_CALL).isPresent()) {
+          if (!Questions.isAsking() && PendingCalls.newestOlderThan(slowCall).isPresent()) {
             show();
           }
         });
   }
 
   private Runnable start(int firstAfter, Runnable tick) {
-    ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("waiting-line"));
+
     Future<?> ticks =
         timer.scheduleWithFixedDelay(tick, firstAfter, terminal ? 1 : 20, TimeUnit.SECONDS);
     return () -> {
@@ -83,7 +95,7 @@ final class WaitingLine {
             "%s s, waiting for %s"
                 .formatted(
                     Duration.ofNanos(System.nanoTime() - begun).toSeconds(),
-                    PendingCalls.newestOlderThan(SLOW_CALL)
+                    PendingCalls.newestOlderThan(slowCall)
                         .or(() -> PendingCalls.newestOlderThan(Duration.ZERO))
                         .orElse("the cluster")));
     // A warning that comes meanwhile begins at the left edge.

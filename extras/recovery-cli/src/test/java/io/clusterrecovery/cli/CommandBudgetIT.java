@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.mock;
@@ -106,6 +107,25 @@ class CommandBudgetIT {
       }
     }
     budgets.assertAll();
+  }
+
+  /** The alias would cost a second login, which may not work. */
+  @Test
+  void discover_byAnAddressThatHasAnAlias_keepsTheAddress(Lab lab) {
+    String address = lab.host("a").address();
+    try (RemoteHost ssh = SshHost.fromConfig("a", lab.sshConfig()).build();
+        ClusterDescription cluster =
+            ClusterDescription.reader()
+                .sshConfig(lab.sshConfig())
+                .hosts(Map.of(address, ssh))
+                .discover(address)) {
+      assertThat(cluster.hosts())
+          .hasSizeGreaterThan(1)
+          .allSatisfy(
+              host ->
+                  assertThat(host.ssh())
+                      .isEqualTo(host.name().equals("a") ? address : host.name()));
+    }
   }
 
   /**

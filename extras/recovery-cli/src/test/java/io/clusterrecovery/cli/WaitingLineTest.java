@@ -3,8 +3,14 @@ package io.clusterrecovery.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.internal.shared.PendingCalls;
+import io.clusterrecovery.internal.shared.Questions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.Duration;
+import java.util.concurrent.RunnableScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class WaitingLineTest {
@@ -26,5 +32,34 @@ class WaitingLineTest {
     assertThat(screen.toString())
         .contains(" s, waiting for m0: reading the unit")
         .endsWith("\r\u001b[K");
+  }
+
+  @Test
+  void showWhileWaiting_atThePrompt_beginsAfterFiveSecondsAndShowsOnlyACallThatAsksNothing()
+      throws InterruptedException {
+    StringWriter screen = new StringWriter();
+    ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, work -> null);
+    Runnable stop =
+        new WaitingLine(new PrintWriter(screen), false, timer, Duration.ZERO).showWhileWaiting();
+    // The timer has no thread, so the test runs its task.
+    RunnableScheduledFuture<?> tick = (RunnableScheduledFuture<?>) timer.getQueue().element();
+    Supplier<Boolean> call =
+        () ->
+            PendingCalls.run(
+                "m0: reading",
+                () -> {
+                  tick.run();
+                  return true;
+                });
+    assertThat(tick.getDelay(TimeUnit.SECONDS)).isLessThanOrEqualTo(5);
+
+    tick.run();
+    Questions.ask(call::get);
+    assertThat(screen.toString()).isEmpty();
+
+    assertThat(call.get()).isTrue();
+    stop.run();
+    assertThat(screen.toString()).matches("\\d+ s, waiting for m0: reading\\R");
+    assertThat(timer.isShutdown()).isTrue();
   }
 }

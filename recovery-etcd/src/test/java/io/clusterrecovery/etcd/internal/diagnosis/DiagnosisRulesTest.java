@@ -576,6 +576,24 @@ class DiagnosisRulesTest {
         .isEqualTo(revision);
   }
 
+  @Test
+  void decide_hostIsSilent_doesNotSayThatItsMemberIsDown() {
+    assertThat(decide(look("a", "serves"), look("b", "serves"), look("c", "silent")).summary())
+        .contains("the SDK sees only 2 of 3");
+  }
+
+  @Test
+  void decide_twoCausesOnAHostHaveOneCure_namesTheHostOnce() {
+    List<Cause> causes =
+        Stream.of("/data is full.", "/log is full.")
+            .map(seen -> new Cause(Cause.Kind.DISK_FULL, "c", seen, "Free space.", List.of()))
+            .toList();
+    MemberLook full = look("c", "stopped").with(Optional.empty(), causes);
+
+    assertThat(decide(look("a", "serves"), look("b", "serves"), full).advice().get(0).toString())
+        .contains("On c: Free space.");
+  }
+
   private static MemberLook look(String name, String state) {
     return switch (state) {
       case "serves" -> answering(name, ProcessState.SERVES, Data.SOUND, view(name, "c1", 9, 1));

@@ -1,10 +1,8 @@
 package io.clusterrecovery.ssh.internal.openssh;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Printable;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.internal.shared.Questions;
@@ -16,9 +14,7 @@ import io.clusterrecovery.ssh.internal.JumpFailures;
 import io.clusterrecovery.ssh.internal.TunnelFailures;
 import io.clusterrecovery.ssh.internal.connection.KeepAlive;
 import java.io.File;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +31,7 @@ import java.util.function.Consumer;
  * itself.
  */
 final class MasterLogin {
-  private static final File TERMINAL = new File("/dev/tty");
+  private static final LoginTerminal TERMINAL = new LoginTerminal(new File("/dev/tty"));
 
   /** sshd's default LoginGraceTime. */
   private static final Duration QUESTION_LIMIT = Duration.ofMinutes(2);
@@ -79,7 +75,7 @@ final class MasterLogin {
 
   ControlSocket open(ConnectLimits limits, Optional<ControlSocket> jump)
       throws InterruptedException {
-    boolean terminal = show("");
+    boolean terminal = TERMINAL.isThere();
     if (failedDialog.isPresent() && System.nanoTime() - quietUntil < 0) {
       throw failedDialog.get().refusal(terminal);
     }
@@ -107,7 +103,8 @@ final class MasterLogin {
             () -> {
               Outcome result = attempt(limits, jump);
               // Without a sign, a person types the secret again, into whatever reads next.
-              show(result.failure().isEmpty() ? "Logged in.\n" : "\nThe login has failed.\n");
+              TERMINAL.show(
+                  result.failure().isEmpty() ? "Logged in.\n" : "\nThe login has failed.\n");
               return result;
             });
     failedDialog =
@@ -129,7 +126,7 @@ final class MasterLogin {
       boolean open = false;
       try {
         onStart.accept(master);
-        open = master.awaitLogin(limit, asks ? MasterLogin::show : any -> {});
+        open = master.awaitLogin(limit, asks ? TERMINAL::show : any -> {});
         if (open) {
           return new Outcome(master.socket(), Optional.empty());
         }
@@ -212,26 +209,12 @@ final class MasterLogin {
                             .replace("%", "%%"))));
     if (!asks) {
       words.add("-oBatchMode=yes");
-    } else if (!show("Logging in to %s with ssh.\n".formatted(target.name()))) {
+    } else if (!TERMINAL.announce(target.name())) {
       // A push needs no terminal. A question gets an empty answer at once, and only one.
       words.add("-oNumberOfPasswordPrompts=1");
     }
     words.addAll(target.options());
     words.addAll(List.of("--", target.name()));
     return asks ? SshPrograms.attached(words) : SshPrograms.detached(words);
-  }
-
-  /** Writes where ssh asks, and returns false if this process has no terminal. */
-  private static boolean show(String text) {
-    if (!TERMINAL.exists()) {
-      return false;
-    }
-    try (OutputStream terminal = new FileOutputStream(TERMINAL)) {
-      // A line of progress may be there, without its end.
-      terminal.write(("\r\u001b[K" + Printable.lines(text)).getBytes(UTF_8));
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
   }
 }
