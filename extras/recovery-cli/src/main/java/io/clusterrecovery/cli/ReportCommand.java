@@ -56,8 +56,7 @@ final class ReportCommand implements Callable<Integer> {
               if (output.json) {
                 output.printJson(RunJson.of(report.json(), run, report.next()));
               } else {
-                // Earlier releases have stored the words for Java.
-                output.out().println(RecoverVocabulary.GENERAL.apply(report.text()));
+                output.out().println(report.text());
               }
               return 0;
             });

@@ -1,6 +1,7 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Runbook;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Path;
@@ -64,7 +65,17 @@ public final class RunArguments {
     return run.applyTo(recovery.of(cluster).build().runbook(journal));
   }
 
-  /** {@return the text with options and site keys in place of Java calls} */
+  /** {@return the option or site key that {@code recover run} has for a setting} */
+  public static String word(Setting setting, String value) {
+    return RecoverVocabulary.GENERAL.word(setting, value);
+  }
+
+  /**
+   * {@return the text with options and site keys in place of Java calls}
+   *
+   * @deprecated use {@link #word}
+   */
+  @Deprecated
   public static String reword(String text) {
     return RecoverVocabulary.GENERAL.apply(text);
   }

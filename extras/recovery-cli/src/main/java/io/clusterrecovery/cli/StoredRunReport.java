@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * What is true of a stored run today. Its report files tell how one attempt has ended; the journals
@@ -27,7 +28,7 @@ record StoredRunReport(StoredRun run) {
     if (isRolledBack()) {
       return is(Part.ROLLBACK, State.FINISHED) ? "rolled back" : "rolled back in part";
     }
-    return report(Part.RECOVERY, "txt", StoredRunReport::word)
+    return report(Part.RECOVERY, Form.TEXT)
         .flatMap(text -> text.lines().findFirst())
         .orElse(is(Part.RECOVERY, State.NOT_BEGUN) ? "not begun" : "not ended");
   }
@@ -51,12 +52,12 @@ record StoredRunReport(StoredRun run) {
    */
   String text() throws IOException {
     Part last = last();
-    String report = required(last, "txt", StoredRunReport::word).stripTrailing();
+    String report = required(last, Form.TEXT).stripTrailing();
     String before = "";
     if (last == Part.ROLLBACK) {
       before =
           "Run %s was %s.\n\n".formatted(run.name(), headline())
-              + report(Part.RECOVERY, "txt", StoredRunReport::word)
+              + report(Part.RECOVERY, Form.TEXT)
                   .map(recovery -> StoredTexts.withoutTasks(recovery).stripTrailing() + "\n\n")
                   .orElse("");
     }
@@ -77,13 +78,12 @@ record StoredRunReport(StoredRun run) {
    */
   String json() throws IOException {
     Part last = last();
-    String report = required(last, "json", Report::toJson);
+    String report = required(last, Form.JSON);
     if (last == Part.RECOVERY) {
       return report;
     }
     JsonNode rollback = JSON.readTree(report);
-    ObjectNode whole =
-        (ObjectNode) JSON.readTree(report(Part.RECOVERY, "json", Report::toJson).orElse("{}"));
+    ObjectNode whole = (ObjectNode) JSON.readTree(report(Part.RECOVERY, Form.JSON).orElse("{}"));
     whole.remove("remaining");
     whole.set("rollback", rollback);
     whole.set("remaining", JSON.valueToTree(remaining()));
@@ -99,9 +99,8 @@ record StoredRunReport(StoredRun run) {
     return isRolledBack() ? Part.ROLLBACK : Part.RECOVERY;
   }
 
-  private String required(Part part, String suffix, Function<Report, String> form)
-      throws IOException {
-    Optional<String> report = report(part, suffix, form);
+  private String required(Part part, Form form) throws IOException {
+    Optional<String> report = report(part, form);
     if (report.isPresent()) {
       return report.get();
     }
@@ -118,11 +117,12 @@ record StoredRunReport(StoredRun run) {
   }
 
   /** The report of an earlier attempt would deny what a later one has changed. */
-  private Optional<String> report(Part part, String suffix, Function<Report, String> form)
-      throws IOException {
+  private Optional<String> report(Part part, Form form) throws IOException {
     return is(part, State.NOT_ENDED)
         ? Optional.empty()
-        : run.report(part, suffix).or(() -> history(part).flatMap(RunHistory::report).map(form));
+        : run.report(part, form.suffix())
+            .map(form.ofFile())
+            .or(() -> history(part).flatMap(RunHistory::report).map(form.ofJournal()));
   }
 
   private boolean isRolledBack() {
@@ -144,7 +144,14 @@ record StoredRunReport(StoredRun run) {
     }
   }
 
-  private static String word(Report report) {
-    return report.textIn(RecoverVocabulary.GENERAL);
+  /** A form of the report, and how it is made from its file or, without one, from the journal. */
+  private record Form(
+      String suffix, UnaryOperator<String> ofFile, Function<Report, String> ofJournal) {
+    /** Earlier releases have stored the words for Java. */
+    static final Form TEXT =
+        new Form(
+            "txt", RecoverVocabulary.GENERAL, report -> report.textIn(RecoverVocabulary.GENERAL));
+
+    static final Form JSON = new Form("json", UnaryOperator.identity(), Report::toJson);
   }
 }

@@ -99,7 +99,7 @@ final class ManyVocabulary implements Vocabulary {
           OR_NAME_INSTANCES,
           UNSIGNED_BACKUP,
           BACKUP_KEY ->
-          RunArguments.reword(value.isEmpty() ? setting.toString() : setting.quoting(value));
+          RunArguments.word(setting, value);
       case SERVER,
           JOURNAL,
           HASH_LARGE_DATABASES,

@@ -64,6 +64,6 @@ public final class Questions {
       Concurrently.join(
           work.thenApply(any -> true)
               .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS));
-    } while (!work.isDone() && (TURN.isLocked() || ENDED.get() != before));
+    } while (!work.isDone() && (isAsking() || ENDED.get() != before));
   }
 }

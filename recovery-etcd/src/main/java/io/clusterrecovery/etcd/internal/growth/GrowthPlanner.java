@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -353,8 +354,17 @@ public final class GrowthPlanner {
       MemberToAdd add, Optional<List<VoterReport>> reports, List<MembershipAction> actions) {
     Stage stage =
         reports.map(known -> MembershipRules.stage(staying(known), add)).orElse(Stage.VOTER);
-    Plan.Builder own = Plan.of("start", add.name());
-    Supplier<MemberGrowth> work = () -> growth(add, stage, reports.orElse(List.of()), actions, own);
+    // After an interrupt the work may go on, so it hands its findings over only at its end.
+    AtomicReference<Plan> findings = new AtomicReference<>();
+    Supplier<MemberGrowth> work =
+        () -> {
+          Plan.Builder own = Plan.of("start", add.name());
+          try {
+            return growth(add, stage, reports.orElse(List.of()), actions, own);
+          } finally {
+            findings.set(own.build());
+          }
+        };
     // A caller's own starter need not be thread-safe.
     Supplier<MemberGrowth> growth = service().isPresent() ? Concurrently.supply(work) : work;
     return new NewHost(
@@ -364,7 +374,7 @@ public final class GrowthPlanner {
           try {
             return growth.get();
           } finally {
-            plan.addAll(own.build());
+            Optional.ofNullable(findings.get()).ifPresent(plan::addAll);
           }
         });
   }

@@ -8,7 +8,6 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
-import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.ssh.internal.Blocking;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.Warnings;
@@ -52,10 +51,10 @@ final class Connector {
         Session session = connect(proof, offer, types.algorithms());
         List<String> ignored = settings.ignored().despiteSuccess(offer.chosen());
         if (!ignored.isEmpty()) {
+          // No front end rewords a line of the log, so it names no setting.
           Warnings.logOnce(
               IgnoredKeywords.describe(ignored)
-                  + " The system's ssh does: use --system-ssh, or %s in Java."
-                      .formatted(Setting.SYSTEM_SSH));
+                  + " The system's ssh does: docs/hardened.md says how to use it.");
         }
         return session;
       } catch (RefusedException e) {

@@ -116,7 +116,12 @@ public final class Runner {
   }
 
   private Started start(Task task, Tail out, Tail err) {
-    return new Started(starter.start(task, out, err), out, err);
+    Exec exec = starter.start(task, out, err);
+    Secret stdin = task.command().stdin();
+    if (stdin != null) {
+      exec.feed(stdin.reveal());
+    }
+    return new Started(exec, out, err);
   }
 
   private Finished run(Task task, Starting starting, Awaiting awaiting) {
@@ -131,10 +136,7 @@ public final class Runner {
     try {
       started = starting.start(reading == null ? task : reading.marked());
       Exec exec = started.exec();
-      Secret stdin = task.command().stdin();
-      if (stdin != null) {
-        exec.feed(stdin.reveal());
-      }
+
       if (!awaiting.ended(exec, limit)) {
         throw timedOut(exec, limit, reading);
       }

@@ -3,6 +3,7 @@ package io.clusterrecovery.backup.internal.collect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -12,6 +13,7 @@ import java.io.StringReader;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -30,6 +32,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 public final class YamlText {
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
   private static final Set<Tag> TYPED = Set.of(Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL);
+  private static final Pattern PLAIN_INT = Pattern.compile("0|[1-9][0-9]{0,8}");
 
   // Aliases can multiply a text, or contain themselves.
   private static final int MOST_NODES = 200_000;
@@ -85,9 +88,13 @@ public final class YamlText {
       return array;
     }
     String text = ((ScalarNode) node).getValue();
-    return TYPED.contains(node.getTag())
-        ? YAML.readTree("- " + text).path(0)
-        : TextNode.valueOf(text);
+    if (!TYPED.contains(node.getTag())) {
+      return TextNode.valueOf(text);
+    }
+    // Other spellings, such as 0644 or 1e3, need a parser.
+    return node.getTag().equals(Tag.INT) && PLAIN_INT.matcher(text).matches()
+        ? IntNode.valueOf(Integer.parseInt(text))
+        : YAML.readTree("- " + text).path(0);
   }
 
   private ObjectNode convertMapping(MappingNode mapping, int depth) throws IOException {
