@@ -6,6 +6,7 @@ import io.clusterrecovery.internal.shared.PendingCalls;
 import io.clusterrecovery.internal.shared.Questions;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -24,7 +25,7 @@ final class WaitingLine {
   private final PrintWriter screen;
   private final boolean terminal;
   private final ScheduledExecutorService timer;
-  private final Duration slowCall;
+  private final Supplier<Optional<String>> slowCall;
   private final long begun = System.nanoTime();
   private boolean shown;
   private boolean paused;
@@ -35,11 +36,14 @@ final class WaitingLine {
         screen,
         terminal,
         Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("waiting-line")),
-        SLOW_CALL);
+        () -> PendingCalls.newestOlderThan(SLOW_CALL));
   }
 
   WaitingLine(
-      PrintWriter screen, boolean terminal, ScheduledExecutorService timer, Duration slowCall) {
+      PrintWriter screen,
+      boolean terminal,
+      ScheduledExecutorService timer,
+      Supplier<Optional<String>> slowCall) {
     this.timer = timer;
     this.slowCall = slowCall;
     this.screen = screen;
@@ -69,14 +73,13 @@ final class WaitingLine {
     return start(
         5,
         () -> {
-          if (!Questions.isAsking() && PendingCalls.newestOlderThan(slowCall).isPresent()) {
+          if (!Questions.isAsking() && slowCall.get().isPresent()) {
             show();
           }
         });
   }
 
   private Runnable start(int firstAfter, Runnable tick) {
-
     Future<?> ticks =
         timer.scheduleWithFixedDelay(tick, firstAfter, terminal ? 1 : 20, TimeUnit.SECONDS);
     return () -> {
@@ -95,7 +98,8 @@ final class WaitingLine {
             "%s s, waiting for %s"
                 .formatted(
                     Duration.ofNanos(System.nanoTime() - begun).toSeconds(),
-                    PendingCalls.newestOlderThan(slowCall)
+                    slowCall
+                        .get()
                         .or(() -> PendingCalls.newestOlderThan(Duration.ZERO))
                         .orElse("the cluster")));
     // A warning that comes meanwhile begins at the left edge.

@@ -6,11 +6,11 @@ import io.clusterrecovery.internal.shared.PendingCalls;
 import io.clusterrecovery.internal.shared.Questions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class WaitingLineTest {
@@ -39,25 +39,25 @@ class WaitingLineTest {
       throws InterruptedException {
     StringWriter screen = new StringWriter();
     ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, work -> null);
+    Queue<String> calls = new ArrayDeque<>();
     Runnable stop =
-        new WaitingLine(new PrintWriter(screen), false, timer, Duration.ZERO).showWhileWaiting();
+        new WaitingLine(new PrintWriter(screen), false, timer, () -> calls.stream().findFirst())
+            .showWhileWaiting();
     // The timer has no thread, so the test runs its task.
     RunnableScheduledFuture<?> tick = (RunnableScheduledFuture<?>) timer.getQueue().element();
-    Supplier<Boolean> call =
-        () ->
-            PendingCalls.run(
-                "m0: reading",
-                () -> {
-                  tick.run();
-                  return true;
-                });
+
     assertThat(tick.getDelay(TimeUnit.SECONDS)).isLessThanOrEqualTo(5);
 
     tick.run();
-    Questions.ask(call::get);
+    calls.add("m0: reading");
+    Questions.ask(
+        () -> {
+          tick.run();
+          return true;
+        });
     assertThat(screen.toString()).isEmpty();
 
-    assertThat(call.get()).isTrue();
+    tick.run();
     stop.run();
     assertThat(screen.toString()).matches("\\d+ s, waiting for m0: reading\\R");
     assertThat(timer.isShutdown()).isTrue();
