@@ -16,6 +16,7 @@ public final class Link {
   private final State state;
   private final List<String> evidence;
   private final Optional<Instant> renewed;
+  private final String cure;
 
   /** The parts of the chain, the most basic first. */
   public enum Part {
@@ -56,31 +57,53 @@ public final class Link {
     /** It needs a more basic part that does not work. */
     WAITING,
     /** The SDK could not ask. */
-    UNKNOWN;
+    UNKNOWN,
+    /** It shows signs of life, and does not do its work. */
+    STALLED;
 
     /** {@return whether the part is known to fail by a fault of its own} */
     public boolean isBroken() {
-      return this == UNDEFINED || this == NOT_STARTED || this == CRASHING || this == NOT_READY;
+      return this == UNDEFINED
+          || this == NOT_STARTED
+          || this == CRASHING
+          || this == NOT_READY
+          || this == STALLED;
     }
   }
 
   private Link(
-      String host, Part part, State state, List<String> evidence, Optional<Instant> renewed) {
+      String host,
+      Part part,
+      State state,
+      List<String> evidence,
+      Optional<Instant> renewed,
+      String cure) {
     this.host = requireNonNull(host, "host");
     this.part = requireNonNull(part, "part");
     this.state = requireNonNull(state, "state");
     this.evidence = evidence;
     this.renewed = renewed;
+    this.cure = requireNonNull(cure, "cure");
   }
 
   /** {@return a link} The evidence is in sentences. */
   public static Link of(String host, Part part, State state, String... evidence) {
-    return new Link(host, part, state, List.of(evidence), Optional.empty());
+    return new Link(host, part, state, List.of(evidence), Optional.empty(), "");
   }
 
   /** {@return this link, with the time when its host has last renewed the part's lease} */
   public Link withRenewal(Instant time) {
-    return new Link(host, part, state, evidence, Optional.of(time));
+    return new Link(host, part, state, evidence, Optional.of(time), cure);
+  }
+
+  /** {@return this link, with the cure that its evidence calls for} */
+  public Link withCure(String sentences) {
+    return new Link(host, part, state, evidence, renewed, sentences);
+  }
+
+  /** {@return that cure; empty unless the probe itself has seen the cause} */
+  public Optional<String> cure() {
+    return Optional.of(cure).filter(text -> !text.isEmpty());
   }
 
   /** {@return the host's name in the diagnosis} */

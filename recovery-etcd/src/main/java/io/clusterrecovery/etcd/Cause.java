@@ -66,7 +66,17 @@ public record Cause(
     /** Another part of the control plane fails, or cannot be proven; see its {@code Link}. */
     BROKEN_LINK,
     /** A part of the control plane is starting. */
-    STARTING;
+    STARTING,
+    /** An API server's cache does not follow etcd. */
+    STALE_CACHE,
+    /** etcd lists a member at a peer URL where that member does not listen. */
+    WRONG_PEER_URL,
+    /** Serving members have different member lists, leaders or revisions. */
+    MEMBERS_DIFFER,
+    /** The masters differ in an authority, a key or a setting that they must share. */
+    MASTERS_DIFFER,
+    /** Kubernetes or an operator of OpenShift reports a fault of the control plane. */
+    REPORTED_FAULT;
 
     /**
      * {@return whether kubelets that wait for certificates can be readmitted before this is cured}

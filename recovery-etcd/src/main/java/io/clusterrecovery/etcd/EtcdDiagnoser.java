@@ -8,13 +8,12 @@ import io.clusterrecovery.Link;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.etcd.internal.chain.Verdict;
-import io.clusterrecovery.etcd.internal.diagnosis.ChainCauses;
 import io.clusterrecovery.etcd.internal.diagnosis.ChainObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterLook;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.DiagnosisRules;
 import io.clusterrecovery.etcd.internal.diagnosis.HostToObserve;
+import io.clusterrecovery.etcd.internal.diagnosis.Remarks;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
@@ -50,6 +49,7 @@ public final class EtcdDiagnoser {
   private final Set<String> lost;
   private final Optional<Path> snapshot;
   private final boolean hashLarge;
+  private final Remarks remarks;
   private final ToLongFunction<Instant> backup;
   private final Supplier<Map<String, String>> backupMembers;
 
@@ -61,6 +61,8 @@ public final class EtcdDiagnoser {
     this.backupMembers = Objects.requireNonNullElse(settings.backupMembers, Map::of);
     this.snapshot = Optional.ofNullable(settings.snapshot);
     this.hashLarge = settings.hashLarge;
+    this.remarks =
+        Objects.requireNonNullElse(settings.remarks, new Remarks(note -> {}, claim -> {}));
   }
 
   /**
@@ -107,15 +109,11 @@ public final class EtcdDiagnoser {
     Optional<InspectedSnapshot> inspected =
         snapshot.map(file -> SnapshotInspection.of(file, hashed -> {}));
     inspected.ifPresent(read -> read.snapshot().release());
-    ChainObserver chain = new ChainObserver(service, hosts, kubernetes);
+    ChainObserver chain = new ChainObserver(service, hosts, kubernetes, remarks);
     ClusterLook seen =
-        new ClusterObserver(method, service, chain.surveyed(), hashLarge)
+        new ClusterObserver(method, service, chain.surveyed(), hashLarge, remarks)
             .observe(lost, inspected, chain::noteFailedLogin);
-    List<Verdict> verdicts = chain.walk(seen);
-    verdicts.stream().map(Verdict::link).forEach(links);
-    return DiagnosisRules.decide(
-        ChainCauses.add(seen, verdicts, service.unitName().isEmpty())
-            .withBackup(backup, backupMembers));
+    return DiagnosisRules.decide(chain.walk(seen, links).withBackup(backup, backupMembers));
   }
 
   @Override
@@ -130,6 +128,7 @@ public final class EtcdDiagnoser {
     private final Set<String> lost = new HashSet<>();
     private @Nullable Path snapshot;
     private boolean hashLarge;
+    private @Nullable Remarks remarks;
     private @Nullable ToLongFunction<Instant> backup;
     private @Nullable Supplier<Map<String, String>> backupMembers;
 
@@ -186,6 +185,22 @@ public final class EtcdDiagnoser {
      */
     public Builder hashLargeDatabases() {
       hashLarge = true;
+      return this;
+    }
+
+    /**
+     * Sets the takers of results that do not change the verdict. Both are called from several
+     * threads.
+     *
+     * @param notes takes sentences, such as on a rotation of keys
+     * @param unproven takes each proof that was left out: its claim, and the reason in parentheses
+     */
+    public Builder remarks(Consumer<String> notes, Consumer<String> unproven) {
+      remarks =
+          SetOnce.value(
+              "remarks",
+              remarks,
+              new Remarks(requireNonNull(notes, "notes"), requireNonNull(unproven, "unproven")));
       return this;
     }
 

@@ -17,13 +17,16 @@ import io.clusterrecovery.k8s.internal.api.Pages;
 import io.clusterrecovery.k8s.internal.cleaning.UnservedWebhooks;
 import io.clusterrecovery.k8s.internal.nodes.LeaseProofs;
 import io.clusterrecovery.k8s.internal.nodes.NodeState;
+import io.clusterrecovery.k8s.internal.work.WorkProofs;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -81,6 +84,42 @@ public final class ApiProofs {
     return Stream.of(Stream.of(ready), Concurrently.join(endpoint).stream(), holders.stream())
         .flatMap(links -> links)
         .toList();
+  }
+
+  /**
+   * {@return the links of {@link #prove}, of which those that do no work are {@code STALLED}} No
+   * read grows with the cluster.
+   *
+   * @param reported takes evidence and cure of each fault that Kubernetes reports of this master,
+   *     from several threads
+   * @param unproven likewise takes each proof that was left out, with the reason
+   */
+  public List<Link> proveWork(
+      List<Link> links, BiConsumer<String, String> reported, Consumer<String> unproven) {
+    return work(reported, unproven).refine(links);
+  }
+
+  /** Reports the degraded operators of OpenShift's control plane, as {@link #proveWork} does. */
+  public void checkOperators(BiConsumer<String, String> reported, Consumer<String> unproven) {
+    work(reported, unproven).checkOperators();
+  }
+
+  /**
+   * {@return the ids of the keys by which this API server verifies tokens; none if it does not
+   * tell}
+   */
+  public Set<String> readTokenKeys(Consumer<String> unproven) {
+    return work((evidence, cure) -> {}, unproven).readTokenKeys();
+  }
+
+  /** {@return the UID of {@code kube-system} at this API server; none if it does not tell} */
+  public Set<String> readClusterUid(Consumer<String> unproven) {
+    return work((evidence, cure) -> {}, unproven).readClusterUid();
+  }
+
+  private WorkProofs work(BiConsumer<String, String> reported, Consumer<String> unproven) {
+    return new WorkProofs(
+        api, master, report -> reported.accept(report.evidence(), report.cure()), unproven);
   }
 
   /**

@@ -125,7 +125,8 @@ final class DiagnoseCommand implements Callable<Integer> {
         found.headline(),
         found.links().stream()
             .map(one -> new ChainLink(one.host(), one.part(), one.state(), one.evidence()))
-            .toList());
+            .toList(),
+        found.unproven());
   }
 
   /** The output of {@code --json}. */
@@ -137,7 +138,8 @@ final class DiagnoseCommand implements Callable<Integer> {
       List<Way> advice,
       List<String> notes,
       String headline,
-      List<ChainLink> links) {}
+      List<ChainLink> links,
+      List<String> unproven) {}
 
   record ChainLink(String host, Link.Part part, Link.State state, List<String> evidence) {}
 

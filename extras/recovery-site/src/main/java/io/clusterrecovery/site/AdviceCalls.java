@@ -30,7 +30,7 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
           case CURE, START, WAIT, SWITCH_ON, DISCARD, RESUME -> List.of();
         };
     // A dot at the end of a line makes JShell read on.
-    return calls.isEmpty()
+    return calls.isEmpty() || !advice.commands().isEmpty()
         ? Optional.empty()
         : Optional.of(
             List.of(

@@ -36,7 +36,9 @@ record AdviceRemedies(
   record Accepted(boolean memberList, boolean withoutChecksum, OptionalLong days) {}
 
   Optional<Remedy> remedy(Advice advice, EtcdDiagnosis found) {
-    if (advice.needs() == Advice.Need.HOST || advice.needs() == Advice.Need.SNAPSHOT) {
+    if (advice.needs() == Advice.Need.HOST
+        || advice.needs() == Advice.Need.SNAPSHOT
+        || !advice.commands().isEmpty()) {
       return Optional.empty();
     }
     return switch (advice.action()) {
@@ -150,7 +152,12 @@ record AdviceRemedies(
                   : List.of(hosts),
               List.of());
       case ADD ->
-          recover("add", same.isEmpty() ? List.of() : List.of(String.join(",", same)), options);
+          Stream.concat(
+                  advice.commands().stream().map(this::onHost),
+                  recover(
+                      "add", same.isEmpty() ? List.of() : List.of(String.join(",", same)), options)
+                      .stream())
+              .toList();
       case REPLACE -> recover("replace", List.of(hosts), options);
       case RESUME ->
           advice.commands().stream()

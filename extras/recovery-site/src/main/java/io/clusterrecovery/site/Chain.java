@@ -21,6 +21,25 @@ record Chain(List<Link> links) {
     return links.stream().allMatch(Link::isProven);
   }
 
+  /** {@return the work that nobody was asked for, as {@link Diagnosis#unproven} has it} */
+  List<String> unproven() {
+    return Stream.of(Part.CONTROLLER_MANAGER, Part.SCHEDULER)
+        .filter(
+            part ->
+                hasKubernetes()
+                    && of(part).stream()
+                        .allMatch(link -> link.isProven() && link.renewed().isEmpty()))
+        .map(
+            part ->
+                "the %s does its work (%s)"
+                    .formatted(
+                        DiagnosisText.words(part),
+                        of(part).isEmpty()
+                            ? "the SDK has found none"
+                            : "no master of a known name holds its lease"))
+        .toList();
+  }
+
   boolean hasKubernetes() {
     return !of(Part.API_SERVER).isEmpty();
   }
@@ -84,6 +103,9 @@ record Chain(List<Link> links) {
     return switch (link.state()) {
       case UNDEFINED -> subject + " is missing or invalid";
       case NOT_STARTED -> subject + " does not run";
+      case STALLED ->
+          subject
+              + (link.part() == Part.API_SERVER ? " has a stale cache" : " does not do its work");
       case CRASHING -> subject + " crashes";
       case UNKNOWN -> "the SDK cannot ask " + subject;
       default -> subject + " is " + DiagnosisText.words(link.state());

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
@@ -212,13 +213,21 @@ final class ClusterConnections implements AutoCloseable {
 
   /** {@return the way to a master's own etcd} */
   EtcdCluster.Builder etcd(Master master) {
+    return etcd(master, port -> etcdAddress(master, port));
+  }
+
+  /**
+   * {@return the way to the etcd at an address for its port, through a master and with that
+   * master's credentials}
+   */
+  EtcdCluster.Builder etcd(Master master, IntFunction<String> address) {
     SiteSection settings = site.top().section("etcd");
     RemoteHost host = host(master);
 
     Optional<List<String>> files =
         site.tls().orElse(true) ? tls(master, settings) : Optional.empty();
     int port = settings.port("port", ETCD_PORT);
-    String authority = bracketed(etcdAddress(master, port)) + ":" + port;
+    String authority = bracketed(address.apply(port)) + ":" + port;
     EtcdCluster.Builder etcd =
         EtcdCluster.at(URI.create((files.isPresent() ? "https://" : "http://") + authority))
             .through(host);

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,9 +60,13 @@ public final class ClusterDiagnoser {
     cluster.site().snapshotFolderWarning().ifPresent(notes::add);
     notes.addAll(cluster.site().sharedAddressWarnings());
     notes.addAll(cluster.warnings());
-    KubernetesLook kubernetes = new KubernetesLook(cluster);
+    Set<String> unproven = new ConcurrentSkipListSet<>();
+    KubernetesLook kubernetes = new KubernetesLook(cluster, unproven::add);
     NewestBackup newest = new NewestBackup(cluster);
-    EtcdDiagnoser.Builder etcd = EtcdDiagnoser.on(method()).lost(lost.toArray(String[]::new));
+    EtcdDiagnoser.Builder etcd =
+        EtcdDiagnoser.on(method())
+            .lost(lost.toArray(String[]::new))
+            .remarks(notes::add, unproven::add);
     snapshot.ifPresent(etcd::snapshot);
     if (hashLarge) {
       etcd.hashLargeDatabases();
@@ -95,7 +100,13 @@ public final class ClusterDiagnoser {
       links.clear();
       found = etcd.build().diagnose(kubernetes::prove, links::add);
     }
-    kubernetes.explainUnreadWebhooks().ifPresent(notes::add);
+    kubernetes
+        .explainUnreadWebhooks()
+        .ifPresent(
+            note -> {
+              notes.add(note);
+              unproven.add("no webhook blocks the control plane (the SDK could not ask)");
+            });
     found.members().stream()
         .filter(member -> member.host() != MemberHealth.Host.ANSWERS)
         .forEach(
@@ -103,12 +114,23 @@ public final class ClusterDiagnoser {
                 connections.unusedSettings(cluster.host(member.name())).ifPresent(notes::add));
     // Only then are the described hosts known to be all members.
     if (found.situation() == Situation.HEALTHY) {
+      boolean differ =
+          found.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.MASTERS_DIFFER);
+      Supplier<List<Cause>> differences =
+          differ ? List::of : Concurrently.supply(kubernetes::compareServers);
       OtherNodes others = kubernetes.findOtherNodes().orElse(OtherNodes.NONE);
       links.addAll(others.links());
       notes.addAll(others.notes());
-      Optional<WaitingNodes> waiting = kubernetes.findWaitingNodes(notes::add);
-      found = others.addTo(waiting.isPresent() ? waiting.get().addTo(found) : found);
+      unproven.addAll(others.unproven());
+      Optional<WaitingNodes> waiting =
+          kubernetes.findWaitingNodes(notes::add, new Chain(links).isProven());
+      found =
+          LaterCauses.add(
+              waiting.isPresent() ? waiting.get().addTo(found) : found,
+              Stream.concat(differences.get().stream(), others.causes().stream()).toList());
     }
+    found = LaterCauses.add(found, kubernetes.findReportedFaults(links));
+    unproven.addAll(new Chain(links).unproven());
     Optional<BackupFinder.Found> backup = newest.await(notes);
     if (backup.isPresent() && found.situation() == Situation.HEALTHY) {
       found = newest.compare(found, backup.get(), notes);
@@ -117,7 +139,8 @@ public final class ClusterDiagnoser {
         new AdviceRemedies(cluster, snapshot, lost, backup),
         NewestBackup.advised(found, backup),
         new Chain(List.copyOf(links)),
-        List.copyOf(notes));
+        List.copyOf(notes),
+        List.copyOf(unproven));
   }
 
   private RestoreMethod method() {

@@ -412,11 +412,23 @@ final class ClusterDiscovery {
                   called,
                   roles,
                   ssh.equals(address) && !ssh.equals(target) ? targetOf(name, address) : ssh,
-                  member.peerUrls().stream().findFirst(),
+                  peerUrl(own, member),
                   Optional.empty()));
         });
     hosts.sort(Comparator.comparing(ClusterHost::name));
     return hosts;
+  }
+
+  /** A restore by hand can leave a member with etcd's default as its stored peer URL. */
+  private static Optional<URI> peerUrl(Told own, EtcdMember member) {
+    return own.setup()
+        .peerUrl()
+        .filter(
+            any ->
+                isItself(own, member)
+                    && member.peerUrls().stream()
+                        .allMatch(url -> "localhost".equals(url.getHost())))
+        .or(() -> member.peerUrls().stream().findFirst());
   }
 
   /** {@return the host's name as a node, then its addresses} */

@@ -22,8 +22,15 @@ public final class Diagnosis {
   private final EtcdDiagnosis found;
   private final Chain chain;
   private final List<String> notes;
+  private final List<String> unproven;
 
-  Diagnosis(AdviceRemedies remedies, EtcdDiagnosis found, Chain chain, List<String> notes) {
+  Diagnosis(
+      AdviceRemedies remedies,
+      EtcdDiagnosis found,
+      Chain chain,
+      List<String> notes,
+      List<String> unproven) {
+    this.unproven = unproven;
     this.remedies = remedies;
     this.found = found;
     this.chain = chain;
@@ -70,7 +77,18 @@ public final class Diagnosis {
     return found.advice();
   }
 
-  /** {@return what the diagnosis has left out, and why} */
+  /**
+   * {@return the proofs that were left out: each is a claim, with the reason in parentheses} They
+   * do not change {@link #isHealthy}.
+   */
+  public List<String> unproven() {
+    return unproven;
+  }
+
+  /**
+   * {@return the observations that are no faults, such as a rotation of keys or a check that was
+   * left out}
+   */
   public List<String> notes() {
     return notes;
   }
@@ -164,6 +182,7 @@ public final class Diagnosis {
             found,
             chain,
             news,
+            isHealthy() ? unproven : List.of(),
             commands,
             new Presenter(words, cluster.masterNames(), Map.of()))
         .text();

@@ -27,6 +27,7 @@ record DiagnosisText(
     EtcdDiagnosis found,
     Chain chain,
     List<String> notes,
+    List<String> unproven,
     Function<Advice, List<String>> commands,
     Presenter presenter) {
   private static final int WIDTH = 80;
@@ -34,7 +35,9 @@ record DiagnosisText(
   String text() {
     List<String> blocks = new ArrayList<>();
     blocks.add(
-        Stream.of(headline, found.summary())
+        Stream.concat(
+                Stream.of(headline, found.summary()),
+                unproven.stream().map(claim -> "Not proven: %s.".formatted(claim)))
             .distinct()
             .map(line -> Wrapped.hanging("", presenter.word(line), ""))
             .collect(Collectors.joining("\n")));

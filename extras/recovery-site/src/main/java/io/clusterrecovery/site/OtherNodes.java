@@ -5,18 +5,16 @@ import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryException;
-import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.internal.shared.Quoting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /** The verdict on the Nodes that are no described hosts: further masters, and workers. */
-record OtherNodes(List<Link> links, List<Cause> causes, List<String> notes) {
-  static final OtherNodes NONE = new OtherNodes(List.of(), List.of(), List.of());
+record OtherNodes(List<Link> links, List<Cause> causes, List<String> notes, List<String> unproven) {
+  static final OtherNodes NONE = new OtherNodes(List.of(), List.of(), List.of(), List.of());
 
   private static final int FEW = 3;
 
@@ -26,15 +24,25 @@ record OtherNodes(List<Link> links, List<Cause> causes, List<String> notes) {
    * @param asked the host whose API server has listed them
    * @param stacked whether each master of this platform has a member
    * @param site the first argument of {@code recover}
+   * @param separate the masters whose etcd has answered as a member of another cluster
    */
   static OtherNodes judge(
       String asked,
       Map<Master, Boolean> masters,
       Map<Master, Boolean> workers,
       boolean stacked,
-      String site) {
-    OtherNodes found = new OtherNodes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    masters.forEach((master, ready) -> found.addMaster(asked, master, ready, stacked, site));
+      String site,
+      Set<Master> separate) {
+    OtherNodes found =
+        new OtherNodes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    masters.forEach(
+        (master, ready) -> {
+          if (separate.contains(master)) {
+            found.addSeparate(asked, master);
+          } else {
+            found.addMaster(asked, master, ready, stacked, site);
+          }
+        });
     List<String> down =
         workers.entrySet().stream()
             .filter(worker -> !worker.getValue())
@@ -67,12 +75,26 @@ record OtherNodes(List<Link> links, List<Cause> causes, List<String> notes) {
                 asked,
                 "The SDK cannot tell whether Kubernetes has further masters. " + why.found(),
                 why.next())),
+        List.of(),
         List.of());
+  }
+
+  private void addSeparate(String asked, Master master) {
+    causes.add(
+        new Cause(
+            Cause.Kind.MEMBERS_DIFFER,
+            master.name(),
+            "Kubernetes has this master, and its etcd answers with a member list without %s."
+                .formatted(asked),
+            "Write a site file with 'recover init', add the line '%s: %s' under 'masters', and diagnose with that file. The SDK then shows both clusters, and how to keep either."
+                .formatted(master.name(), master.address()),
+            List.of()));
   }
 
   private void addMaster(String asked, Master master, boolean ready, boolean stacked, String site) {
     String name = master.name();
     if (ready && !stacked) {
+      unproven.add("the master %s works (the description lacks it)".formatted(name));
       notes.add(
           "The master %s is Ready. To prove its components too, add it to a site file."
               .formatted(name));
@@ -110,30 +132,5 @@ record OtherNodes(List<Link> links, List<Cause> causes, List<String> notes) {
 
   private static Cause cause(String host, String evidence, String cure) {
     return new Cause(Cause.Kind.BROKEN_LINK, host, evidence, cure, List.of());
-  }
-
-  /** {@return the diagnosis with these causes} They get advice only if nothing else does. */
-  EtcdDiagnosis addTo(EtcdDiagnosis found) {
-    List<Advice> advice =
-        causes.stream()
-            .map(
-                cause ->
-                    new Advice(
-                        Advice.Action.CURE,
-                        cause.cure(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        Advice.Need.REPAIR))
-            .toList();
-    return new EtcdDiagnosis(
-        found.situation(),
-        found.summary(),
-        found.members(),
-        Stream.concat(found.causes().stream(), causes.stream()).toList(),
-        found.advice().isEmpty() ? advice : found.advice(),
-        found.snapshot());
   }
 }

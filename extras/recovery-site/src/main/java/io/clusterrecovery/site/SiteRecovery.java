@@ -68,7 +68,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
               "wait until the API server on %s and its controllers work"
                   .formatted(apiHosts().get(0).name()))
           .api(found -> api(at(found)))
-          .cleaning(found -> cleaner(afterRestore(at(found)), LOCKS))
+          .cleaning(found -> cleaner(afterRestore(at(found), found.masters()), LOCKS))
           .describe(RecoveryPart.CLEANING.title(), cleaningIntent());
     } else {
       recovery.check(new PlanCheck("look for Kubernetes", "", plan -> plan.warn(ETCD_ALONE)));
@@ -124,9 +124,9 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
           .optionallyAfter(
               RecoveryPart.RESTORE,
               WEBHOOKS,
-              found -> leftovers(at(found)).only("blocking-webhooks").build())
+              found -> leftovers(at(found), List.of()).only("blocking-webhooks").build())
           .describe(WEBHOOKS, "suspend admission webhooks whose service is down")
-          .cleaning(found -> cleaner(leftovers(at(found)), WEBHOOKS))
+          .cleaning(found -> cleaner(leftovers(at(found), found.masters()), WEBHOOKS))
           .describe(RecoveryPart.CLEANING.title(), cleaningIntent());
     }
     List<String> unknown =
@@ -494,24 +494,30 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
    */
   private RecoveryStep<CleanReport> locks(Instant restoredAt) {
     return PatientStep.of(
-        afterRestore(restoredAt).only("blocking-webhooks", "dead-leaders", "leader-locks").build());
+        afterRestore(restoredAt, List.of())
+            .only("blocking-webhooks", "dead-leaders", "leader-locks")
+            .build());
   }
 
-  private ClusterCleaner.Builder afterRestore(Instant restoredAt) {
-    return leftovers(restoredAt).survivor(apiHosts().get(0).name());
+  private ClusterCleaner.Builder afterRestore(Instant restoredAt, List<Master> joined) {
+    return leftovers(restoredAt, joined).survivor(apiHosts().get(0).name());
   }
 
-  private ClusterCleaner.Builder leftovers(Instant restoredAt) {
+  private ClusterCleaner.Builder leftovers(Instant restoredAt, List<Master> joined) {
     ClusterCleaner.Builder cleaner =
         ClusterCleaner.on(settings.kubernetes()).restoredAt(restoredAt);
-    // An empty host that became the survivor may have a lost master's address.
+    // A new master, or an empty host that became the survivor, may have a lost master's address.
+    List<String> inUse =
+        Stream.concat(Stream.of(settings.survivor()), joined.stream())
+            .map(Master::address)
+            .toList();
     site.lostNodes()
         .forEach(
             master ->
                 cleaner.lost(
                     master.name(),
                     Stream.of(master.address())
-                        .filter(address -> !address.equals(settings.survivor().address()))
+                        .filter(address -> !inUse.contains(address))
                         .toArray(String[]::new)));
     return cleaner;
   }

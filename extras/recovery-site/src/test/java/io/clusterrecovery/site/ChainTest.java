@@ -6,11 +6,17 @@ import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.Situation;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,6 +47,52 @@ class ChainTest {
         .startsWith("The control plane is " + expected);
   }
 
+  @Test
+  void unproven_noMasterHoldsTheLease_namesThatWork() {
+    Chain chain =
+        new Chain(
+            List.of(
+                Link.of("a", Part.API_SERVER, State.PROVEN),
+                Link.of("a", Part.CONTROLLER_MANAGER, State.PROVEN).withRenewal(Instant.EPOCH),
+                Link.of("a", Part.SCHEDULER, State.PROVEN)));
+
+    assertThat(chain.unproven())
+        .singleElement()
+        .asString()
+        .startsWith("the scheduler does its work");
+  }
+
+  @Test
+  void otherNodes_masterWithAnEtcdOfItsOwn_makesTwoClusters() {
+    Master other = new Master("m2", "10.0.0.2");
+    EtcdDiagnosis found =
+        LaterCauses.add(
+            new EtcdDiagnosis(
+                Situation.HEALTHY, "", List.of(), List.of(), List.of(), Optional.empty()),
+            OtherNodes.judge("a", Map.of(other, false), Map.of(), true, "a", Set.of(other))
+                .causes());
+
+    assertThat(found.situation()).isEqualTo(Situation.TWO_CLUSTERS);
+    assertThat(found.advice())
+        .singleElement()
+        .asString()
+        .contains("m2: 10.0.0.2")
+        .doesNotContain("delete node");
+  }
+
+  @Test
+  void findDisjoint_rotationOrNoAnswer_isNoCause() {
+    assertThat(
+            LaterCauses.findDisjoint(
+                Map.of("a", Set.of("x"), "b", Set.of("x", "y"), "c", Set.of()), "", ""))
+        .isEmpty();
+    assertThat(
+            LaterCauses.findDisjoint(
+                    Map.of("a", Set.of("y"), "b", Set.of("x"), "c", Set.of("x")), "Keys.", "")
+                .orElseThrow())
+        .hasToString("a: Keys. b, c: x; a: y.");
+  }
+
   @ParameterizedTest
   @CsvSource({"0, 5, 0, 0", "2, 2, 1, 0", "3, 6, 1, 0", "3, 5, 0, 1"})
   void otherNodes_deadWorkers_areANoteUnlessTheyAreMost(int dead, int all, int notes, int causes) {
@@ -49,7 +101,7 @@ class ChainTest {
             .boxed()
             .collect(Collectors.toMap(i -> new Master("w" + i, ""), i -> i >= dead));
 
-    OtherNodes found = OtherNodes.judge("a", Map.of(), workers, true, "a");
+    OtherNodes found = OtherNodes.judge("a", Map.of(), workers, true, "a", Set.of());
 
     assertThat(found.notes()).hasSize(notes);
     assertThat(found.causes()).hasSize(causes);
@@ -60,7 +112,8 @@ class ChainTest {
   void otherNodes_masterWithoutAMember_failsUnlessItIsReadyAndEtcdIsApart(
       boolean ready, boolean stacked, String part) {
     OtherNodes found =
-        OtherNodes.judge("a", Map.of(new Master("m2", "10.0.0.2"), ready), Map.of(), stacked, "a");
+        OtherNodes.judge(
+            "a", Map.of(new Master("m2", "10.0.0.2"), ready), Map.of(), stacked, "a", Set.of());
 
     assertThat(found.links().stream().map(link -> link.part().name()).collect(Collectors.joining()))
         .isEqualTo(part);

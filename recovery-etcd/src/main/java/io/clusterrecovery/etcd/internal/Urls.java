@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal;
 
+import io.clusterrecovery.internal.shared.IpAddresses;
+import java.net.InetAddress;
 import java.net.URI;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +31,12 @@ public final class Urls {
         && url.getRawQuery() == null
         && url.getRawFragment() == null
         && url.getRawUserInfo() == null;
+  }
+
+  /** {@return whether each host means itself by this URL} */
+  public static boolean isLoopback(URI url) {
+    return host(url).equals("localhost")
+        || IpAddresses.parseHost(host(url)).filter(InetAddress::isLoopbackAddress).isPresent();
   }
 
   public static boolean isHttps(URI url) {

@@ -69,6 +69,12 @@ public final class HostSurvey {
         .anyMatch(one -> pod(one).isPresent());
   }
 
+  /** {@return whether etcd has run for longer than a start takes} */
+  public boolean hasEtcdHadItsTime() {
+    Installation etcd = of(Component.ETCD);
+    return etcd.runs() && !etcd.hasStartedAfter(now().minus(Component.ETCD.startLimit));
+  }
+
   synchronized Installation of(Component component) {
     return found.computeIfAbsent(component, this::find);
   }

@@ -85,7 +85,9 @@ public final class HostWalk {
     if (words.isPresent()
         && pod.link().state() == State.NOT_STARTED
         && verdicts.containsKey(Part.RUNTIME)) {
-      add(RuntimeFaults.read(name, host, survey).withoutSandbox(words.get()));
+      add(
+          RuntimeFaults.read(name, host, survey)
+              .withoutSandbox(words.get(), trial.settingsOf(Component.KUBELET)));
       add(Verdict.of(link(pod.link().part(), State.WAITING)));
     }
   }
@@ -101,7 +103,11 @@ public final class HostWalk {
   /** {@return whether Kubernetes has the part's Node or lease} */
   private boolean hasObject(Part part) {
     return proof(part)
-        .filter(proof -> proof.isProven() || proof.state() == State.NOT_READY)
+        .filter(
+            proof ->
+                proof.isProven()
+                    || proof.state() == State.NOT_READY
+                    || proof.state() == State.STALLED)
         .isPresent();
   }
 
@@ -133,7 +139,7 @@ public final class HostWalk {
   }
 
   private void walkKubernetes(Link api, Optional<State> withoutEtcd) {
-    add(judge(Component.API_SERVER, api, withoutEtcd));
+    add(StaleCaches.isStale(api) ? Verdict.of(api) : judge(Component.API_SERVER, api, withoutEtcd));
     Optional<State> withoutApi = lacking(Part.API_SERVER);
     proof(Part.ENDPOINT).map(Verdict::of).ifPresent(this::add);
     for (Component component : List.of(Component.CONTROLLER_MANAGER, Component.SCHEDULER)) {

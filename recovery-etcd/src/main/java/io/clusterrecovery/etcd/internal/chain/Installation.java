@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.chain;
 
 import io.clusterrecovery.etcd.internal.host.HostProcess;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -50,5 +51,24 @@ record Installation(
             () ->
                 "with 'journalctl -u %s'"
                     .formatted(unit().map(Definition.Unit::name).orElse(name())));
+  }
+
+  /**
+   * {@return the command that restarts it; empty if none is known} An API server that is asked to
+   * end serves its watches for another minute.
+   */
+  List<String> restart() {
+    return unit()
+        .map(unit -> List.of("systemctl", "restart", unit.name()))
+        .or(
+            () ->
+                pod()
+                    .flatMap(any -> process)
+                    .map(
+                        own ->
+                            component == Component.API_SERVER
+                                ? List.of("kill", "-KILL", "" + own.pid())
+                                : List.of("kill", "" + own.pid())))
+        .orElse(List.of());
   }
 }

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.chain;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.FileContent;
+import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
 import io.clusterrecovery.internal.shared.LogQuotes;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,13 @@ record RuntimeFaults(
                 runtime.name().equals("crio")
                     ? "/etc/crio/crio.conf"
                     : "/etc/containerd/config.toml");
-    return new RuntimeFaults(name, runtime, file, FileContent.read(host, file));
+    // OpenShift sets CRI-O up in this file (machine-config-operator, 01-master-container-runtime).
+    Optional<FileContent> settings =
+        Optional.of("/etc/crio/crio.conf.d/00-default")
+            .filter(any -> runtime.name().equals("crio"))
+            .flatMap(path -> FileContent.read(host, path))
+            .or(() -> FileContent.read(host, file));
+    return new RuntimeFaults(name, runtime, settings.map(FileContent::path).orElse(file), settings);
   }
 
   Verdict withoutCri(Link kubelet) {
@@ -40,9 +47,36 @@ record RuntimeFaults(
             .formatted(file, runtime.name(), runtime.log()));
   }
 
-  Verdict withoutSandbox(String kubeletSays) {
+  Verdict withoutSandbox(String kubeletSays, Optional<ProgramSettings> kubelet) {
+    String failure = "cannot make a pod's sandbox";
+    if (kubeletSays.matches(
+        "(?is).*(systemd cgroup|cgroup.?(driver|manager)|slice:prefix:name).*")) {
+      return fail(
+          failure,
+          Stream.concat(
+                  Stream.of(kubeletSays),
+                  kubelet
+                      .flatMap(own -> own.find("cgroup-driver"))
+                      .map(
+                          driver ->
+                              "The kubelet's %s is %s."
+                                  .formatted(driver, LogQuotes.clean(driver.value())))
+                      .stream())
+              .toList(),
+          "SystemdCgroup|cgroup_manager",
+          "Give the kubelet and %s the same cgroup driver, and restart the one that you have changed."
+              .formatted(runtime.name()));
+    }
+    if (!kubeletSays.matches("(?is).*(image|pull).*")) {
+      return fail(
+          failure,
+          List.of(kubeletSays),
+          "",
+          "Correct the quoted error. %s is set up in %s; read more %s."
+              .formatted(runtime.name(), file, runtime.log()));
+    }
     return fail(
-        "cannot make a pod's sandbox",
+        failure,
         List.of(kubeletSays),
         "sandbox_image|sandbox|pause_image",
         "If the sandbox image is missing, bring it to the host, or name another one in %s and restart %s. Read more %s."

@@ -39,7 +39,8 @@ record StageRules(
   /** Components end with such words while the etcd or API server that they need is away. */
   private static final Pattern SERVER_AWAY =
       Pattern.compile(
-          "(?i)leader ?election lost|failed to renew lease|connection refused|deadline exceeded|timed out|timeout|stopped leading");
+          "(?i)leader ?election lost|failed to renew lease|connection refused|deadline exceeded|timed out|timeout|stopped leading"
+              + "|connection reset|: EOF|unable to handle the request|apiserver not ready");
 
   private static final Pattern REJECTED =
       Pattern.compile(
@@ -101,7 +102,13 @@ record StageRules(
     return mismatches.isEmpty()
         && proof.part() != Part.KUBELET
         && installed.component().server().isPresent()
-        && SERVER_AWAY.matcher(runs.lastWords()).find();
+        && (SERVER_AWAY.matcher(runs.lastWords()).find() || hasEndedBeforeItsServer());
+  }
+
+  /** Such a run has not met the server that works now. */
+  private boolean hasEndedBeforeItsServer() {
+    return runs.end().filter(end -> !end.isKill() && end.at().isBefore(serverStarted)).isPresent()
+        && !WRONG_SETTING.matcher(runs.lastWords()).find();
   }
 
   /** One end, or ends while its server was away, do not make a loop. */
@@ -163,7 +170,8 @@ record StageRules(
     RecentRuns.End end = runs.end().orElseThrow();
     List<String> evidence =
         List.of(
-            installed.name() + " crashes.",
+            installed.name()
+                + (end.isKill() && runs.restarts() == 0 ? " was killed." : " crashes."),
             "It has %sended%s%s"
                 .formatted(
                     runs.restarts() > 1
@@ -194,6 +202,14 @@ record StageRules(
           "%s has missed a server that works now. The kubelet tries again within five minutes, or at once if you restart it. If that does not help, read the log %s."
               .formatted(installed.name(), installed.log()),
           List.of("systemctl", "restart", "kubelet"));
+    }
+    if (hasMissedServer() && installed.unit().filter(Definition.Unit::hasFailed).isPresent()) {
+      return new Verdict(
+          link(State.CRASHING, evidence),
+          Verdict.Basis.SYMPTOM,
+          "%s has missed a server that works now, and systemd has given it up. Restart it."
+              .formatted(installed.name()),
+          installed.restart());
     }
     return failed(
         State.CRASHING,
@@ -246,10 +262,21 @@ record StageRules(
       return starting(evidence);
     }
     evidence.add(0, notReadyWords());
+    if (proof.state() == State.STALLED) {
+      return new Verdict(
+          link(State.STALLED, evidence),
+          Verdict.Basis.SYMPTOM,
+          "Read the log of %s %s, and its settings in %s. If it has run since before a restore of etcd, its cache is stale: restart it."
+              .formatted(installed.name(), installed.log(), installed.definition().place()),
+          List.of());
+    }
     return failed(State.NOT_READY, Verdict.Basis.SYMPTOM, evidence);
   }
 
   private String notReadyWords() {
+    if (proof.state() == State.STALLED) {
+      return installed.name() + " renews its lease, and does not do its work.";
+    }
     return proof.part() == Part.NODE
         ? "kubelet runs, and its Node does not work."
         : installed.name() + " runs, and is not ready.";
@@ -258,22 +285,12 @@ record StageRules(
   private Verdict withOldCredentials(List<String> evidence) {
     evidence.add(0, notReadyWords());
     evidence.add("%s has changed since its start.".formatted(newerFiles.get(0)));
-    List<String> restart =
-        installed
-            .unit()
-            .map(unit -> List.of("systemctl", "restart", unit.name()))
-            .or(
-                () ->
-                    installed
-                        .pod()
-                        .flatMap(any -> installed.process())
-                        .map(process -> List.of("kill", "" + process.pid())))
-            .orElse(List.of());
+
     return new Verdict(
         link(State.NOT_READY, evidence),
         Verdict.Basis.SETUP,
         "Restart %s, so that it reads its new credentials.".formatted(installed.name()),
-        restart);
+        installed.restart());
   }
 
   private Verdict starting(List<String> more) {

@@ -6,9 +6,11 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.LogQuotes;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,10 @@ public final class PeerHandshake {
      * is not for the client's address ({@code checkCertSAN}, client/pkg/transport/listener_tls.go).
      */
     CLOSED,
+    /**
+     * The member's certificate is not for its peer URL, so the host's etcd would end the handshake.
+     */
+    WRONG_NAME,
     /** The host lacks a file that its etcd needs for the connection. */
     FILE_MISSING,
     /** The host forbids the tunnel, so nothing was tried. */
@@ -123,7 +129,26 @@ public final class PeerHandshake {
           "The certificate at %s is from the authority %s, which is not in %s."
               .formatted(url, issuer(shown.chain()), authorityFile));
     }
-    return failure.map(e -> failed(url, e)).orElse(new Result(Verdict.ACCEPTED, "", ""));
+    Result result = failure.map(e -> failed(url, e)).orElse(new Result(Verdict.ACCEPTED, "", ""));
+    return result.verdict() == Verdict.REJECTED
+        ? result
+        : checkName(url, shown.chain().get(0)).orElse(result);
+  }
+
+  private static Optional<Result> checkName(URI url, X509Certificate shown) {
+    try {
+      return Optional.of(PeerCertificate.of(shown))
+          .filter(names -> !names.selfSigned() && !names.isFor(Urls.host(url)))
+          .map(
+              names ->
+                  new Result(
+                      Verdict.WRONG_NAME,
+                      "The peer certificate at %s is not valid for that host, only for %s."
+                          .formatted(url, LogQuotes.clean(String.join(", ", names.names()))),
+                      "Give each member a peer certificate for the host in its own peer URL."));
+    } catch (CertificateException unreadableNames) {
+      return Optional.empty();
+    }
   }
 
   private Result failed(URI url, IOException failure) {

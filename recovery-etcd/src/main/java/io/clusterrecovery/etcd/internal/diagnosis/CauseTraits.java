@@ -28,7 +28,9 @@ public record CauseTraits(
   /** Whether each host has its own, or all hosts report the same one. */
   public enum Scope {
     HOST,
-    CLUSTER
+    CLUSTER,
+    /** It lies between hosts, so its cure is not for one of them. */
+    SEVERAL_HOSTS
   }
 
   /** Whether it explains why an etcd fails, so that no further reason is looked for. */
@@ -52,7 +54,22 @@ public record CauseTraits(
       case NO_ACCESS ->
           new CauseTraits(
               Urgency.FIRST, Effect.OTHER, Scope.HOST, Evidence.VAGUE, Readmission.WAITS);
-      case UNDESCRIBED_MEMBER, UNFINISHED_RUN, CLOCK_SKEW, PEER_PORT_BLOCKED, PEER_REJECTED ->
+      case UNFINISHED_RUN, MEMBERS_DIFFER ->
+          new CauseTraits(
+              Urgency.FIRST, Effect.OTHER, Scope.SEVERAL_HOSTS, Evidence.EXACT, Readmission.WAITS);
+      case MASTERS_DIFFER ->
+          new CauseTraits(
+              Urgency.MINOR,
+              Effect.ABOVE_ETCD,
+              Scope.SEVERAL_HOSTS,
+              Evidence.EXACT,
+              Readmission.POSSIBLE);
+      case UNDESCRIBED_MEMBER,
+          CLOCK_SKEW,
+          PEER_PORT_BLOCKED,
+          PEER_REJECTED,
+          STALE_CACHE,
+          WRONG_PEER_URL ->
           new CauseTraits(
               Urgency.FIRST, Effect.OTHER, Scope.HOST, Evidence.EXACT, Readmission.WAITS);
       case DISK_FULL,
@@ -80,7 +97,7 @@ public record CauseTraits(
       case BLOCKING_WEBHOOK ->
           new CauseTraits(
               Urgency.MINOR, Effect.OTHER, Scope.CLUSTER, Evidence.EXACT, Readmission.POSSIBLE);
-      case BROKEN_LINK, STARTING ->
+      case BROKEN_LINK, STARTING, REPORTED_FAULT ->
           new CauseTraits(
               Urgency.MINOR, Effect.ABOVE_ETCD, Scope.HOST, Evidence.EXACT, Readmission.POSSIBLE);
     };

@@ -6,6 +6,7 @@ import io.clusterrecovery.Link.State;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.Cause.Kind;
 import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.internal.chain.StaleCaches;
 import io.clusterrecovery.etcd.internal.chain.Verdict;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ public final class ChainCauses {
     List<Cause> causes = new ArrayList<>(seen.causes());
     for (Verdict verdict : verdicts) {
       Link link = verdict.link();
-      if (link.evidence().isEmpty()) {
+      if (link.evidence().isEmpty() || StaleCaches.isStale(link)) {
         continue;
       }
       if (rules.keepsEtcdDown(link) && Roster.names(members).contains(link.host())) {
@@ -144,7 +145,7 @@ public final class ChainCauses {
         kind,
         host,
         String.join(" ", verdict.link().evidence()),
-        cure,
+        verdict.link().cure().orElse(cure),
         verdict.command().isEmpty()
             ? List.of()
             : List.of(new HostCommand(host, verdict.command())));

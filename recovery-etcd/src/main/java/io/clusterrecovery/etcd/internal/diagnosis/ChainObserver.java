@@ -8,8 +8,11 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.internal.chain.Differences;
 import io.clusterrecovery.etcd.internal.chain.HostSurvey;
 import io.clusterrecovery.etcd.internal.chain.HostWalk;
+import io.clusterrecovery.etcd.internal.chain.MasterValues;
+import io.clusterrecovery.etcd.internal.chain.StaleCaches;
 import io.clusterrecovery.etcd.internal.chain.Verdict;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
@@ -21,9 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,17 +41,20 @@ public final class ChainObserver {
   private static final Duration SLOW_API_LIMIT = Duration.ofSeconds(8);
 
   private final EtcdService service;
+  private final Remarks remarks;
   private final List<HostToObserve> hosts;
   private final BiFunction<String, Duration, List<Link>> kubernetes;
   private final Map<String, Visit> visits = new ConcurrentHashMap<>();
   private final Map<String, String> failedLogins = new ConcurrentHashMap<>();
 
-  private record Visit(HostSurvey survey, List<Link> proofs) {}
+  private record Visit(HostSurvey survey, List<Link> proofs, Optional<MasterValues> values) {}
 
   public ChainObserver(
       EtcdService service,
       List<HostToObserve> hosts,
-      BiFunction<String, Duration, List<Link>> kubernetes) {
+      BiFunction<String, Duration, List<Link>> kubernetes,
+      Remarks remarks) {
+    this.remarks = remarks;
     this.service = service;
     this.hosts = hosts;
     this.kubernetes = kubernetes;
@@ -66,17 +75,94 @@ public final class ChainObserver {
   private List<Cause> visit(HostToObserve each) {
     CompletableFuture<HostSurvey> survey =
         Concurrently.start(() -> HostSurvey.read(each.host(), service.unitName()));
+    CompletableFuture<Optional<MasterValues>> values =
+        Concurrently.start(() -> readValues(each, Concurrently.join(survey)));
     List<Link> proofs = kubernetes.apply(each.name(), API_LIMIT);
-    visits.put(each.name(), new Visit(Concurrently.join(survey), proofs));
+    visits.put(
+        each.name(), new Visit(Concurrently.join(survey), proofs, Concurrently.join(values)));
     return each.more().get();
   }
 
-  /** {@return the verdicts of all hosts, in their order} */
-  public List<Verdict> walk(ClusterLook seen) {
+  private Optional<MasterValues> readValues(HostToObserve each, HostSurvey survey) {
+    try {
+      return MasterValues.read(each.name(), each.host(), survey);
+    } catch (RecoveryException e) {
+      if (e.code() == Code.INTERRUPTED) {
+        throw e;
+      }
+      remarks
+          .unproven()
+          .accept("%s has the cluster's keys and settings (%s)".formatted(each.name(), e.found()));
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * {@return the look, with the causes along the chain and between the masters}
+   *
+   * @param links takes the links of all hosts, in their order
+   */
+  public ClusterLook walk(ClusterLook seen, Consumer<Link> links) {
     Roster roster = Roster.of(seen.members());
-    return Concurrently.map(hosts, each -> walk(each, roster)).stream()
-        .flatMap(List::stream)
-        .toList();
+    List<Verdict> verdicts =
+        withoutHairpins(
+            Concurrently.map(hosts, each -> walk(each, roster)).stream()
+                .flatMap(List::stream)
+                .toList(),
+            remarks.unproven());
+    List<Link> walked = verdicts.stream().map(Verdict::link).toList();
+    walked.forEach(links);
+
+    Map<String, Visit> visited = new TreeMap<>(visits);
+    walked.stream()
+        .filter(link -> link.part() == Part.HOST && !link.isProven())
+        .map(Link::host)
+        .forEach(visited::remove);
+    Map<String, HostSurvey> surveys = new TreeMap<>();
+    visited.forEach((host, visit) -> surveys.put(host, visit.survey()));
+    Differences differences =
+        Differences.between(
+            visited.values().stream().flatMap(visit -> visit.values().stream()).toList());
+    differences.notes().forEach(remarks.notes());
+    differences.unproven().forEach(remarks.unproven());
+    return ChainCauses.add(
+            seen.with(
+                seen.members(),
+                Stream.of(seen.causes(), differences.causes(), StaleCaches.causes(walked, surveys))
+                    .flatMap(List::stream)
+                    .toList()),
+            verdicts,
+            service.unitName().isEmpty())
+        .withOverdue(
+            surveys.entrySet().stream()
+                .filter(one -> one.getValue().hasEtcdHadItsTime())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet()));
+  }
+
+  /**
+   * A load balancer may drop the connections that it sends back to their sender (AWS, "Troubleshoot
+   * your Network Load Balancer", hairpinning). So silence is no finding while the host's kubelet
+   * renews its lease.
+   */
+  static List<Verdict> withoutHairpins(List<Verdict> verdicts, Consumer<String> unproven) {
+    List<Link> proven = verdicts.stream().map(Verdict::link).filter(Link::isProven).toList();
+    List<Verdict> kept = new ArrayList<>();
+    for (Verdict verdict : verdicts) {
+      Link link = verdict.link();
+      if (link.part() == Part.ENDPOINT
+          && link.state() == State.UNKNOWN
+          && proven.stream().anyMatch(other -> other.part() == Part.ENDPOINT)
+          && proven.stream()
+              .anyMatch(other -> other.part() == Part.NODE && other.host().equals(link.host()))) {
+        unproven.accept(
+            "the endpoint answers %s (the SDK got no answer there; its kubelet and another master did)"
+                .formatted(link.host()));
+      } else {
+        kept.add(verdict);
+      }
+    }
+    return kept;
   }
 
   private List<Verdict> walk(HostToObserve each, Roster roster) {

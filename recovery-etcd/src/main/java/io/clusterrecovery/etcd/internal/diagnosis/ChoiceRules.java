@@ -5,14 +5,17 @@ import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
+import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.Side;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Situations with two histories, of which a person keeps one: pure functions of what was seen. */
 record ChoiceRules(ClusterLook seen, Roster roster) {
@@ -163,14 +166,37 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             .filter(side -> !side.equals(kept))
             .flatMap(side -> hosts(side).stream())
             .toList();
-    return discard(
-        "To keep the cluster on %s (%s)%s, stop etcd on %s and move that data aside."
-            .formatted(
-                kept.words(),
-                kept.describe(),
-                kept.whyObsoleteAmong(clusters).map(why -> ", which " + why).orElse(""),
-                words(others)),
-        others);
+    Advice discard =
+        discard(
+            "To keep the cluster on %s (%s)%s, stop etcd on %s and move that data aside."
+                .formatted(
+                    kept.words(),
+                    kept.describe(),
+                    kept.whyObsoleteAmong(clusters).map(why -> ", which " + why).orElse(""),
+                    words(others)),
+            others);
+    return hosts(kept).stream()
+        .flatMap(look -> look.causes().stream())
+        .filter(
+            cause ->
+                cause.kind() == Cause.Kind.WRONG_PEER_URL
+                    && seen.operator().isEmpty()
+                    && hosts(kept).get(0).members().size() == 1)
+        .findFirst()
+        .map(trace -> finishRestore(discard, trace))
+        .orElse(discard);
+  }
+
+  /** The kept side is a lone member that serves, so the whole way to one cluster is known. */
+  private static Advice finishRestore(Advice discard, Cause peerUrl) {
+    return Advices.onHosts(
+        Action.ADD,
+        discard.text()
+            + " This loses the writes that only that data has. Then correct the peer URL that a restore by hand has left on %s, and let %s join."
+                .formatted(peerUrl.host(), MemberName.inWords(discard.hosts())),
+        discard.hosts(),
+        Stream.concat(discard.commands().stream(), peerUrl.commands().stream()).toList(),
+        Need.CHOICE);
   }
 
   private Optional<Choice> disagreement() {

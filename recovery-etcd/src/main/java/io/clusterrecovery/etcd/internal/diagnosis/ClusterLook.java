@@ -23,6 +23,7 @@ import java.util.function.ToLongFunction;
  * @param renewable whether the SDK can renew the certificates
  * @param operator the operator that adds members, if the platform has one
  * @param backup the newest backup, unless a recorded restore has come after it
+ * @param overdue the hosts whose etcd has run for longer than a start takes
  */
 public record ClusterLook(
     List<MemberLook> members,
@@ -32,7 +33,21 @@ public record ClusterLook(
     boolean renewable,
     Optional<EtcdOperator> operator,
     BackupPosition backup,
-    RunLocks locks) {
+    RunLocks locks,
+    Set<String> overdue) {
+
+  /** A look before the chain of proof has been walked. */
+  public ClusterLook(
+      List<MemberLook> members,
+      List<Cause> causes,
+      Set<String> off,
+      Optional<Snapshot> snapshot,
+      boolean renewable,
+      Optional<EtcdOperator> operator,
+      BackupPosition backup,
+      RunLocks locks) {
+    this(members, causes, off, snapshot, renewable, operator, backup, locks, Set.of());
+  }
 
   /** A look at a cluster without a backup or a lock. */
   public ClusterLook(
@@ -63,12 +78,18 @@ public record ClusterLook(
         renewable,
         operator,
         new BackupPosition(revisionSince.applyAsLong(restored), listed.get()),
-        locks);
+        locks,
+        overdue);
   }
 
   ClusterLook with(List<MemberLook> newMembers, List<Cause> newCauses) {
     return new ClusterLook(
-        newMembers, newCauses, off, snapshot, renewable, operator, backup, locks);
+        newMembers, newCauses, off, snapshot, renewable, operator, backup, locks, overdue);
+  }
+
+  ClusterLook withOverdue(Set<String> hosts) {
+    return new ClusterLook(
+        members, causes, off, snapshot, renewable, operator, backup, locks, hosts);
   }
 
   /** {@return the UID of {@code kube-system} in a snapshot} */

@@ -35,7 +35,11 @@ import java.util.stream.Stream;
 
 /** Looks at all hosts of a cluster at the same time. Changes nothing, and judges nothing. */
 public record ClusterObserver(
-    RestoreMethod method, EtcdService service, List<HostToObserve> hosts, boolean hashLarge) {
+    RestoreMethod method,
+    EtcdService service,
+    List<HostToObserve> hosts,
+    boolean hashLarge,
+    Remarks remarks) {
   /** A host that takes longer, and has no open port, counts as silent. */
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(3);
 
@@ -73,6 +77,11 @@ public record ClusterObserver(
     Map<String, Refusal> mistaken = reached.mistaken(hosts);
     HostReports reports = reached.without(mistaken.keySet());
     KeyHashes hashes = KeyHashes.ask(reports.serving(), hashLarge);
+    boolean unhashed = !hashes.omitted().isEmpty();
+    if (unhashed) {
+      remarks.unproven().accept("the members have the same keys (they were not compared)");
+    }
+    Optional<Cause> split = MemberViews.compare(reports.seen(), unhashed, remarks.unproven());
     List<MemberLook> looks =
         visits.stream()
             .filter(visit -> visit.host().member().isPresent())
@@ -87,7 +96,7 @@ public record ClusterObserver(
                     visit.host().name(), visit.failure().orElseGet(FailedLook::underWay)));
     return new ClusterLook(
         looks,
-        reports.causes(),
+        Stream.concat(reports.causes().stream(), split.stream()).toList(),
         off,
         snapshot.map(InspectedSnapshot::snapshot),
         service.renewsCertificates(),

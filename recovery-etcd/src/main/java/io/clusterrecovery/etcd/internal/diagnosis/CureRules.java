@@ -88,11 +88,13 @@ record CureRules(ClusterLook seen, Roster roster) {
                         ? cause.evidence()
                         : cause))
         .sorted(
-            Comparator.comparing(
-                    (Cause cause) -> CauseTraits.of(cause).urgency() == CauseTraits.Urgency.PAST)
+            Comparator.comparing((Cause cause) -> CauseTraits.of(cause).urgency())
 
                 // A wrong setting explains why the SDK cannot ask etcd.
                 .thenComparing(cause -> cause.kind() != Kind.ETCD_DOWN)
+
+                // A difference explains why components fail, and outlasts their starts.
+                .thenComparing(cause -> cause.kind() != Kind.MASTERS_DIFFER)
                 .thenComparing(Cause::kind))
         .toList();
   }
@@ -112,7 +114,8 @@ record CureRules(ClusterLook seen, Roster roster) {
           cause -> cause.kind() == Kind.PEER_PORT_BLOCKED || cause.kind() == Kind.SLOW_DISK);
       if (!roster.hasQuorum()
           && roster.soundVoters().size() < roster.needed()
-          && hasUnreadSource(look)) {
+          && hasUnreadSource(look)
+          && !look.has(Kind.DISK_FULL)) {
         causes.add(
             new Cause(
                 Kind.NO_ACCESS,
@@ -185,6 +188,20 @@ record CureRules(ClusterLook seen, Roster roster) {
             : Stream.concat(stop.stream(), cause.commands().stream()).toList());
   }
 
+  /**
+   * {@return the cure of the first cause that was seen} It follows the advice for a host that was
+   * not.
+   */
+  List<Advice> provenCures(List<Cause> causes) {
+    return cures(
+        causes.stream()
+            .filter(
+                cause ->
+                    !Set.of(Kind.NO_ACCESS, Kind.UNDESCRIBED_MEMBER).contains(cause.kind())
+                        && (comesFirst(cause) || roster.hasQuorum()))
+            .toList());
+  }
+
   /** {@return the cure of the first kind among the causes} */
   List<Advice> cures(List<Cause> causes) {
     if (causes.isEmpty()) {
@@ -219,7 +236,7 @@ record CureRules(ClusterLook seen, Roster roster) {
             .stream()
             .map(
                 cure ->
-                    first == Kind.UNFINISHED_RUN
+                    CauseTraits.of(first).scope() == CauseTraits.Scope.SEVERAL_HOSTS
                         ? cure.getKey()
                         : "On %s: %s".formatted(String.join(", ", cure.getValue()), cure.getKey()))
             .collect(Collectors.joining(" "));

@@ -18,6 +18,7 @@ import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The one decision of a diagnosis: a pure function from all looks to the situation and the advice.
@@ -66,6 +67,14 @@ public final class DiagnosisRules {
     if (advice.isEmpty()) {
       advice = rules.cures(causes.stream().filter(rules::comesFirst).toList());
     }
+    if (finishing.isEmpty()
+        && !advice.isEmpty()
+        && causes.stream()
+            .filter(rules::comesFirst)
+            .limit(1)
+            .anyMatch(cause -> cause.kind() == Kind.NO_ACCESS)) {
+      advice = Stream.concat(advice.stream(), rules.provenCures(causes).stream()).toList();
+    }
     if (advice.isEmpty()) {
       advice = start();
     }
@@ -111,6 +120,9 @@ public final class DiagnosisRules {
   }
 
   private Situation situation() {
+    if (seen.causes().stream().anyMatch(cause -> cause.kind() == Kind.MEMBERS_DIFFER)) {
+      return Situation.MEMBERS_DISAGREE;
+    }
     if (roster.hasQuorum()) {
       boolean whole =
           roster.looks().stream()
@@ -190,6 +202,7 @@ public final class DiagnosisRules {
       case MINORITY_BROKEN ->
           "etcd has quorum, but the SDK sees only %s of %s hosts serve."
               .formatted(serving, roster.looks().size());
+      case MEMBERS_DISAGREE -> "The members serve, but not as one cluster.";
       case QUORUM_LOST -> summaryWithoutQuorum();
       case NO_SOUND_DATA ->
           roster.looks().stream().anyMatch(MemberLook::mayHideData)
@@ -260,15 +273,13 @@ public final class DiagnosisRules {
                 Need.NOTHING));
       }
       return List.of(
-          Advices.of(
-              Action.WAIT,
-              "etcd runs on %s, and does not serve yet. Give it a minute to catch up."
-                  .formatted(words(starting)),
-              Roster.names(starting),
-              Need.NOTHING),
+          waitUnlessOverdue(
+              starting,
+              "etcd runs on %s, and does not serve yet. Give it a minute to catch up.",
+              "etcd has run on %s for more than a minute, and does not serve. Its log shows whether it still receives a snapshot, or fails."),
           Advices.of(
               Action.REPLACE,
-              "If that does not help, read its log. To let it join again with empty data:",
+              "If it does not catch up, let it join again with empty data:",
               Roster.names(starting),
               Need.REPAIR));
     }
@@ -335,15 +346,21 @@ public final class DiagnosisRules {
             .formatted(words(dropped));
   }
 
+  /** Both texts have a place for the hosts' names. */
+  private Advice waitUnlessOverdue(List<MemberLook> running, String young, String overdue) {
+    List<String> names = Roster.names(running);
+    return seen.overdue().containsAll(names)
+        ? Advices.of(Action.CURE, overdue.formatted(words(running)), names, Need.REPAIR)
+        : Advices.of(Action.WAIT, young.formatted(words(running)), names, Need.NOTHING);
+  }
+
   private List<Advice> withoutQuorum() {
     if (roster.soundVoters().size() >= roster.needed()) {
       return List.of(
-          Advices.of(
-              Action.WAIT,
-              "Enough voters run, but none has shown quorum yet. Give them a minute. If that does not help, look at the load and etcd's log on %s."
-                  .formatted(words(roster.soundVoters())),
-              Roster.names(roster.soundVoters()),
-              Need.NOTHING));
+          waitUnlessOverdue(
+              roster.soundVoters(),
+              "Enough voters run, but none has shown quorum yet. Give them a minute. If that does not help, look at the load and etcd's log on %s.",
+              "Enough voters have run for more than a minute, and none shows quorum. Look at the load, the network and etcd's log on %s."));
     }
     List<MemberLook> unstarted =
         roster.those(

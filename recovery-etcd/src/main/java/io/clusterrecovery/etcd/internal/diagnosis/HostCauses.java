@@ -123,7 +123,10 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
                         Kind.PEER_REJECTED,
                         host,
                         result.found(),
-                        result.cure() + " etcd reads a changed authority only when it starts.",
+                        result.cure()
+                            + (result.verdict() == PeerHandshake.Verdict.REJECTED
+                                ? " etcd reads a changed authority only when it starts."
+                                : ""),
                         List.of()));
   }
 
@@ -144,6 +147,38 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
                         client.etcdctl(etcdctl, "alarm", "disarm"))
                     .map(words -> new HostCommand(host, words))
                     .toList()));
+  }
+
+  /**
+   * Without its flags, {@code etcdutl snapshot restore} stores the peer URL {@code
+   * http://localhost:2380} (etcdutl/etcdutl/snapshot_command.go). A start with data does not
+   * correct the stored URL.
+   */
+  Optional<Cause> wrongPeerUrl(LiveAnswer live, LocalClient client) {
+    String configured = client.settings().getOrDefault("initial-advertise-peer-urls", "");
+    return live.members().stream()
+        .filter(entry -> entry.id().equals(live.status().memberId()))
+        .filter(
+            entry ->
+                !entry.peerUrls().isEmpty()
+                    && entry.peerUrls().stream().allMatch(client::rulesOutPeerUrl))
+        .findFirst()
+        .map(
+            entry ->
+                cause(
+                    Kind.WRONG_PEER_URL,
+                    "etcd has stored the peer URL %s for this member, and its settings have %s. A restore by hand without this host's flags leaves that."
+                        .formatted(entry.peerUrls().get(0), configured),
+                    "Correct the stored peer URL, or no member can join. This loses nothing.",
+                    List.of(
+                        new HostCommand(
+                            host,
+                            client.etcdctl(
+                                service.controls().etcdctl(),
+                                "member",
+                                "update",
+                                entry.id(),
+                                "--peer-urls=" + configured)))));
   }
 
   Cause denied(String why) {

@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 
 /**
  * The hashes of the serving members' keys, at the newest revision that all of them have. A hash
@@ -52,34 +51,35 @@ record KeyHashes(Map<String, KeyHash> byHost, Map<String, String> omitted) {
               .formatted(bytes >> 20, Setting.HASH_LARGE_DATABASES));
     }
     long revision = serving.stream().mapToLong(one -> one.status().revision()).min().orElseThrow();
-    List<EtcdConnections> open =
-        serving.stream()
-            .map(one -> new EtcdConnections(one.etcd().withLimit(alsoLarge ? LARGE_LIMIT : LIMIT)))
-            .toList();
+    List<Connected> open =
+        serving.stream().map(one -> Connected.start(one, alsoLarge ? LARGE_LIMIT : LIMIT)).toList();
     try {
-      return hash(serving, open, revision);
+      return hash(open, revision);
     } finally {
-      open.forEach(EtcdConnections::close);
+      open.forEach(one -> one.connections().close());
     }
   }
 
   /** All connections are made at the same time, because each one takes several round trips. */
-  private static KeyHashes hash(List<Member> serving, List<EtcdConnections> open, long revision) {
-    List<CompletableFuture<EtcdClient.EndpointStatus>> connected =
-        IntStream.range(0, open.size())
-            .mapToObj(
-                i ->
-                    Concurrently.start(
-                        () -> open.get(i).call(serving.get(i).etcd().first(), EtcdClient::status)))
-            .toList();
+  private record Connected(Member member, EtcdConnections connections, CompletableFuture<?> made) {
+    static Connected start(Member member, Duration limit) {
+      EtcdConnections connections = new EtcdConnections(member.etcd().withLimit(limit));
+      return new Connected(
+          member,
+          connections,
+          Concurrently.start(() -> connections.call(member.etcd().first(), EtcdClient::status)));
+    }
+  }
+
+  private static KeyHashes hash(List<Connected> open, long revision) {
     Map<String, KeyHash> hashes = new HashMap<>();
-    for (int i = 0; i < serving.size(); i++) {
-      Member member = serving.get(i);
+    for (Connected one : open) {
+      Member member = one.member();
       try {
-        Concurrently.join(connected.get(i));
+        Concurrently.join(one.made());
         hashes.put(
             member.host(),
-            open.get(i).call(member.etcd().first(), client -> client.hash(revision)));
+            one.connections().call(member.etcd().first(), client -> client.hash(revision)));
       } catch (EtcdCallException | RecoveryException e) {
         return omit(member, "it gave no hash: " + FailureText.of(e));
       }

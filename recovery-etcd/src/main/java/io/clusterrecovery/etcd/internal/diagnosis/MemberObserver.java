@@ -95,6 +95,7 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
             rules.disk(),
             open ? rules.slowDisk() : rules.takenPort(),
             answer.filter(LiveAnswer::quorum).flatMap(live -> rules.noSpace(live, client)),
+            answer.filter(LiveAnswer::quorum).flatMap(live -> rules.wrongPeerUrl(live, client)),
             held ? Optional.of(rules.held()) : Optional.<Cause>empty())
         .forEach(cause -> cause.ifPresent(causes::add));
 

@@ -26,7 +26,7 @@ record OperatorRules(ClusterLook seen, Roster roster, EtcdOperator operator) {
   List<Advice> adapt(List<Advice> usual) {
     List<MemberLook> silent = roster.those(look -> look.host() == Host.SILENT);
     List<MemberLook> listed = silent.stream().filter(roster::isListed).toList();
-    if (usual.isEmpty() || usual.get(0).action() == Action.WAIT) {
+    if (usual.isEmpty() || Set.of(Action.WAIT, Action.CURE).contains(usual.get(0).action())) {
       return usual;
     }
     if (!listed.isEmpty()) {

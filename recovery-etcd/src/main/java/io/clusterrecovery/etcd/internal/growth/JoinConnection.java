@@ -67,6 +67,7 @@ public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> s
                 PeerHandshake.Verdict.REJECTED,
                 PeerHandshake.Verdict.CLOSED,
                 PeerHandshake.Verdict.FILE_MISSING,
+                PeerHandshake.Verdict.WRONG_NAME,
                 PeerHandshake.Verdict.NOT_ASKED))
         : refusals;
   }
@@ -92,6 +93,13 @@ public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> s
   }
 
   private Refusal blocked(URI url, RemoteHost from) {
+    if (Urls.isLoopback(url) && !Urls.isLoopback(peerUrl)) {
+      return new Refusal(
+          Code.PEER_CONNECTION_FAILED,
+          "%s could not join: etcd lists a member at %s, which no other host can reach."
+              .formatted(host.name(), url),
+          "Correct that peer URL with 'etcdctl member update'. After a restore by hand, 'recover diagnose' prints the command. Then plan again.");
+    }
     return new Refusal(
         Code.PEER_CONNECTION_FAILED,
         "%s could not join: %s does not answer from %s.".formatted(host.name(), url, from.name()),

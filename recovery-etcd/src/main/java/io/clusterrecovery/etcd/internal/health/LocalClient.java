@@ -48,6 +48,27 @@ public record LocalClient(Map<String, String> settings) {
         .orElse(usual);
   }
 
+  /**
+   * {@return whether these settings prove that other hosts cannot reach the member at a peer URL}
+   */
+  public boolean rulesOutPeerUrl(URI url) {
+    List<URI> advertised = urls("initial-advertise-peer-urls");
+    if (advertised.contains(url) || advertised.stream().allMatch(Urls::isLoopback)) {
+      return false;
+    }
+    return Urls.isLoopback(url)
+        || (!listensForPeersAt(url) && advertised.stream().allMatch(this::listensForPeersAt));
+  }
+
+  private boolean listensForPeersAt(URI url) {
+    return urls("listen-peer-urls").stream()
+        .anyMatch(
+            own ->
+                Urls.port(own) == Urls.port(url)
+                    && Urls.isHttps(own) == Urls.isHttps(url)
+                    && mayCover(Urls.host(own), Urls.host(url)));
+  }
+
   private static boolean mayCover(String listed, String address) {
     Optional<InetAddress> bound = parseAddress(listed);
     Optional<InetAddress> wanted = parseAddress(address);

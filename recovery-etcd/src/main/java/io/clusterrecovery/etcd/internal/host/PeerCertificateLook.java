@@ -4,6 +4,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.client.PeerCertificate;
 import io.clusterrecovery.etcd.internal.client.PeerConnection;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateRules.Shown;
 import io.clusterrecovery.internal.shared.Concurrently;

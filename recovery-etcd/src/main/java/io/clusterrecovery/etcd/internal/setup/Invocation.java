@@ -37,6 +37,10 @@ public record Invocation(
   private static final Pattern SOURCED =
       Pattern.compile("(?m)(?:^|[\\s;&])(?:source|\\.)\\s+[\"']?(/[^\\s;&\"']+)");
 
+  private static final Pattern LISTS =
+      Pattern.compile(
+          "etcd-servers.*|service-account-(key-file|issuer)|api-audiences|authorization-mode|(en|dis)able-admission-plugins|feature-gates|runtime-config|controllers");
+
   /** The source of an invocation. */
   public enum Origin {
     PROCESS,
@@ -170,7 +174,7 @@ public record Invocation(
           .forEach(
               (flag, value) ->
                   flags.merge(
-                      flag, value, (a, b) -> flag.startsWith("etcd-servers") ? a + "," + b : b));
+                      flag, value, (a, b) -> LISTS.matcher(flag).matches() ? a + "," + b : b));
     }
     return flags;
   }

@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
+import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.health.LogLine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +96,56 @@ class HostWalkTest {
     assertThat(master.walk().stream().skip(4))
         .hasSize(4)
         .allMatch(verdict -> verdict.link().state() == State.WAITING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "failed to get sandbox image, If the sandbox image",
+    "expected slice:prefix:name for systemd cgroups, Give the kubelet and containerd the same cgroup driver",
+    "no space left on device, Correct the quoted error"
+  })
+  void walk_sandboxFails_advisesOnlyWhatTheErrorShows(String error, String cure) {
+    master.ages.remove(SCHEDULER);
+    master.runs.put(
+        SCHEDULER,
+        journal("supervisor", 5, ERROR + "Error syncing pod: CreatePodSandboxError: " + error));
+
+    assertThat(assertFirst(Part.RUNTIME, State.NOT_READY, error).cure()).startsWith(cure);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000, STALLED, does not do its work", "30, STARTING, is starting"})
+  void walk_workWaits_isAStallOnceTheStartIsOver(int age, State state, String evidence) {
+    master.proof(Part.SCHEDULER, State.STALLED);
+    master.ages.put(SCHEDULER, age);
+
+    assertFirst(Part.SCHEDULER, state, evidence);
+  }
+
+  @Test
+  void walk_controllerEndedBeforeItsServerBegan_needsOnlyAnotherStart() {
+    master.ages.remove(SCHEDULER);
+    master.ages.put(API, 100);
+    master.runs.put(
+        SCHEDULER, run(SCHEDULER, 6, 120, "ExitCode:1", "Error: unable to load a ConfigMap"));
+
+    assertThat(assertFirst(Part.SCHEDULER, State.CRASHING, "unable to load").command())
+        .containsExactly("systemctl", "restart", "kubelet");
+  }
+
+  @Test
+  void staleCaches_twoMasters_restartsAllApiServersBeforeAnyClient() {
+    HostSurvey survey = HostSurvey.read(master.host, Optional.empty());
+    List<Link> stale =
+        List.of(
+            Link.of("m0", Part.API_SERVER, State.STALLED),
+            Link.of("m1", Part.API_SERVER, State.STALLED));
+    List<String> kill = List.of("kill", "-KILL", "" + PrintedMaster.pid(API));
+
+    assertThat(StaleCaches.causes(stale, Map.of("m0", survey, "m1", survey)).get(0).commands())
+        .hasSize(8)
+        .startsWith(new HostCommand("m0", kill), new HostCommand("m1", kill))
+        .endsWith(new HostCommand("m1", List.of("systemctl", "restart", "kubelet")));
   }
 
   @Test

@@ -594,6 +594,34 @@ class DiagnosisRulesTest {
         .contains("On c: Free space.");
   }
 
+  @Test
+  void decide_oneHostIsNotSeen_stillAdvisesTheProvenCure() {
+    assertThat(decide(look("a", "full"), look("b", "nologin"), look("c", "stopped")).advice())
+        .extracting(Advice::hosts)
+        .containsExactly(List.of("b"), List.of("a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mute, 2, WAIT", "mute, 3, CURE", "serves, 2, WAIT", "serves, 3, CURE"})
+  void decide_membersRunAndDoNotServe_asksForPatienceOnlyInTheFirstMinute(
+      String others, int overdue, Advice.Action action) {
+    ClusterLook seen =
+        new ClusterLook(
+            List.of(look("a", others), look("b", others), look("c", "mute")),
+            List.of(),
+            Set.of(),
+            Optional.empty(),
+            false,
+            Optional.empty());
+
+    assertThat(
+            DiagnosisRules.decide(seen.withOverdue(Set.copyOf(NAMES.subList(0, overdue))))
+                .advice()
+                .get(0)
+                .action())
+        .isEqualTo(action);
+  }
+
   private static MemberLook look(String name, String state) {
     return switch (state) {
       case "serves" -> answering(name, ProcessState.SERVES, Data.SOUND, view(name, "c1", 9, 1));

@@ -3,11 +3,18 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.status.LiveAnswer;
+import java.net.URI;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +61,47 @@ class HostCausesTest {
             new HostCauses("a", new HostAnswers("now=1299"), service).slowDisk().map(Cause::kind))
         .hasValue(Cause.Kind.SLOW_DISK);
     assertThat(new HostCauses("a", new HostAnswers("now=1301"), service).slowDisk()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # stored, advertised, listened on, wrong
+          http://localhost:2380, https://10.0.0.1:2380, https://0.0.0.0:2380, true
+          https://10.0.0.2:2380, https://10.0.0.1:2380, https://10.0.0.1:2380, true
+          http://10.0.0.1:2380, https://10.0.0.1:2380, https://10.0.0.1:2380, true
+          https://10.0.0.1:2380, https://10.0.0.9:2380, https://10.0.0.1:2380, false
+          https://a.test:2380, https://10.0.0.1:2380, https://10.0.0.1:2380, false
+          http://localhost:2380, http://127.0.0.1:2380, http://127.0.0.1:2380, false
+          http://localhost:2380, '', '', false
+          """)
+  void wrongPeerUrl_differsFromTheSettings_countsIfTheMemberCannotBeThere(
+      URI stored, String advertised, String listened, boolean wrong) {
+    LiveAnswer live =
+        new LiveAnswer(
+            new EtcdClient.EndpointStatus("c", "1", "1", 9, 9, "3.6.0", EtcdMember.Role.VOTER, 1),
+            List.of(new EtcdMember("1", "a", List.of(stored), List.of(), EtcdMember.Role.VOTER)),
+            Optional.empty(),
+            List.of(),
+            false,
+            List.of(),
+            true,
+            Optional.empty());
+
+    assertThat(
+            on("")
+                .wrongPeerUrl(
+                    live,
+                    new LocalClient(
+                        Map.of(
+                            "initial-advertise-peer-urls",
+                            advertised,
+                            "listen-peer-urls",
+                            listened)))
+                .map(cause -> String.join(" ", cause.commands().get(0).words())))
+        .isEqualTo(
+            Optional.of("etcdctl member update 1 --peer-urls=" + advertised).filter(any -> wrong));
   }
 
   private static HostCauses on(String printed) {

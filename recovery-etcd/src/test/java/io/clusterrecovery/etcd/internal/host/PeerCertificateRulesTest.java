@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.client.PeerCertificate;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateRules.Shown;
 import java.net.URI;
 import java.util.List;

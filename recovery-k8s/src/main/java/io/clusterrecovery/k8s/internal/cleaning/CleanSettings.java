@@ -1,6 +1,9 @@
 package io.clusterrecovery.k8s.internal.cleaning;
 
 import io.clusterrecovery.ClusterStore;
+import io.clusterrecovery.k8s.internal.api.KubeApi;
+import io.clusterrecovery.k8s.internal.nodes.LeaderLock;
+import io.clusterrecovery.k8s.internal.nodes.LostNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -37,6 +40,15 @@ public record CleanSettings(
    */
   Optional<String> lostHolder(String identity) {
     return lost.keySet().stream().filter(name -> isSame(name, host(identity))).findFirst();
+  }
+
+  /** {@return whether a new master with a lost host's name renews a lock} */
+  boolean isOfSuccessor(LeaderLock lock, KubeApi api) {
+    return lock.isRenewedAfter(restoredAt)
+        && lostHolder(lock.holder())
+            .filter(
+                name -> LostNode.readAsAllowed(api, name).state(restoredAt) == LostNode.State.NEW)
+            .isPresent();
   }
 
   /** {@return whether a leader's identity names the restored master} */

@@ -35,6 +35,7 @@ final class DeadLeaders implements ClusterCheck<List<JsonObject>> {
     return Pages.all(api, GROUP + "leases").stream()
         .filter(l -> !JsonDocument.namespace(l).equals(OF_NODES))
         .filter(l -> holder(l, settings).isPresent() || isOfSurvivor(l, settings))
+        .filter(l -> !settings.isOfSuccessor(LeaderLock.ofLease(l), api))
         .toList();
   }
 

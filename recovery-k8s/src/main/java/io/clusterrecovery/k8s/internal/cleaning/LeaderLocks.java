@@ -39,7 +39,10 @@ final class LeaderLocks implements ClusterCheck<List<LeaderLocks.Held>> {
         for (JsonObject object : Pages.all(api, folder)) {
           String path = folder + "/" + JsonDocument.name(object);
           LeaderLock.of(object)
-              .filter(lock -> settings.lostHolder(lock.holder()).isPresent())
+              .filter(
+                  lock ->
+                      settings.lostHolder(lock.holder()).isPresent()
+                          && !settings.isOfSuccessor(lock, api))
               .ifPresent(lock -> locks.add(new Held(path, object, lock)));
         }
       }

@@ -10,15 +10,18 @@ import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.k8s.internal.access.NamedTlsSockets;
 import io.clusterrecovery.k8s.internal.api.TunnelSockets;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.SocketFactory;
 import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.ConnectionPool;
@@ -38,13 +41,33 @@ import org.slf4j.LoggerFactory;
 public record EndpointProbe(OkHttpClient own) {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
+  /** The ways in which a try fails that call for different cures. */
+  enum Failure {
+    TIME_OUT,
+    CERTIFICATE,
+    OTHER
+  }
+
+  private record Problem(String text, Failure kind) {
+    static Problem of(IOException e) {
+      boolean distrusted =
+          e instanceof SSLPeerUnverifiedException || e.getCause() instanceof CertificateException;
+      return new Problem(
+          FailureText.of(e),
+          distrusted
+              ? Failure.CERTIFICATE
+              : e instanceof InterruptedIOException ? Failure.TIME_OUT : Failure.OTHER);
+    }
+  }
+
   /**
    * One try.
    *
    * @param tried false if the host could not even try, so that nothing is known
    * @param problem why the API did not answer; empty if it did
+   * @param kind the way in which it has failed
    */
-  record Answer(boolean tried, String problem) {
+  record Answer(boolean tried, String problem, Failure kind) {
     boolean works() {
       return problem.isEmpty();
     }
@@ -58,15 +81,18 @@ public record EndpointProbe(OkHttpClient own) {
           client(endpoint)
               .dns(name -> List.of(InetAddress.getLoopbackAddress()))
               .socketFactory(new TunnelSockets(tunnel));
-      Optional<String> problem = ask(http, endpoint);
+      Optional<Problem> problem = ask(http, endpoint);
       Optional<String> why = tunnel.lastFailure().map(RecoveryException::found);
       boolean tried = ForbiddenTunnels.find(tunnel).isEmpty();
-      return new Answer(tried, problem.map(seen -> where + why.orElse(seen)).orElse(""));
+      return new Answer(
+          tried,
+          problem.map(seen -> where + why.orElse(seen.text())).orElse(""),
+          problem.map(Problem::kind).orElse(Failure.OTHER));
     } catch (RecoveryException e) {
       if (e.code() == Code.INTERRUPTED) {
         throw e;
       }
-      return new Answer(false, where + e.found());
+      return new Answer(false, where + e.found(), Failure.OTHER);
     }
   }
 
@@ -76,18 +102,21 @@ public record EndpointProbe(OkHttpClient own) {
         client(endpoint)
             .dns(name -> Dns.SYSTEM.lookup(endpoint.url().host()))
             .socketFactory(SocketFactory.getDefault());
-    return new Answer(false, ask(http, endpoint).map(seen -> "from here: " + seen).orElse(""));
+    return new Answer(
+        false,
+        ask(http, endpoint).map(seen -> "from here: " + seen.text()).orElse(""),
+        Failure.OTHER);
   }
 
-  private static Optional<String> ask(OkHttpClient.Builder http, Endpoint endpoint) {
+  private static Optional<Problem> ask(OkHttpClient.Builder http, Endpoint endpoint) {
     OkHttpClient client = http.build();
     HttpUrl url = endpoint.url().newBuilder().addPathSegment("readyz").build();
     try (Response answer = client.newCall(new Request.Builder().url(url).build()).execute()) {
       return answer.code() < 500
           ? Optional.empty()
-          : Optional.of("/readyz answers with " + answer.code());
+          : Optional.of(new Problem("/readyz answers with " + answer.code(), Failure.OTHER));
     } catch (IOException e) {
-      return Optional.of(FailureText.of(e));
+      return Optional.of(Problem.of(e));
     } finally {
       client.connectionPool().evictAll();
     }

@@ -6,6 +6,7 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.internal.shared.LogQuotes;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.endpoint.EndpointProbe.Answer;
@@ -61,11 +62,7 @@ public record EndpointRun(
 
   /** {@return the endpoints in the host's kubeconfigs that do not answer} */
   public List<String> silent() {
-    return silent(askAsNodes());
-  }
-
-  private static List<String> silent(Map<String, Answer> answers) {
-    return answers.entrySet().stream()
+    return askAsNodes().entrySet().stream()
         .filter(one -> one.getValue().tried() && !one.getValue().works())
         .map(Map.Entry::getKey)
         .toList();
@@ -73,27 +70,49 @@ public record EndpointRun(
 
   /** {@return whether those endpoints answer; empty if the host has none} */
   public Optional<Link> prove(String host) {
-    Map<String, Answer> answers = askAsNodes();
-    if (!silent(answers).isEmpty()) {
-      return Optional.of(
-          Link.of(
-              host,
-              Link.Part.ENDPOINT,
-              Link.State.NOT_READY,
-              "The API works, but not at the cluster's endpoint %s, which nodes and users have."
-                  .formatted(String.join(", ", silent(answers)))));
+    return askAsNodes().entrySet().stream()
+        .map(one -> judge(host, one.getKey(), one.getValue()))
+        .min(
+            Comparator.comparing((Link link) -> !link.state().isBroken())
+                .thenComparing(Link::isProven));
+  }
+
+  static Link judge(String host, String endpoint, Answer answer) {
+    if (answer.works()) {
+      return Link.of(host, Link.Part.ENDPOINT, Link.State.PROVEN);
     }
-    return answers.values().stream()
-        .min(Comparator.comparing(Answer::works))
-        .map(
-            worst ->
-                worst.works()
-                    ? Link.of(host, Link.Part.ENDPOINT, Link.State.PROVEN)
-                    : Link.of(
-                        host,
-                        Link.Part.ENDPOINT,
-                        Link.State.UNKNOWN,
-                        "The SDK cannot try the cluster's endpoint " + worst.problem()));
+    String problem = LogQuotes.clean(answer.problem().replaceAll("\\s+", " "));
+    if (!answer.tried()) {
+      return Link.of(
+          host,
+          Link.Part.ENDPOINT,
+          Link.State.UNKNOWN,
+          "The SDK cannot try the cluster's endpoint " + problem);
+    }
+    Link failed =
+        Link.of(
+            host,
+            Link.Part.ENDPOINT,
+            Link.State.NOT_READY,
+            "The API works, but not at the cluster's endpoint %s, which nodes and users have."
+                .formatted(endpoint),
+            "Tried " + problem);
+    return switch (answer.kind()) {
+      case TIME_OUT ->
+          Link.of(
+                  host,
+                  Link.Part.ENDPOINT,
+                  Link.State.UNKNOWN,
+                  "The cluster's endpoint %s has not answered in time.".formatted(endpoint))
+              .withCure(
+                  "Look at the host's load. If that is low, check the load balancer, DNS record, virtual address and firewall of %s."
+                      .formatted(endpoint));
+      case CERTIFICATE ->
+          failed.withCure(
+              "A server answers at %s, with a certificate that the host's kubeconfigs do not accept. Correct the address or the authority in them, or give each API server a certificate for that address."
+                  .formatted(endpoint));
+      case OTHER -> failed;
+    };
   }
 
   private Map<String, Answer> askAsNodes() {

@@ -1,6 +1,7 @@
 package io.clusterrecovery.k8s.internal.nodes;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
@@ -9,12 +10,13 @@ import io.clusterrecovery.internal.shared.LogQuotes;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
-import io.clusterrecovery.k8s.internal.api.Pages;
 import io.clusterrecovery.k8s.internal.api.Reply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Takes a lease that has not run out as the proof that its holder works. Only reads. */
 public record LeaseProofs(KubeApi api, Master master) {
@@ -35,14 +37,8 @@ public record LeaseProofs(KubeApi api, Master master) {
     return asked(
         Part.NODE,
         () ->
-            ApiFailure.ifAllowed(() -> NodeState.find(api, master.name()))
-                .flatMap(node -> node)
-                .or(
-                    () ->
-                        Pages.all(api, "/api/v1/nodes").stream()
-                            .map(NodeState::of)
-                            .filter(node -> node.isOf(master))
-                            .max(Comparator.comparing(NodeState::isReady)))
+            findNode()
+                .map(NodeState::of)
                 .map(this::prove)
                 .orElseGet(
                     () ->
@@ -50,6 +46,28 @@ public record LeaseProofs(KubeApi api, Master master) {
                             Part.NODE,
                             State.UNDEFINED,
                             "Kubernetes has no Node with this name or address.")));
+  }
+
+  /**
+   * {@return the master's Node} Under another name, it needs a master's label, or a place among the
+   * first 500.
+   */
+  public Optional<JsonObject> findNode() {
+    return ApiFailure.ifAllowed(() -> api.find("/api/v1/nodes/" + master.name()))
+        .flatMap(reply -> reply)
+        .map(Reply::body)
+        .or(
+            () ->
+                Stream.concat(NodeState.ROLES.stream(), Stream.of(""))
+                    .flatMap(
+                        label ->
+                            JsonDocument.objects(
+                                api.get("/api/v1/nodes", "labelSelector", label, "limit", "500")
+                                    .body(),
+                                "items")
+                                .stream())
+                    .filter(node -> NodeState.of(node).isOf(master))
+                    .max(Comparator.comparing(node -> NodeState.of(node).isReady())));
   }
 
   private Link prove(NodeState node) {

@@ -78,6 +78,20 @@ class ClusterChecksTest {
   }
 
   @Test
+  void deadLeaders_renewedByANewMasterOfTheSameName_doNotCount() {
+    try (FakeApi api = new FakeApi(new FakeClock())) {
+      api.objects.put(
+          "/apis/coordination.k8s.io/v1/leases",
+          json("{items: [%s]}".formatted(lease("master-1_3f6c", LATER))));
+      api.objects.put("/api/v1/nodes/master-1", node(BEFORE, LATER));
+      assertThat(new DeadLeaders().observe(KubeApi.of(api.client()), LOST)).hasSize(1);
+
+      api.objects.put("/api/v1/nodes/master-1", node(LATER, LATER));
+      assertThat(new DeadLeaders().observe(KubeApi.of(api.client()), LOST)).isEmpty();
+    }
+  }
+
+  @Test
   void deadLeaders_heldOnTheSurvivorBeforeTheRestore_areFreed() {
     DeadLeaders check = new DeadLeaders();
     assertThat(changes(check.judge(List.of(lease("master-0_3f6c", BEFORE)), LOST)))

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift41.signer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.etcd.IssuedCertificate;
-import io.clusterrecovery.etcd.internal.host.PeerCertificate;
+import io.clusterrecovery.etcd.internal.client.PeerCertificate;
 import io.clusterrecovery.internal.shared.Certificates;
 import java.io.IOException;
 import java.security.cert.CertificateException;

@@ -1,4 +1,4 @@
-package io.clusterrecovery.etcd.internal.host;
+package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.internal.shared.DnsName;

@@ -1,0 +1,35 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.etcd.internal.chain.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ChainObserverTest {
+  @ParameterizedTest
+  @CsvSource({
+    "UNKNOWN, PROVEN, PROVEN, 1",
+    "UNKNOWN, NOT_READY, PROVEN, 0",
+    "UNKNOWN, PROVEN, UNKNOWN, 0",
+    "NOT_READY, PROVEN, PROVEN, 0"
+  })
+  void withoutHairpins_silentEndpoint_isExcusedIfTheKubeletAndAnotherMasterReachIt(
+      Link.State own, Link.State node, Link.State other, int excused) {
+    List<String> unproven = new ArrayList<>();
+    List<Verdict> verdicts =
+        Stream.of(
+                Link.of("a", Link.Part.ENDPOINT, own),
+                Link.of("a", Link.Part.NODE, node),
+                Link.of("b", Link.Part.ENDPOINT, other))
+            .map(Verdict::of)
+            .toList();
+
+    assertThat(ChainObserver.withoutHairpins(verdicts, unproven::add)).hasSize(3 - excused);
+    assertThat(unproven).hasSize(excused);
+  }
+}
