@@ -216,5 +216,7 @@ public enum Code {
   /** The hosts have the data of different clusters, and nobody has said which one to keep. */
   TWO_CLUSTERS,
   /** A host that is to join and a member do not reach or do not accept each other. */
-  PEER_CONNECTION_FAILED
+  PEER_CONNECTION_FAILED,
+  /** A value of the site file cannot be used. */
+  SITE_INVALID
 }

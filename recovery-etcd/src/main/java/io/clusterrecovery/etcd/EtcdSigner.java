@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.SignerPods;
@@ -65,6 +66,11 @@ public final class EtcdSigner {
    */
   public <R> RecoveryStep<Signed<R>> during(RecoveryStep<R> step) {
     return new SignerStep<>(settings, requireNonNull(step, "step"));
+  }
+
+  /** {@return what the signer's host lacks} Needs no API, and changes nothing. */
+  public List<Refusal> checkHost() {
+    return SignerStep.checkHost(settings);
   }
 
   SignerSettings settings() {

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.platform.kubeadm.JoinConfigurationFactor
 import io.clusterrecovery.etcd.internal.platform.kubeadm.JoinSource;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmEnd;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmJob;
+import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmMaster;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.KubeadmStart;
 import java.time.Duration;
 import java.util.List;
@@ -115,6 +116,14 @@ public final class KubeadmJoin implements MemberStarter {
   @Override
   public List<Refusal> check(String name, RemoteHost host) {
     return KubeadmStart.check(name, host);
+  }
+
+  /**
+   * {@return what keeps the master of {@link #invitedBy} from letting any host join} Needs no API,
+   * and changes nothing.
+   */
+  public List<Refusal> checkMaster() {
+    return source.master().map(KubeadmMaster::checkInvitation).orElse(List.of());
   }
 
   @Override

@@ -4,19 +4,26 @@ import io.clusterrecovery.PausableRestore;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
+import io.clusterrecovery.etcd.internal.chain.RestartTrial;
 import io.clusterrecovery.etcd.internal.hold.ControllerReleases;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
+import io.clusterrecovery.etcd.internal.restore.OutageForecast;
 import io.clusterrecovery.etcd.internal.restore.RestorePlanner;
 import io.clusterrecovery.etcd.internal.restore.RestoreRollback;
 import io.clusterrecovery.etcd.internal.restore.RestoreSettings;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Forecasts;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Restores etcd quorum on a surviving host, from a snapshot or from the survivor's own data.
@@ -160,6 +167,37 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
    */
   public Plan planBeforeSetUp(RunContext run) {
     return new RestorePlanner(settings, holdPolicy, inRecovery, operation(), run).beforeSetUp();
+  }
+
+  /**
+   * {@return what would stop a restore on this survivor if all other members were lost} Ask while
+   * the cluster works; {@code ClusterChecker} in {@code recovery-site} does that for each master.
+   * Changes nothing, and takes no lock.
+   *
+   * @throws RefusedException if the host cannot be looked at
+   */
+  public RestoreForecast forecast() {
+    return Forecasts.make(
+        "forecast a restore",
+        run -> {
+          boolean builtIn =
+              settings.service().isPresent() || settings.method() instanceof OpenShift41Scripts;
+          OutageForecast outage = new OutageForecast(settings, builtIn, run);
+          Supplier<List<Refusal>> restart = Concurrently.supply(this::tryRestart);
+          Supplier<List<Refusal>> own = Concurrently.supply(outage::findForOwnData);
+          List<Refusal> snapshot = outage.findForSnapshot();
+          return new RestoreForecast(own.get(), snapshot, restart.get());
+        });
+  }
+
+  private List<Refusal> tryRestart() {
+    return settings.service().stream()
+        .flatMap(
+            service ->
+                Stream.concat(Stream.of(settings.survivor()), settings.apiHosts().stream())
+                    .distinct()
+                    .flatMap(host -> RestartTrial.findObstacles(host, service.unitName()).stream()))
+        .toList();
   }
 
   /** {@return whether it restores the survivor's own data, and no snapshot} */

@@ -16,6 +16,8 @@ import io.clusterrecovery.k8s.internal.endpoint.EndpointRules;
 import io.clusterrecovery.k8s.internal.endpoint.EndpointRun;
 import io.kubernetes.client.openapi.ApiClient;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Tries the API at the cluster's endpoint: the address that nodes and users have for it. A recovery
@@ -85,6 +87,16 @@ public final class EndpointCheck implements RecoveryStep<List<String>> {
    */
   public boolean isDead() {
     return tries().isDead();
+  }
+
+  /**
+   * {@return the endpoints in the survivor's kubeconfigs that lead only to lost masters, each with
+   * those masters} Ask while they still work.
+   */
+  public Map<String, List<Master>> findDependencies() {
+    return tries().observer().onSurvivor().stream()
+        .filter(endpoint -> endpoint.leadsOnlyTo(lost))
+        .collect(Collectors.toMap(Endpoint::toString, endpoint -> endpoint.leadsTo(lost)));
   }
 
   EndpointRun tries() {

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * {@code recover diagnose HOST} from its start to its end, on three hosts with etcd under systemd.
+ * {@code recover diagnose HOST} and {@code recover check HOST} from start to end, on three hosts
+ * with etcd under systemd.
  */
 final class DiagnoseBench implements Benchmark {
   private static final Figure HEALTHY = new Figure("diagnosis of a healthy etcd", "s", Goal.none());
@@ -20,6 +21,9 @@ final class DiagnoseBench implements Benchmark {
       new Figure("diagnosis with a hanging command", "s", Goal.most(30));
   private static final Figure SILENT =
       new Figure("diagnosis with two silent hosts", "s", Goal.most(10));
+
+  private static final Figure CHECK =
+      new Figure("check of three masters, against their diagnosis", "s", Goal.share(3));
 
   /** Comes before the real one in the path, and hangs as that does on a dead mount. */
   private static final String DF = "/usr/local/bin/df";
@@ -30,6 +34,15 @@ final class DiagnoseBench implements Benchmark {
     try (Lab lab = Lab.builder().hosts("a", "b", "c").etcd(LabBuilder.ETCD_VERSION).start()) {
       if (options.wants(HEALTHY.name())) {
         measured.add(measure(lab, HEALTHY, "HEALTHY", options, tell));
+      }
+      if (options.wants(CHECK.name())) {
+        try (Distance distance = new Distance(lab, options.roundTrip())) {
+          measured.add(
+              new Duel(CHECK.at(options.roundTrip(), CHECK.goal()), options.rounds(), tell)
+                  .between(
+                      recover("check", lab, distance, "\"ready\" : true"),
+                      recover("diagnose", lab, distance, "HEALTHY")));
+        }
       }
       if (options.wants(HANGING.name())) {
         lab.host("b").write(DF, "#!/bin/sh\nexec sleep 600\n".getBytes(UTF_8), "755");
@@ -51,29 +64,30 @@ final class DiagnoseBench implements Benchmark {
     try (Distance distance = new Distance(lab, options.roundTrip())) {
       Measurement measured =
           new Duel(figure.at(options.roundTrip()), options.rounds(), tell)
-              .alone(diagnosis(lab, distance, expected));
+              .alone(recover("diagnose", lab, distance, expected));
       TrafficTable.read(lab).lines().forEach(tell);
       return measured;
     }
   }
 
-  /** A round counts only if the diagnosis is right. Its exit status 1 is no failure. */
-  private static Timed diagnosis(Lab lab, Distance distance, String expected) {
+  /** A round counts only if the answer is right. Its exit status 1 is no failure. */
+  private static Timed recover(String verb, Lab lab, Distance distance, String expected) {
     List<String> command =
         distance.wrap(
             List.of(
                 "/bin/sh",
                 "-c",
-                "\"$0\" diagnose a --json --ssh-config \"$1\" || [ $? = 1 ]",
+                "\"$0\" $2 a --json --ssh-config \"$1\" || [ $? = 1 ]",
                 RecoverVersion.PROGRAM.toString(),
-                lab.sshConfig().toString()));
+                lab.sshConfig().toString(),
+                verb));
     Tool tool = new Tool(Path.of(command.get(0)), TrafficTable.variables(lab));
     return Timed.seconds(
         () -> {
           String printed = tool.run(command.stream().skip(1).toArray(String[]::new));
           if (!printed.contains(expected)) {
             throw new IllegalStateException(
-                "the diagnosis lacks '%s': %s".formatted(expected, printed));
+                "the output lacks '%s': %s".formatted(expected, printed));
           }
         });
   }

@@ -87,6 +87,12 @@ public final class Drill {
     if (typed.totalLoss().isPresent()) {
       return typed.totalLoss().get().run(typed, out).status();
     }
+    if (typed.latentDrill().isPresent()) {
+      return (typed.latentDrill().get().run(typed.reportFolder(), out)
+              ? Exit.HELD
+              : Exit.CHECK_FAILED)
+          .status();
+    }
     if (typed.hardened) {
       Outage.Kind masters = typed.listedPlatform().parts().totalLoss().orElseThrow().kind();
       return (HardenedDrill.run(masters, typed.objects, typed.reportFolder(), out)

@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill;
 
+import io.clusterrecovery.drill.outages.LatentDrill;
 import io.clusterrecovery.drill.outages.OutageDrill;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Option;
       "       bin/drill [--platform NAME] --lose all [--kill-at POINT|all]",
       "       bin/drill [--platform NAME] --faults N [--seed S] [--except DIR]...",
       "       bin/drill [--platform NAME] --fault ID,...",
+      "       bin/drill [--platform NAME] --latent N|ID,... [--seed S]",
       "       bin/drill --hardened [--objects N] [--report DIR]",
       "       bin/drill --stop ID|all",
       "       bin/drill --processes [--etcd VERSION] [--report DIR] [--quiet]",
@@ -65,6 +67,7 @@ public final class DrillArguments {
           "--outage",
           "--faults",
           "--fault",
+          "--latent",
           "--lose",
           "--hardened");
   private static final List<String> OF_FAULTS = List.of("--faults", "--fault", "--except");
@@ -178,6 +181,14 @@ public final class DrillArguments {
   boolean hardened;
 
   @Option(
+      names = "--latent",
+      split = ",",
+      paramLabel = "N|ID",
+      description =
+          "take N things away in turn, or these, and compare 'recover check' with the recovery")
+  List<String> latent = List.of();
+
+  @Option(
       names = "--faults",
       paramLabel = "N",
       description =
@@ -288,6 +299,7 @@ public final class DrillArguments {
       throw new IllegalArgumentException(
           "--hardened takes only --objects, --report and --download");
     }
+    arguments.latentDrill();
     if (arguments.lose != null) {
       TotalLossOptions.of(arguments, arguments.given);
     }
@@ -326,6 +338,19 @@ public final class DrillArguments {
     return asksForFaults() ? Optional.of(FaultOptions.of(this, given)) : Optional.empty();
   }
 
+  /** {@return the drill of latent faults, if it is asked for} */
+  Optional<LatentDrill> latentDrill() {
+    if (latent.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!List.of("--latent", "--seed", "--platform", "--report", "--download").containsAll(given)) {
+      throw new IllegalArgumentException(
+          "--latent takes only --seed, --platform, --report and --download");
+    }
+    return Optional.of(
+        new LatentDrill(listedPlatform().toString(), latent, seed == null ? 1 : seed));
+  }
+
   private boolean asksForFaults() {
     return given.stream().anyMatch(OF_FAULTS::contains);
   }
@@ -342,7 +367,7 @@ public final class DrillArguments {
 
   /** {@return whether many clusters are recovered} */
   boolean many() {
-    return !asksForFaults() && given.stream().anyMatch(OF_MANY::contains);
+    return latent.isEmpty() && !asksForFaults() && given.stream().anyMatch(OF_MANY::contains);
   }
 
   public boolean quiet() {

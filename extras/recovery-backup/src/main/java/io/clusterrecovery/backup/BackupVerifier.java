@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.EncryptedBy;
 import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotRehearsal;
+import io.clusterrecovery.internal.shared.Ages;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.PrivateFolder;
 import io.clusterrecovery.internal.shared.SetOnce;
@@ -27,6 +28,7 @@ import io.clusterrecovery.site.ClusterHost;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -76,11 +78,27 @@ public final class BackupVerifier {
 
   /** {@return the verdict} Tells the run's listener of the progress. */
   public BackupVerdict verify(RunContext run) {
+    List<PrivateFolder> folders = new ArrayList<>();
+    try {
+      return verify(run, folders::add, unpacked -> {});
+    } finally {
+      folders.forEach(ScratchFile::remove);
+    }
+  }
+
+  /**
+   * {@return the verdict}
+   *
+   * @param owner gets the temporary folder, and must remove it
+   * @param whole gets the backup in that folder, if it is whole
+   */
+  BackupVerdict verify(
+      RunContext run, Consumer<PrivateFolder> owner, Consumer<FetchedBackup.Unpacked> whole) {
     Proof proof = new Proof();
     Instant at = run.clock().now();
     Optional<Refusal> problem = Optional.empty();
     try {
-      prove(proof, at, run);
+      prove(proof, at, run, owner).ifPresent(whole);
     } catch (RecoveryException e) {
       if (e.code() == Code.INTERRUPTED) {
         throw e;
@@ -108,7 +126,8 @@ public final class BackupVerifier {
     List<String> gaps = List.of();
   }
 
-  private void prove(Proof proof, Instant now, RunContext run) {
+  private Optional<FetchedBackup.Unpacked> prove(
+      Proof proof, Instant now, RunContext run, Consumer<PrivateFolder> owner) {
     StoredBackup stored = named.map(backups::find).orElseGet(() -> newest(now));
     proof.backup = Optional.of(stored.backup());
     stored
@@ -123,9 +142,10 @@ public final class BackupVerifier {
     if (key.isEmpty()) {
       stored.copyTo(OutputStream.nullOutputStream(), run);
       proof.level = Level.STORED;
-      return;
+      return Optional.empty();
     }
     PrivateFolder folder = ScratchFile.folder();
+    owner.accept(folder);
     try (FetchedBackup fetched = FetchedBackup.of(stored, backups.settings(), key.get(), run)) {
       proof.level = Level.STORED;
       FetchedBackup.Unpacked unpacked = fetched.unpack(folder, run);
@@ -140,8 +160,7 @@ public final class BackupVerifier {
         run.carryOut(rehearsal(unpacked));
         proof.level = Level.SERVED;
       }
-    } finally {
-      ScratchFile.remove(folder);
+      return Optional.of(unpacked);
     }
   }
 
@@ -163,7 +182,7 @@ public final class BackupVerifier {
           new Refusal(
               Code.SNAPSHOT_TOO_OLD,
               "The backup %s is %s old, and the limit is %s."
-                  .formatted(backup.name(), Sizes.words(age), Sizes.words(maxAge.get())),
+                  .formatted(backup.name(), Ages.words(age), Ages.words(maxAge.get())),
               "Find out why no newer backup was taken. To allow this age, set %s."
                   .formatted(Setting.MAX_AGE)));
     }

@@ -6,6 +6,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.backup.internal.archive.BackupName;
+import io.clusterrecovery.internal.shared.Ages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -128,7 +129,7 @@ record Catalog(BackupStore store, Trust trust, List<BackupStore.Entry> entries, 
             new Refusal(
                 Code.CLOCK_SKEW,
                 "The backup %s is dated %s in the future, so its age is unknown."
-                    .formatted(name, Sizes.words(Duration.between(now, time))),
+                    .formatted(name, Ages.words(Duration.between(now, time))),
                 "Correct the clock of this machine, or of the one that takes the backups."));
   }
 

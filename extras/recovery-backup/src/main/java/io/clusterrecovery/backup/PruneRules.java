@@ -1,5 +1,6 @@
 package io.clusterrecovery.backup;
 
+import io.clusterrecovery.internal.shared.Ages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -64,7 +65,7 @@ record PruneRules(int count, Duration within) {
       return Optional.of("among the newest " + count);
     }
     return backup.time().plus(within).isAfter(now)
-        ? Optional.of("younger than " + Sizes.words(within))
+        ? Optional.of("younger than " + Ages.words(within))
         : Optional.empty();
   }
 }

@@ -1,15 +1,24 @@
 package io.clusterrecovery.backup;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.backup.internal.archive.Contents;
+import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
+import io.clusterrecovery.backup.internal.setup.EmptyHosts;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
+import io.clusterrecovery.internal.shared.Ages;
 import io.clusterrecovery.site.BackupFinder;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.SiteSection;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,7 +80,7 @@ public final class SiteBackupFinder implements BackupFinder {
             .formatted(
                 catalog.store(),
                 newest.name(),
-                age.toMinutes() < 0 ? "dated in the future" : Sizes.words(age) + " old",
+                age.toMinutes() < 0 ? "dated in the future" : Ages.words(age) + " old",
                 newest.stale()
                     ? ", and possibly stale"
                     : newest.gaps() > 0 ? ", and has gaps" : ""));
@@ -107,6 +116,63 @@ public final class SiteBackupFinder implements BackupFinder {
         : catalog
             .newestSignedExcept(abandoned)
             .flatMap(older -> senders.rules().lossSince(older.name(), older.revision()));
+  }
+
+  /** kubeadm's first master needs all four manifests of one old master. */
+  @Override
+  public boolean restoresOnEmptyHosts(ClusterDescription cluster) {
+    return FirstMasters.supports(cluster)
+        && (!cluster.platform().hasKubeadmCertificates()
+            || cluster.hosts().stream()
+                .anyMatch(
+                    host -> host.runs(ClusterHost.Role.ETCD) && host.runs(ClusterHost.Role.API)));
+  }
+
+  @Override
+  public Optional<Path> verifyNewest(
+      ClusterDescription cluster,
+      Optional<Path> key,
+      Duration maxAge,
+      RunContext run,
+      Plan.Builder onEmptyHosts) {
+    BackupVerifier.Builder verifier =
+        ClusterBackups.of(cluster).verifier().maxAge(maxAge).withoutScratchEtcd();
+    key.map(AgeKey::read).ifPresent(verifier::key);
+    List<FetchedBackup.Unpacked> whole = new ArrayList<>();
+    verifier
+        .build()
+        .verify(run, folder -> run.atEnd(() -> ScratchFile.remove(folder)), whole::add)
+        .orThrow()
+        .gaps()
+        .forEach(onEmptyHosts::warn);
+    if (restoresOnEmptyHosts(cluster)) {
+      whole.forEach(backup -> tryFirstMaster(cluster, backup.contents(), onEmptyHosts));
+    }
+    return whole.stream().findFirst().map(FetchedBackup.Unpacked::snapshot);
+  }
+
+  /** Today's masters stand in for the empty hosts. Nothing is set up. */
+  private static void tryFirstMaster(
+      ClusterDescription cluster, Contents contents, Plan.Builder plan) {
+    List<Master> masters =
+        cluster.hosts().stream()
+            .filter(host -> host.runs(ClusterHost.Role.ETCD))
+            .map(ClusterHost::master)
+            .toList();
+    try {
+      FirstMasters.of(
+          new EmptyHosts(cluster, contents, "", masters, master -> cluster.connect(master.name())));
+    } catch (RefusedException e) {
+      e.refusals()
+          .forEach(
+              why ->
+                  plan.refuse(
+                      why.code(),
+                      why.found(),
+                      why.code() == Code.BACKUP_UNFIT
+                          ? "Take a new backup while all masters work."
+                          : why.next()));
+    }
   }
 
   @Override

@@ -1,9 +1,5 @@
 package io.clusterrecovery.cli;
 
-import static io.clusterrecovery.internal.shared.Refusals.refused;
-
-import io.clusterrecovery.Code;
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.backup.AgeKey;
 import io.clusterrecovery.backup.BackupVerdict;
 import io.clusterrecovery.backup.BackupVerifier;
@@ -11,10 +7,7 @@ import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.internal.json.Json;
 import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.ssh.SshHost;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +86,7 @@ final class BackupVerifyCommand extends BackupSubcommand {
       Optional.ofNullable(other).ifPresent(verifier::servedOn);
       BackupVerdict verdict = verifier.build().verify(run());
       output.print(facts(verdict));
-      Optional.ofNullable(metrics).ifPresent(file -> write(file, verdict.toMetrics()));
+      Optional.ofNullable(metrics).ifPresent(file -> MetricsFile.write(file, verdict.toMetrics()));
       return verdict.holds() ? 0 : verdict.isUndecided() ? UNDECIDED : FAILED;
     }
   }
@@ -147,24 +140,5 @@ final class BackupVerifyCommand extends BackupSubcommand {
                     .add("found", "found", why.found())
                     .add("next", "next", output.words().apply(why.next())));
     return facts;
-  }
-
-  /**
-   * node_exporter reads only files that end with .prom, so it never sees half a file. It runs as
-   * another user.
-   */
-  private static void write(Path file, String text) {
-    Path part = Path.of(file + ".part");
-    try {
-      Files.writeString(part, text);
-      part.toFile().setReadable(true, false);
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      throw refused(
-          Code.FILE_UNWRITABLE,
-          "The metrics were not written to %s: %s.".formatted(file, FailureText.of(e, part)),
-          "Correct the path or its permissions.",
-          e);
-    }
   }
 }

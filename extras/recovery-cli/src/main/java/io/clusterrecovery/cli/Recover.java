@@ -39,6 +39,7 @@ import picocli.CommandLine.ScopeType;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       DiagnoseCommand.class,
+      CheckCommand.class,
       PlanCommand.class,
       RunCommand.class,
       ReplaceCommand.class,

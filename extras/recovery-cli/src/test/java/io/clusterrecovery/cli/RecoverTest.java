@@ -38,6 +38,22 @@ class RecoverTest {
   }
 
   @Test
+  void check_noMasterCanBeAsked_endsWith4AndReplacesOldMetrics() throws Exception {
+    Files.writeString(folder.resolve("config"), "ProxyCommand false\n");
+    Path metrics = Files.writeString(folder.resolve("check.prom"), "old");
+
+    assertThat(
+            recover("check", "site.yaml", "--ssh-config=config", "--metrics=check.prom", "--json"))
+        .as("%s", err)
+        .isEqualTo(4);
+
+    assertThat(new ObjectMapper().readTree(out.toString()).path("refusals")).hasSize(3);
+    assertThat(metrics)
+        .content()
+        .contains("check_undecided{site=\"site.yaml\"} 1", "check_ready{site=\"site.yaml\"} 0");
+  }
+
+  @Test
   void inspect_packedSnapshot_showsItsStateFirst() throws Exception {
     assertThat(recover("inspect", "snapshot.db.gz")).as("%s", err).isZero();
     assertThat(out.toString())

@@ -1,8 +1,12 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RunContext;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -72,5 +76,28 @@ public interface BackupFinder {
    */
   default List<Runnable> checksOf(SiteSection backup) {
     return List.of();
+  }
+
+  /** {@return whether a backup of this cluster can be restored on empty hosts; by default not} */
+  default boolean restoresOnEmptyHosts(ClusterDescription cluster) {
+    return false;
+  }
+
+  /**
+   * Verifies the newest backup without changing a host. By default it verifies nothing.
+   *
+   * @param key the file with the private key; without it, nothing is decrypted
+   * @param onEmptyHosts gets the refusals of a restore on empty hosts, and the backup's gaps as
+   *     warnings
+   * @return the decrypted snapshot, until {@linkplain RunContext#atEnd the end} of that run's step
+   * @throws RecoveryException if the backup is missing, bad or too old
+   */
+  default Optional<Path> verifyNewest(
+      ClusterDescription cluster,
+      Optional<Path> key,
+      Duration maxAge,
+      RunContext run,
+      Plan.Builder onEmptyHosts) {
+    return Optional.empty();
   }
 }

@@ -40,6 +40,7 @@ final class ClusterConnections implements AutoCloseable {
   private final SiteDocument site;
   private final HostAccess access;
   private final CallerSettings caller;
+  private final boolean discovered;
   private final Map<String, RemoteHost> hosts = new ConcurrentHashMap<>();
   private final Map<String, RemoteHost> briefHosts = new ConcurrentHashMap<>();
   private final Map<Master, String> targets = new ConcurrentHashMap<>();
@@ -58,8 +59,14 @@ final class ClusterConnections implements AutoCloseable {
     this.caller = caller;
     this.site = site;
     this.access = access.with(site.top().section("ssh"));
+    this.discovered = !open.isEmpty();
     hosts.putAll(open);
     open.forEach(this::closeLater);
+  }
+
+  /** {@return whether the description comes from a host, and not from a site file} */
+  boolean isDiscovered() {
+    return discovered;
   }
 
   WaitLimits limits() {

@@ -91,6 +91,13 @@ public final class ClusterOperations {
     return ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new)).build().diagnose();
   }
 
+  /**
+   * {@return whether a recovery would work, as {@link ClusterChecker} finds it} Changes nothing.
+   */
+  public RecoveryReadiness check() {
+    return ClusterChecker.on(cluster).build().check();
+  }
+
   /** {@return a builder that compares the data on all masters that are not lost} */
   public HistoryCheck.Builder historyCheck() {
     HistoryCheck.Builder check =

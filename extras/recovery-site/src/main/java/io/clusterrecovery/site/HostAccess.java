@@ -238,11 +238,21 @@ record HostAccess(
     return values;
   }
 
-  private String hostName(String alias) {
+  /** {@return the ProxyJump or ProxyCommand of a host} */
+  Optional<String> proxyOf(String target) {
+    Map<String, List<String>> values = own.apply(target) == null ? configured(target) : Map.of();
+    return Stream.of("proxyjump", "proxycommand")
+        .filter(values::containsKey)
+        .map(keyword -> String.join(" ", values.getOrDefault(keyword, List.of())))
+        .filter(proxy -> !proxy.equalsIgnoreCase("none"))
+        .findFirst();
+  }
+
+  String hostName(String alias) {
     return builder(alias).configuration().getOrDefault(HOST_NAME, List.of(alias)).get(0);
   }
 
-  private static boolean resolvesTo(String name, String address) {
+  static boolean resolvesTo(String name, String address) {
     List<InetAddress> found =
         Concurrently.join(
             Concurrently.start(() -> resolve(name))

@@ -7,6 +7,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.KubeadmJoin;
 import io.clusterrecovery.etcd.KubeadmStaticPods;
@@ -87,6 +88,11 @@ public final class KubeadmPlatform implements SitePlatform {
   @Override
   public Optional<MemberStarter> joining(RecoverySite site) {
     return Optional.of(join.apply(site));
+  }
+
+  @Override
+  public List<Refusal> checkAdmission(RecoverySite site) {
+    return join.apply(site).checkMaster();
   }
 
   @Override

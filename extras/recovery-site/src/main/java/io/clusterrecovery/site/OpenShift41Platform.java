@@ -6,6 +6,7 @@ import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdSigner;
 import io.clusterrecovery.etcd.OpenShift41;
@@ -49,15 +50,25 @@ public final class OpenShift41Platform implements SitePlatform {
   @Override
   public void addGrowth(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {
     RemoteHost survivor = site.host(site.survivor());
-    EtcdSigner.Builder builder = EtcdSigner.on(survivor, KubeSignerPods.on(site.kubernetes()));
-    signer.accept(builder);
-    EtcdSigner built = builder.build();
+    EtcdSigner built = signerOn(site);
     recovery
         .after(RecoveryPart.GROWTH, GROWTH, found -> growth(found.masters(), site, built))
         .describe(
             GROWTH,
             "run the signer of etcd's certificates on %s, and etcd-member-recover.sh on each new master"
                 .formatted(survivor.name()));
+  }
+
+  @Override
+  public List<Refusal> checkAdmission(RecoverySite site) {
+    return signerOn(site).checkHost();
+  }
+
+  private EtcdSigner signerOn(RecoverySite site) {
+    EtcdSigner.Builder builder =
+        EtcdSigner.on(site.host(site.survivor()), KubeSignerPods.on(site.kubernetes()));
+    signer.accept(builder);
+    return builder.build();
   }
 
   private RecoveryStep<?> growth(List<Master> masters, RecoverySite site, EtcdSigner built) {

@@ -258,7 +258,7 @@ record SiteDocument(
                         .formatted(host.name())));
   }
 
-  private static boolean isUrl(SiteSection top, String key) {
+  static boolean isUrl(SiteSection top, String key) {
     return top.optional(key).filter(text -> text.matches("(?i)[a-z][a-z0-9]+:/.*")).isPresent();
   }
 

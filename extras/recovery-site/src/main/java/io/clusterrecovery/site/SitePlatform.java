@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.RecoveryOrder;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -71,6 +73,14 @@ public interface SitePlatform {
    */
   default Optional<MemberStarter> joining(RecoverySite site) {
     return Optional.empty();
+  }
+
+  /**
+   * {@return what keeps the survivor from admitting any new master; by default nothing} Asked
+   * before the restore, so it must not need the API. Changes nothing.
+   */
+  default List<Refusal> checkAdmission(RecoverySite site) {
+    return List.of();
   }
 
   /**

@@ -250,6 +250,9 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                       : starter.check(member, site.host(master)))
           .ifPresent(refusals -> refusals.forEach(plan::refuse));
     }
+    if (settings.masters().any() && layout().stacked() && layout().first().isEmpty()) {
+      settings.platform().checkAdmission(site).forEach(plan::refuse);
+    }
     probeTunnels(plan);
     masterNames().addTo(plan);
     if (layout().stacked()) {

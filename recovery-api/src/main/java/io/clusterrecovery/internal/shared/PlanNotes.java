@@ -37,6 +37,8 @@ public enum PlanNotes {
   UNASKED("witness not asked: ", Reader.PROGRAM),
   /** The name of a {@link Setting} that a warning advises. */
   ADVISED("advised setting: ", Reader.PROGRAM),
+  /** Marks a plan whose restore tool can be had only while etcd runs. It has no value. */
+  TOOL_OF_RUNNING_ETCD("the restore tool comes from the running etcd", Reader.PROGRAM),
   /** The value of a fact which says that nothing is lost. */
   NO_LOSS("no loss: ", Reader.PROGRAM),
   /** A master's name, by the name of its host. */

@@ -212,7 +212,7 @@ class BackupIT {
             .orThrow()
             .lines()
             .toList();
-    assertThat(commands).hasSize(4);
+    assertThat(commands).hasSize(5);
 
     try (SeaweedServer s3 = SeaweedServer.start(server)) {
       s3.createBucket("nightly");
@@ -237,7 +237,7 @@ class BackupIT {
                                   : " --ssh-config " + lab.lab().sshConfig()))
                   .map(command -> lab.type(environment + command).status()))
           .as("the first pruning finds an empty store")
-          .containsExactly(4, 0, 0, 0);
+          .containsExactly(4, 0, 0, 0, 0);
       assertThat(commands)
           .map(command -> BackupCommands.find(command, "AWS_PROFILE=(\\S+)"))
           .allSatisfy(
@@ -247,6 +247,9 @@ class BackupIT {
       assertThat(BackupSite.typed(lab, environment + "recover backup list s3.yaml"))
           .containsPattern("etcd-lab-.* signed");
     }
+    assertThat(lab.folder().resolve("cluster-check.prom"))
+        .content()
+        .contains("cluster_recovery_check_ready{site=\"s3.yaml\"} 1");
     assertThat(lab.folder().resolve("cluster-backup.prom"))
         .content()
         .contains("cluster_recovery_backup_verified{cluster_uid=\"etcd-lab\",wanted=\"served\"} 1");

@@ -18,6 +18,7 @@ public final class ShellHelp {
       var cluster = open("site.yaml")   a site file, or a master as ssh calls it
       Look first. None of these changes anything:
         cluster.diagnose()              says what is wrong, and the ways out
+        cluster.check()                 says on a calm day whether a recovery would work
         inspect("snapshot.db")          says whether it is whole, and whose it is
         backups(cluster).list()         names the backups; docs/backup.md has more
         extract("snapshot.db")          gets single objects back; see docs/extract.md

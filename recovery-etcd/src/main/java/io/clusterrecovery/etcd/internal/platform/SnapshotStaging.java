@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,6 +88,9 @@ public final class SnapshotStaging {
     plan.fact(
         "hash check",
         "the SDK compares the SHA-256 of the copy on the host; the restore tool does not check again");
+    if (brought.filter(TemporaryTool::needsRunningEtcd).isPresent()) {
+      plan.note(PlanNotes.TOOL_OF_RUNNING_ETCD.of(""));
+    }
     if (brought.isPresent() && !raisesRevisions()) {
       plan.note("The SDK checks on the host whether the uploaded restore tool can bump revisions.");
     }

@@ -17,6 +17,11 @@ public interface TemporaryTool {
   /** {@return whether it is known beforehand to bump revisions} */
   boolean raisesRevisions();
 
+  /** {@return whether it can be had only while etcd runs} */
+  default boolean needsRunningEtcd() {
+    return false;
+  }
+
   /** Puts it on the host, and looks at what it can do there. */
   RestoreTool install(RemoteHost host, RunContext run);
 

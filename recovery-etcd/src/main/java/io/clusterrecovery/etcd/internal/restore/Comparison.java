@@ -3,12 +3,14 @@ package io.clusterrecovery.etcd.internal.restore;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
+import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.Replanning;
 import io.clusterrecovery.internal.shared.Setting;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,23 @@ final class Comparison {
           if (source instanceof RestoreSource.FromSnapshot from && settings.rewind()) {
             RewindFit.tell(settings, from.inspected(), now, found);
           } else if (source instanceof RestoreSource.FromSnapshot from) {
-            compare(settings, from.inspected(), Concurrently.join(own), advised, now, found);
+            SurvivorData data = Concurrently.join(own);
+            RestoreLoss loss = new RestoreLoss(settings, from.inspected(), data, advised);
+            compare(settings, from.inspected(), data, loss::tell, now, found);
+          }
+          return found.build();
+        });
+  }
+
+  /** {@return a comparison that does not count the loss} That reads much of a database in use. */
+  static Comparison withoutLoss(
+      RestoreSettings settings, RestoreSource source, SurvivorData own, Instant now) {
+    Plan.Builder found = Plan.of("compare with the survivor", settings.survivor().name());
+    return new Comparison(
+        () -> {
+          if (source instanceof RestoreSource.FromSnapshot from
+              && !StandInSnapshot.is(from.snapshot())) {
+            compare(settings, from.inspected(), own, loss -> {}, now, found);
           }
           return found.build();
         });
@@ -46,7 +64,7 @@ final class Comparison {
       RestoreSettings settings,
       InspectedSnapshot inspected,
       SurvivorData own,
-      boolean ownDataAdvised,
+      Consumer<Plan.Builder> loss,
       Instant now,
       Plan.Builder found) {
     Snapshot snapshot = inspected.snapshot();
@@ -54,7 +72,7 @@ final class Comparison {
         .filter(other -> SnapshotFit.foundedAnew(inspected, own, settings.peerUrl()).isEmpty())
         .ifPresent(found::refuse);
     SnapshotFit.tooOld(snapshot, now, settings.overrides().acceptedAge()).ifPresent(found::refuse);
-    new RestoreLoss(settings, inspected, own, ownDataAdvised).tell(found);
+    loss.accept(found);
     ApiHosts.checkEncryption(settings, snapshot, found);
   }
 

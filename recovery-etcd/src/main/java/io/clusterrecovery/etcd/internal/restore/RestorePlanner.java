@@ -25,8 +25,6 @@ import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumDecision;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.etcd.internal.members.QuorumObserver;
-import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
-import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -41,6 +39,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -212,6 +211,33 @@ public final class RestorePlanner {
     return plan.build();
   }
 
+  /**
+   * {@return the plans that this survivor has today for each source, from one look} They have the
+   * ordinary gate, and nothing that could carry them out.
+   *
+   * @throws RefusedException if the host or its etcd cannot be looked at
+   */
+  Function<RestoreSource, Plan> plansBySource(SurvivorData own) {
+    QuorumObservation seen =
+        lacksPrograms()
+            ? null
+            : observation(new RestoreSource.Survivor(), CompletableFuture.completedFuture(own));
+    if (seen == null) {
+      throw new RefusedException(plan.build().refusals());
+    }
+    MemberData data = MemberData.of(settings, seen);
+    return source ->
+        anew(settings, patience)
+            .restore(
+                source,
+                data.applyTo(seen),
+                own,
+                data,
+                Comparison.withoutLoss(settings, source, own, run.clock().now()),
+                new RestoreHistories(settings, run))
+            .plan();
+  }
+
   /** Without them, the other looks at a host would give wrong reasons. */
   private boolean lacksPrograms() {
     List<RemoteHost> hosts =
@@ -231,10 +257,7 @@ public final class RestorePlanner {
           : new RestoreSource.Survivor();
     }
     try {
-      InspectedSnapshot inspected =
-          SnapshotInspection.of(settings.snapshot().get().open(run, plan), hashed -> {});
-      run.atEnd(inspected.snapshot()::release);
-      return new RestoreSource.FromSnapshot(inspected);
+      return RestoreSource.FromSnapshot.open(settings.snapshot().get(), run, plan);
     } catch (RefusedException e) {
       e.refusals().forEach(plan::refuse);
       return null;

@@ -1,11 +1,14 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.etcd.SnapshotSource;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotFacts;
+import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +49,13 @@ sealed interface RestoreSource {
 
   /** A snapshot that was inspected. */
   record FromSnapshot(InspectedSnapshot inspected) implements RestoreSource {
+    /** Opens and inspects a snapshot, which is released at the step's end. */
+    static FromSnapshot open(SnapshotSource source, RunContext run, Plan.Builder plan) {
+      InspectedSnapshot inspected = SnapshotInspection.of(source.open(run, plan), hashed -> {});
+      run.atEnd(inspected.snapshot()::release);
+      return new FromSnapshot(inspected);
+    }
+
     Snapshot snapshot() {
       return inspected.snapshot();
     }

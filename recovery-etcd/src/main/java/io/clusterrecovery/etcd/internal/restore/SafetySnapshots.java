@@ -72,6 +72,14 @@ final class SafetySnapshots {
         before ? shown("before") : "none, because etcd does not answer; " + MOVED);
     plan.fact("snapshot after the restore", shown("after"));
     Path folder = existing(settings.tuning().safetyFolder());
+    if (before && !(Files.isDirectory(folder) && Files.isWritable(folder))) {
+      plan.refuse(
+          Code.FILE_UNWRITABLE,
+          "The safety snapshots cannot be saved: %s is no folder that this user may write to."
+              .formatted(folder),
+          "Name another folder with %s.".formatted(Setting.SNAPSHOT_FOLDER));
+      return;
+    }
     try {
       long free = Files.getFileStore(folder).getUsableSpace();
       room(folder, free, size * (before ? 2 : 1) + MARGIN).forEach(plan::refuse);

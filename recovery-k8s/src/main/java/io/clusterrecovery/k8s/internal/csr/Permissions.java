@@ -46,8 +46,22 @@ public record Permissions(KubeApi api) {
   }
 
   private boolean allowed(String verb, String resource, String subresource, String name) {
+    return allows(GROUP, verb, resource, subresource, name, "");
+  }
+
+  /** {@return the answer of an access review} An empty name or namespace stands for all. */
+  public boolean allows(
+      String group,
+      String verb,
+      String resource,
+      String subresource,
+      String name,
+      String namespace) {
     JsonObject what = new JsonObject();
-    what.addProperty("group", GROUP);
+    what.addProperty("group", group);
+    if (!namespace.isEmpty()) {
+      what.addProperty("namespace", namespace);
+    }
     what.addProperty("verb", verb);
     what.addProperty("resource", resource);
     what.addProperty("subresource", subresource);

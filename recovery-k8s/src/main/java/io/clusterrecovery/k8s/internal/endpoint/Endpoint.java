@@ -36,7 +36,7 @@ public record Endpoint(
   }
 
   /** {@return those of these masters that it leads to} */
-  List<Master> leadsTo(List<Master> masters) {
+  public List<Master> leadsTo(List<Master> masters) {
     return masters.stream()
         .filter(
             master ->

@@ -2,7 +2,9 @@ package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
@@ -120,6 +122,22 @@ public record KubeadmMaster(RemoteHost host) {
         /api/v1/namespaces/kube-system/configmaps/kubeadm-config 2> /dev/null |
         sed -nE 's/.*[n"]controlPlaneEndpoint: [\\\\"'"'"']*([][A-Za-z0-9.:_-]+).*/\\1/p' | head -n 1
       """;
+
+  /** {@return why {@link #invite} would fail} Needs no API. */
+  public List<Refusal> checkInvitation() {
+    String script = ToolFolders.IN_PATH + HostScripts.load(KubeadmMaster.class, "can-invite.sh");
+    return runChecked(host, "looking for kubeadm", HostScripts.sh(script).asRoot())
+        .text()
+        .lines()
+        .map(
+            lacking ->
+                new Refusal(
+                    Code.TOOL_MISSING,
+                    "%s has no %s, so it cannot let a new master join."
+                        .formatted(host.name(), lacking),
+                    "Put it back on that host, as the other masters have it."))
+        .toList();
+  }
 
   /** {@return the five lines of a new invitation} Revokes earlier ones for that member. */
   List<String> invite(String member) {

@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Order.Backup;
 import io.clusterrecovery.etcd.internal.restore.EncryptionFit;
+import io.clusterrecovery.etcd.internal.snapshot.StandInSnapshot;
 import io.clusterrecovery.internal.shared.PrivateFolder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +50,12 @@ public final class OpenShift4Restorations {
   public Optional<Restoration> fromBackup(Order order, Optional<Path> given, Duration limit) {
     RemoteHost host = order.host();
     OpenShift4Facts facts = OpenShift4Facts.of(host, folder);
+    if (StandInSnapshot.is(order.snapshot())) {
+      Backup unknown = new Backup(order.snapshot(), order.snapshot().file(), 0, Optional.empty());
+      return refusesPlatform(host, facts)
+          ? Optional.empty()
+          : prepare(order, unknown, facts, limit);
+    }
     BackupFiles files;
     try {
       files = BackupFiles.of(order.snapshot(), given);
@@ -74,10 +81,15 @@ public final class OpenShift4Restorations {
                 .filter(revision -> apiServer.replacesManifest())
                 .map(ApiServerRevision::folder));
     plan.fact("manifests of the backup", PrivateFolder.origin(files.file()));
+    return prepare(order, backup, facts, limit);
+  }
+
+  private Optional<Restoration> prepare(
+      Order order, Backup backup, OpenShift4Facts facts, Duration limit) {
     return Optional.of(
         OpenShift4Restore.prepare(
             new OpenShift4Order(
-                host,
+                order.host(),
                 order.memberName(),
                 order.peerUrl(),
                 order.gate(),

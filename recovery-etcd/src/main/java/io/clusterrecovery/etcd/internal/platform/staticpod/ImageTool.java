@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.platform.staticpod;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -23,7 +24,8 @@ import java.util.Optional;
  *
  * @param pid the process of etcd's container; empty if none runs
  */
-record ImageTool(String image, String pid, Optional<Version> version, String path)
+record ImageTool(
+    String image, String pid, boolean needsRunningEtcd, Optional<Version> version, String path)
     implements TemporaryTool {
   private static final String SCRIPT =
       ToolFolders.IN_PATH + HostScripts.load(ImageTool.class, "image-tool.sh");
@@ -32,8 +34,15 @@ record ImageTool(String image, String pid, Optional<Version> version, String pat
   static Optional<TemporaryTool> of(RemoteHost host, PodManifest etcd, String path) {
     String pid =
         StaticPodProcesses.on(host).running(etcd).map(process -> "" + process.pid()).orElse("");
-    return host.run(HostScripts.sh(SCRIPT, "find", etcd.image(), pid, path).asRoot()).succeeded()
-        ? Optional.of(new ImageTool(etcd.image(), pid, StaticPodVersion.of(host, etcd), path))
+    CommandResult way = host.run(HostScripts.sh(SCRIPT, "find", etcd.image(), pid, path).asRoot());
+    return way.succeeded()
+        ? Optional.of(
+            new ImageTool(
+                etcd.image(),
+                pid,
+                way.text().equals("process"),
+                StaticPodVersion.of(host, etcd),
+                path))
         : Optional.empty();
   }
 

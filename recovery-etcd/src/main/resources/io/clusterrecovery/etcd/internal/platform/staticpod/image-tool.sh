@@ -2,7 +2,7 @@
 # Copies etcd's restore tool out of its image. The images of etcd and of Kubernetes have it in
 # /usr/local/bin; before 3.5, it is etcdctl. No other image is read: the tool runs as root.
 # Arguments: "find" or "copy", the image, the process id of etcd or nothing, where the tool goes.
-# "find" changes nothing, and only tells whether "copy" has a way.
+# "find" changes nothing, and only prints the way that "copy" has.
 set -eu
 image=$2 pid=$3 tool=$4
 
@@ -25,7 +25,7 @@ elif [ -n "$pid" ] && [ -d "/proc/$pid/root/usr/local/bin" ]; then
 else
   exit 1
 fi
-[ "$1" = copy ] || exit 0
+[ "$1" = copy ] || { echo "$way"; exit 0; }
 
 umask 077
 mkdir -p "$(dirname "$tool")"

@@ -55,15 +55,22 @@ record SignerLook(
     kubeconfigs = List.copyOf(kubeconfigs);
   }
 
-  static SignerLook at(SignerSettings settings, RunContext run) {
+  private static String readHost(SignerSettings settings) {
     List<String> arguments = new ArrayList<>(List.of(settings.registryConfig()));
     arguments.addAll(settings.kubeconfigs());
-    String printed =
-        runChecked(
-                settings.host(),
-                "the check of what the signer needs",
-                HostScripts.sh(LOOK, arguments).asRoot())
-            .out();
+    return runChecked(
+            settings.host(),
+            "the check of what the signer needs",
+            HostScripts.sh(LOOK, arguments).asRoot())
+        .out();
+  }
+
+  static SignerLook withoutApi(SignerSettings settings) {
+    return parse(readHost(settings), Optional.empty(), "the API was not asked");
+  }
+
+  static SignerLook at(SignerSettings settings, RunContext run) {
+    String printed = readHost(settings);
     try {
       return parse(printed, settings.pods().find(run), "");
     } catch (RecoveryException e) {

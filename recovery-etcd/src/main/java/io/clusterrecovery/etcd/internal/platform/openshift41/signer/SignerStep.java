@@ -4,6 +4,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.SignerPods;
@@ -59,6 +60,11 @@ public record SignerStep<R>(SignerSettings settings, RecoveryStep<R> inner)
       plan.change(SignerRules.stop());
     }
     return new Prepared<>(plan.build(), acting -> act(prepared, rules.left(), signs, acting));
+  }
+
+  /** {@return the refusals that the signer's host shows without the API} */
+  public static List<Refusal> checkHost(SignerSettings settings) {
+    return new SignerRules(settings, SignerLook.withoutApi(settings)).refusals();
   }
 
   private void images(SignerRules rules, RunContext run, Plan.Builder plan) {

@@ -1,0 +1,145 @@
+package io.clusterrecovery.drill.outages;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.drill.Check;
+import io.clusterrecovery.drill.Exit;
+import io.clusterrecovery.site.RecoveryReadiness;
+import io.clusterrecovery.testkit.LabBuilder;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tests whether {@code recover check} predicts the recovery. It checks a serving lab with each
+ * fault in turn. Then the lab loses quorum, and is recovered with each fault in turn. A refusal
+ * leaves the lab for the next fault; any other end needs a new one.
+ */
+public final class LatentDrill {
+  static final Outage.Kind ETCD =
+      new Outage.Kind(3, lab -> lab.etcd(LabBuilder.ETCD_VERSION).aws(true), false, false);
+  static final String JOIN = KubeadmOutages.JOIN.replace("\\", "") + "\n";
+
+  private final Outage.Kind kind;
+  private final List<String> chosen;
+  private final long seed;
+  private final Map<String, Optional<RecoveryReadiness>> checks = new LinkedHashMap<>();
+  private final List<LatentVerdict> verdicts = new ArrayList<>();
+
+  /**
+   * Boots nothing yet.
+   *
+   * @param chosen one number of faults to draw, or their ids
+   * @throws IllegalArgumentException if the platform has no such drill
+   */
+  public LatentDrill(String platform, List<String> chosen, long seed) {
+    this.kind =
+        switch (platform) {
+          case "systemd" -> ETCD;
+          case "kubeadm" -> KubeadmOutages.THREE_MASTERS;
+          default ->
+              throw new IllegalArgumentException("--latent needs --platform systemd or kubeadm");
+        };
+    this.chosen = List.copyOf(chosen);
+    this.seed = seed;
+  }
+
+  /**
+   * {@return whether the check has met its goal} The folder gets all screens, and the ids of all
+   * faults.
+   */
+  public boolean run(Path folder, PrintStream out) {
+    try (PrintStream screens =
+        new PrintStream(
+            Files.newOutputStream(Files.createDirectories(folder).resolve("screens.txt")),
+            true,
+            UTF_8)) {
+      do {
+        try (OutageLab booted = new OutageLab(kind, folder, screens)) {
+          CheckedLab lab = new CheckedLab(booted, kind, kind.hasPods() ? JOIN : "");
+          List<LatentFault> catalog = lab.deriveFaults();
+          if (checks.isEmpty()) {
+            Files.write(
+                folder.resolve("catalog.txt"), catalog.stream().map(LatentFault::id).toList());
+            checkEach(lab, catalog, screens);
+          }
+          recoverEach(lab, catalog, screens, out);
+        }
+      } while (verdicts.size() < checks.size());
+    } catch (IOException | RuntimeException e) {
+      out.printf("drill: %s%nfiles: %s%n", FailureText.of(e), folder);
+      return false;
+    }
+    out.printf(
+        "%s%nfiles: %s%n",
+        Stream.of(LatentVerdict.values())
+            .map(one -> Collections.frequency(verdicts, one) + " " + one)
+            .collect(Collectors.joining(", ")),
+        folder);
+    return LatentVerdict.meetsGoal(verdicts);
+  }
+
+  private void checkEach(CheckedLab lab, List<LatentFault> catalog, PrintStream screens) {
+    boolean drawn = chosen.size() == 1 && chosen.get(0).matches("\\d{1,4}");
+    List<LatentFault> faults =
+        (drawn ? LatentFaults.draw(catalog, Integer.parseInt(chosen.get(0)), seed) : chosen)
+            .stream().map(id -> require(id, catalog)).toList();
+    List<Check> healthy = lab.checkHealthy();
+    healthy.forEach(screens::println);
+    if (!healthy.stream().allMatch(Check::ok)) {
+      throw new IllegalStateException("the check of the healthy lab has failed: " + healthy);
+    }
+    for (LatentFault fault : faults) {
+      screens.println("== check with " + fault.id());
+      lab.inject(fault);
+      checks.put(fault.id(), lab.check(screens));
+      lab.undo(fault);
+    }
+    // A fault that was not undone would have made each later check "not ready".
+    if (lab.check(screens).filter(RecoveryReadiness::isReady).isEmpty()) {
+      throw new IllegalStateException("the lab is not ready after the last fault");
+    }
+  }
+
+  private void recoverEach(
+      CheckedLab lab, List<LatentFault> catalog, PrintStream screens, PrintStream out) {
+    lab.loseQuorum();
+    for (Map.Entry<String, Optional<RecoveryReadiness>> check :
+        checks.entrySet().stream().skip(verdicts.size()).toList()) {
+      LatentFault fault = require(check.getKey(), catalog);
+      screens.println("== recovery with " + fault.id());
+      lab.inject(fault);
+      int status = lab.plans(screens) ? lab.recover().status() : Exit.REFUSED.status();
+      LatentVerdict verdict = LatentVerdict.of(fault, check.getValue(), status == 0);
+      verdicts.add(verdict);
+      boolean refused = status == Exit.REFUSED.status();
+      out.printf(
+          "%-9s  %-9s  %s%n",
+          verdict, status == 0 ? "recovered" : refused ? "refused" : "failed", fault.id());
+      if (!refused) {
+        return;
+      }
+      lab.undo(fault);
+    }
+  }
+
+  private static LatentFault require(String id, List<LatentFault> catalog) {
+    return catalog.stream()
+        .filter(fault -> fault.id().equals(id))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "there is no fault '%s'; catalog.txt lists them".formatted(id)));
+  }
+}

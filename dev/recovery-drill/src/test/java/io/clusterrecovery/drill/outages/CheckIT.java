@@ -1,0 +1,89 @@
+package io.clusterrecovery.drill.outages;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.drill.Check;
+import io.clusterrecovery.testkit.OpenShift4Layout;
+import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code recover check} in real labs. */
+// Takes about 120 s: three latent faults and one recovery, in a lab without Kubernetes.
+class CheckIT {
+  @TempDir Path reports;
+
+  @BeforeAll
+  static void findTheCommand() {
+    System.setProperty("launch.root", Checkout.file("").toString());
+  }
+
+  @Test
+  void drill_threeLatentFaults_predictsEach() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    boolean held =
+        new LatentDrill(
+                "systemd",
+                List.of("tool:etcdutl", "site:aws.zone", "file:/etc/etcd/pki/peer.key"),
+                1)
+            .run(reports, new PrintStream(out, true, UTF_8));
+
+    System.out.println(Files.readString(reports.resolve("screens.txt")));
+    assertThat(out.toString(UTF_8)).contains("3 PREDICTED");
+    assertThat(held).isTrue();
+  }
+
+  @Test
+  @Tag("full")
+  void check_healthySystemd_isReady() throws IOException {
+    checkHealthy(SystemdOutages.THREE_MASTERS);
+  }
+
+  @Test
+  @Tag("full")
+  void check_healthyKubeadm_isReady() throws IOException {
+    checkHealthy(KubeadmOutages.THREE_MASTERS);
+  }
+
+  @Test
+  @Tag("full")
+  void check_healthyOpenShift41_isReady() throws IOException {
+    checkHealthy(new Outage.Kind(3, lab -> lab.openShift41(true), true, true));
+  }
+
+  @Test
+  @Tag("full")
+  void check_healthyOpenShift412_isReady() throws IOException {
+    checkHealthy(new Outage.Kind(3, lab -> lab.openShift4(OpenShift4Layout.FROM_4_12), true, true));
+  }
+
+  @Test
+  @Tag("full")
+  void check_healthyOpenShift418_isReady() throws IOException {
+    checkHealthy(new Outage.Kind(3, lab -> lab.openShift4(OpenShift4Layout.FROM_4_18), true, true));
+  }
+
+  private OutageLab boot(Outage.Kind kind) throws IOException {
+    return new OutageLab(kind, reports, System.out);
+  }
+
+  private void checkHealthy(Outage.Kind kind) throws IOException {
+    try (OutageLab lab = boot(kind)) {
+      List<Check> checks = new CheckedLab(lab, kind, "").checkHealthy();
+      OutageLab.Typed withoutKey = lab.type("recover check site.yaml --ssh-config ssh_config");
+
+      assertThat(checks).allMatch(Check::ok);
+      assertThat(withoutKey.screen()).contains("could not prove each recovery");
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package io.clusterrecovery.cli;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.StepFailedException;
+import io.clusterrecovery.TimedOutException;
+import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.internal.shared.QuickLook;
+import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.site.ClusterChecker;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterReader;
+import io.clusterrecovery.site.RecoveryReadiness;
+import io.clusterrecovery.site.RecoveryReadiness.Answer;
+import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "check",
+    sortOptions = false,
+    description = {
+      "Say whether a working cluster could be recovered. Run it every night.",
+      "Changes nothing. The exit status is 0 if no obstacle was found, 1 if something is not ready, and 4 if the check could not be made."
+    })
+final class CheckCommand implements Callable<Integer> {
+  private static final int NOT_READY = 1;
+
+  @Parameters(paramLabel = SiteArgument.LABEL, description = SiteArgument.DESCRIPTION)
+  SiteArgument site = new SiteArgument("", Path.of(""));
+
+  @Option(names = "--age-key", paramLabel = "FILE", description = BackupOptions.KEY)
+  @Nullable Path key;
+
+  @Option(
+      names = "--snapshot",
+      paramLabel = "FILE",
+      description = "A plain snapshot for the survivor, in place of the site's newest backup.")
+  @Nullable Path snapshot;
+
+  @Option(
+      names = "--max-age",
+      paramLabel = "TIME",
+      description = "How old the backup may be. The default is 26h.")
+  @Nullable Duration maxAge;
+
+  @Option(names = "--verbose", description = "Show all findings, also beyond 30 lines.")
+  boolean details;
+
+  @Option(
+      names = "--metrics",
+      paramLabel = "FILE",
+      description = "Write the answers there in Prometheus's text format, by one rename.")
+  @Nullable Path metrics;
+
+  @Mixin SshOptions ssh = new SshOptions();
+  @Mixin Output output = new Output();
+
+  @Override
+  public Integer call() {
+    return Interruption.cleaningUp(() -> output.printFailure(Failure.INTERRUPTED), this::report);
+  }
+
+  /** A check that fails must not leave yesterday's "ready" in the metrics. */
+  private int report() {
+    Instant start = Instant.now();
+    Optional<RecoveryReadiness> result = Optional.empty();
+    try {
+      RecoveryReadiness found = QuickLook.run(this::check);
+      result = Optional.of(found);
+      output
+          .out()
+          .println(
+              output.json
+                  ? Facts.json(json(found))
+                  : details ? found.detailsIn(output.words()) : found.textIn(output.words()));
+      return found.isReady() ? 0 : NOT_READY;
+    } finally {
+      if (metrics != null) {
+        MetricsFile.write(metrics, CheckMetrics.of(site.typed(), start, result));
+      }
+    }
+  }
+
+  private RecoveryReadiness check() {
+    Optional<Path> file = RemedyArguments.snapshot(snapshot);
+    if (file.filter(ClusterBackups::isBackup).isPresent()) {
+      throw new IllegalArgumentException(
+          "leave out --snapshot: with a site file, the check finds the newest backup in the store");
+    }
+    ClusterReader reader = ssh.reader();
+    try (ClusterDescription cluster = output.await(() -> site.open(reader, Optional.empty()))) {
+      ClusterChecker.Builder checker = ClusterChecker.on(cluster);
+      file.ifPresent(checker::fromSnapshot);
+      Optional.ofNullable(key).ifPresent(checker::ageKey);
+      Optional.ofNullable(maxAge).ifPresent(checker::maxAge);
+      return output.await(checker.build()::check);
+    } catch (StepFailedException | TimedOutException e) {
+      throw Refusals.refused(e.code(), e.found(), e.next(), e);
+    }
+  }
+
+  private Json json(RecoveryReadiness found) {
+    List<Cell> cells = Cell.allOf(found);
+    return new Json(
+        found.isReady(),
+        found.checkedAt().toString(),
+        found.backupLoss().map(Duration::toSeconds).orElse(null),
+        cells,
+        found.findings().stream()
+            .map(
+                one ->
+                    new Item(
+                        one.answer(),
+                        one.code(),
+                        output.words().apply(one.found()),
+                        output.words().apply(one.next()),
+                        cells.stream()
+                            .filter(cell -> one.affects(cell.disaster(), cell.master()))
+                            .toList()))
+            .toList(),
+        found.warnings().stream().map(output.words()).toList());
+  }
+
+  /** The output of {@code --json}. */
+  record Json(
+      boolean ready,
+      String checkedAt,
+      @Nullable Long backupLossSeconds,
+      List<Cell> answers,
+      List<Item> findings,
+      List<String> warnings) {}
+
+  record Item(Answer answer, Code code, String found, String next, List<Cell> affects) {}
+
+  /** One answer. Its master is empty if all are lost. */
+  record Cell(Disaster disaster, String master, Answer answer) {
+    static List<Cell> allOf(RecoveryReadiness found) {
+      return Stream.of(Disaster.values())
+          .flatMap(
+              disaster ->
+                  found.masters().stream()
+                      .map(
+                          master ->
+                              new Cell(
+                                  disaster,
+                                  disaster == Disaster.ALL_LOST ? "" : master,
+                                  found.answer(disaster, master))))
+          .distinct()
+          .toList();
+    }
+  }
+}

@@ -1,0 +1,178 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.site.RecoveryReadiness.Answer;
+import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+
+/**
+ * Adds to a check whether the newest backup is good, and outlives the masters.
+ *
+ * @param key decrypts the site's backups
+ * @param given a plain snapshot that a survivor gets instead
+ */
+record BackupForecast(
+    ClusterDescription cluster,
+    Optional<Path> key,
+    Optional<Path> given,
+    Duration maxAge,
+    CheckFindings findings) {
+  /**
+   * What a survivor would be restored from, and the time of its state; as far as they are known.
+   */
+  record Source(Optional<Path> snapshot, Optional<Instant> time) {
+    static final Source NONE = new Source(Optional.empty(), Optional.empty());
+  }
+
+  Source check(RunContext run) {
+    Optional<BackupFinder> finder = ServiceLoader.load(BackupFinder.class).findFirst();
+    if (finder.filter(one -> one.restoresOnEmptyHosts(cluster)).isEmpty()) {
+      findings.add(
+          Answer.NO_REMEDY,
+          new Refusal(
+              Code.PLATFORM_UNSUPPORTED,
+              "The SDK cannot restore this cluster on empty hosts.",
+              "Keep an image of a master's disk."),
+          all(Disaster.ALL_LOST));
+    }
+    Disaster[] byStore =
+        given.isPresent()
+            ? new Disaster[] {Disaster.ALL_LOST}
+            : new Disaster[] {Disaster.ALL_LOST, Disaster.QUORUM_LOST_BACKUP};
+    Source stored =
+        findings.attempt(all(byStore), () -> checkStore(finder, run, byStore)).orElse(Source.NONE);
+    return given
+        .map(
+            file ->
+                findings
+                    .attempt(all(Disaster.QUORUM_LOST_BACKUP), () -> inspect(file, run))
+                    .orElse(Source.NONE))
+        .orElse(stored);
+  }
+
+  private Source inspect(Path file, RunContext run) {
+    Snapshot snapshot = Snapshot.inspect(file);
+    run.atEnd(snapshot::release);
+    refusePlace(
+        file.toString(), new MasterPlaces(cluster).findHolder(file), Disaster.QUORUM_LOST_BACKUP);
+    tellUnserved("recover rehearse");
+    return new Source(Optional.of(file), snapshot.contents().kubernetes().newest());
+  }
+
+  private Source checkStore(Optional<BackupFinder> finder, RunContext run, Disaster... disasters) {
+    Optional<BackupFinder.Found> newest = finder.flatMap(one -> one.newest(cluster));
+    if (newest.isEmpty()) {
+      tellNoStore(all(disasters));
+      return Source.NONE;
+    }
+    checkPlace(disasters);
+    Plan.Builder empty = Plan.of("restore on empty hosts", newest.get().name());
+    Optional<Optional<Path>> verified =
+        findings.attempt(
+            all(disasters),
+            () -> finder.orElseThrow().verifyNewest(cluster, key, maxAge, run, empty));
+    findings.ask(all(Disaster.ALL_LOST), empty.build()::refusals);
+    empty
+        .build()
+        .warnings()
+        .forEach(
+            gap ->
+                findings.add(
+                    Answer.NOT_PROVEN,
+                    new Refusal(
+                        Code.BACKUP_UNFIT,
+                        gap,
+                        "Make sure that you have that outside the masters."),
+                    all(Disaster.ALL_LOST)));
+    verified.ifPresent(
+        snapshot ->
+            snapshot.ifPresentOrElse(
+                any -> tellUnserved("recover backup verify SITE --age-key FILE"),
+                () ->
+                    findings.add(
+                        Answer.NOT_PROVEN,
+                        new Refusal(
+                            Code.BACKUP_KEY_WRONG,
+                            "That the backup can be decrypted, and fits the masters.",
+                            "Give its key with %s.".formatted(Setting.AGE_KEY)),
+                        all(disasters))));
+    return new Source(verified.flatMap(snapshot -> snapshot), newest.map(BackupFinder.Found::time));
+  }
+
+  private void tellNoStore(Set<Scenario> scenarios) {
+    boolean discovered = cluster.connections().isDiscovered();
+    String next =
+        (discovered
+                ? "Check a site file with a section 'backup'"
+                : "Add a section 'backup', and run 'recover backup take'")
+            + (given.isPresent()
+                ? "."
+                : ", or give a snapshot with %s.".formatted(Setting.SNAPSHOT));
+    findings.add(
+        discovered ? Answer.NOT_PROVEN : Answer.NOT_READY,
+        new Refusal(
+            Code.BACKUP_MISSING,
+            discovered
+                ? "Backups, DNS and load balancer: a host does not name them."
+                : "The site has no store of backups.",
+            next),
+        scenarios);
+  }
+
+  private void tellUnserved(String command) {
+    findings.add(
+        Answer.NOT_PROVEN,
+        new Refusal(
+            Code.COMMAND_FAILED,
+            "That the restore tool works, and etcd serves its result.",
+            "Run '%s'.".formatted(command)),
+        Set.of());
+  }
+
+  private void checkPlace(Disaster... disasters) {
+    SiteSection section = cluster.settings().section("backup");
+    MasterPlaces places = new MasterPlaces(cluster);
+    section
+        .optional("store")
+        .ifPresent(
+            store ->
+                refusePlace(
+                    store,
+                    SiteDocument.isUrl(section, "store")
+                        ? section.url("endpoint").map(URI::getHost).flatMap(places::findNamed)
+                        : section.path("store").flatMap(places::findHolder),
+                    disasters));
+  }
+
+  private void refusePlace(String place, Optional<ClusterHost> holder, Disaster... disasters) {
+    holder.ifPresent(
+        master -> {
+          Set<Scenario> without = new HashSet<>(all(disasters));
+          without.remove(new Scenario(Disaster.QUORUM_LOST_BACKUP, master.name()));
+          if (!without.isEmpty()) {
+            findings.refuse(
+                new Refusal(
+                    Code.BACKUP_MISSING,
+                    "%s lies on %s, and is lost with that master.".formatted(place, master.name()),
+                    "Keep the backups on another machine, or in S3."),
+                without);
+          }
+        });
+  }
+
+  private Set<Scenario> all(Disaster... disasters) {
+    return Scenario.of(cluster.etcdHosts(), disasters);
+  }
+}

@@ -1,0 +1,178 @@
+package io.clusterrecovery.site;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.Forecasts;
+import io.clusterrecovery.internal.shared.HostLogin;
+import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.MasterNames;
+import io.clusterrecovery.internal.shared.QuickLook;
+import io.clusterrecovery.internal.shared.SetOnce;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says whether a working cluster could be recovered. It asks the recovery's own planners what they
+ * would refuse in each disaster. It changes nothing, and takes no lock. Immutable and thread-safe.
+ *
+ * <pre>{@code
+ * RecoveryReadiness found = ClusterChecker.on(cluster).ageKey(Path.of("key.txt")).build().check();
+ * }</pre>
+ */
+public final class ClusterChecker {
+  private static final Duration USUAL_AGE = Duration.ofHours(26);
+  private static final Duration LOGIN_LIMIT = Duration.ofSeconds(10);
+
+  private final ClusterDescription cluster;
+  private final Optional<Path> key;
+  private final Optional<Path> snapshot;
+  private final Duration maxAge;
+
+  private ClusterChecker(Builder settings) {
+    this.cluster = settings.cluster;
+    this.key = Optional.ofNullable(settings.key);
+    this.snapshot = Optional.ofNullable(settings.snapshot);
+    this.maxAge = Objects.requireNonNullElse(settings.maxAge, USUAL_AGE);
+  }
+
+  /** {@return a builder} The description stays the caller's. */
+  public static Builder on(ClusterDescription cluster) {
+    return new Builder(requireNonNull(cluster, "cluster"));
+  }
+
+  /**
+   * {@return the answers} A master that cannot be asked is not ready.
+   *
+   * @throws RefusedException if the check could not be made, such as when no master can be asked
+   */
+  public RecoveryReadiness check() {
+    return QuickLook.run(() -> Forecasts.make("check the recovery", this::check));
+  }
+
+  private RecoveryReadiness check(RunContext run) {
+    Instant now = run.clock().now();
+    CheckFindings findings = new CheckFindings();
+    List<ClusterHost> answering = logIn(findings);
+    HealthForecast health = new HealthForecast(cluster, answering, findings);
+    Supplier<Optional<Diagnosis>> diagnosis = Concurrently.supply(health::diagnose);
+    BackupForecast backups = new BackupForecast(cluster, key, snapshot, maxAge, findings);
+    CompletableFuture<Boolean> others =
+        Concurrently.start(
+            () -> {
+              new RouteForecast(cluster, findings).check();
+              cluster
+                  .connections()
+                  .cloud()
+                  .ifPresent(cloud -> new CloudForecast(cluster, cloud, findings).check(run));
+              health.checkHosts();
+              return true;
+            });
+    BackupForecast.Source source = backups.check(run);
+    new MasterForecasts(cluster, answering, findings, run)
+        .check(
+            restorer ->
+                source
+                    .snapshot()
+                    .ifPresentOrElse(
+                        file -> restorer.fromSnapshot(file).acceptSnapshotAge(maxAge),
+                        restorer::fromOwnData));
+    Concurrently.join(others);
+    diagnosis.get().ifPresent(health::judge);
+    MasterNames names = cluster.masterNames();
+    return new RecoveryReadiness(
+        now,
+        cluster.etcdHosts().stream().map(ClusterHost::name).toList(),
+        findings.list(names),
+        findings.warnings(names),
+        source.time().map(time -> time.isAfter(now) ? Duration.ZERO : Duration.between(time, now)));
+  }
+
+  private List<ClusterHost> logIn(CheckFindings findings) {
+    List<Optional<FailedLook>> failures =
+        Concurrently.map(
+            cluster.hosts(),
+            host -> HostLogin.attempt(cluster.connect(host.name()), LOGIN_LIMIT, () -> true));
+    List<ClusterHost> answering = new ArrayList<>();
+    List<Refusal> reasons = new ArrayList<>();
+    for (ClusterHost host : cluster.hosts()) {
+      failures
+          .get(cluster.hosts().indexOf(host))
+          .ifPresentOrElse(
+              failed -> {
+                Refusal why =
+                    new Refusal(
+                        failed.why().code(), failed.about(host.name()), failed.why().next());
+                reasons.add(why);
+                findings.refuse(why, HealthForecast.needing(host, cluster));
+              },
+              () -> answering.add(host));
+    }
+    if (answering.isEmpty()) {
+      throw new RefusedException(reasons);
+    }
+    return answering;
+  }
+
+  @Override
+  public String toString() {
+    return "ClusterChecker of " + cluster;
+  }
+
+  /** Collects the settings; each can be given once. Not thread-safe. */
+  public static final class Builder {
+    private final ClusterDescription cluster;
+    private @Nullable Path key;
+    private @Nullable Path snapshot;
+    private @Nullable Duration maxAge;
+
+    private Builder(ClusterDescription cluster) {
+      this.cluster = cluster;
+    }
+
+    /**
+     * Sets the file with the private key of the site's backups. Without it, their content is not
+     * proven.
+     */
+    public Builder ageKey(Path file) {
+      key = SetOnce.value("ageKey", key, file);
+      return this;
+    }
+
+    /**
+     * Sets a plain snapshot that a survivor would be restored from, in place of the newest backup.
+     */
+    public Builder fromSnapshot(Path file) {
+      snapshot = SetOnce.value("fromSnapshot", snapshot, file);
+      return this;
+    }
+
+    /** Sets how old the backup may be, more than zero; 26 hours by default. */
+    public Builder maxAge(Duration age) {
+      maxAge = SetOnce.value("maxAge", maxAge, Limits.positive("maxAge", age));
+      return this;
+    }
+
+    /** {@return the checker} Does no I/O. */
+    public ClusterChecker build() {
+      return new ClusterChecker(this);
+    }
+
+    @Override
+    public String toString() {
+      return "ClusterChecker of " + cluster + ", not built yet";
+    }
+  }
+}

@@ -1,0 +1,282 @@
+package io.clusterrecovery.site;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberExpander;
+import io.clusterrecovery.etcd.MemberRetirer;
+import io.clusterrecovery.etcd.MemberStarter;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.HostPrograms;
+import io.clusterrecovery.k8s.AccessReview;
+import io.clusterrecovery.k8s.EndpointCheck;
+import io.clusterrecovery.site.RecoveryReadiness.Answer;
+import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Asks the planners about each master, as the survivor and as the one that is replaced. */
+record MasterForecasts(
+    ClusterDescription cluster,
+    List<ClusterHost> answering,
+    CheckFindings findings,
+    RunContext run) {
+  /**
+   * Looks at all masters at the same time.
+   *
+   * @param source gives each restore its snapshot
+   */
+  void check(Consumer<QuorumRestorerBuilder> source) {
+    List<ClusterHost> masters = cluster.etcdHosts().stream().filter(answering::contains).toList();
+    Map<ClusterHost, RecoverySite> sites = new ConcurrentHashMap<>();
+    Concurrently.map(
+        masters,
+        host ->
+            findings
+                .attempt(Scenario.about(List.of(host)), () -> connect(host, source))
+                .map(site -> sites.put(host, site)));
+    List<ClusterHost> usable = masters.stream().filter(sites::containsKey).toList();
+    boolean replaces = tellMissingRemedies();
+    List<Runnable> looks = new ArrayList<>();
+    for (ClusterHost host : usable) {
+      RecoverySite site = requireNonNull(sites.get(host));
+      // A change of masters works through the first one that stays.
+      List<ClusterHost> replaced =
+          usable.stream()
+              .filter(
+                  lost ->
+                      usable.stream()
+                          .filter(other -> !other.equals(lost))
+                          .limit(1)
+                          .anyMatch(host::equals))
+              .toList();
+      looks.add(() -> checkRestore(host, site));
+      looks.add(() -> checkKubernetes(host, site, replaced));
+      replaced.stream()
+          .filter(any -> replaces)
+          .forEach(
+              lost ->
+                  looks.add(
+                      () ->
+                          findings.ask(
+                              Scenario.of(List.of(lost), Disaster.MASTER_LOST),
+                              () -> planReplacement(lost, site))));
+    }
+    if (usable.size() == 1) {
+      findings.refuse(
+          new Refusal(
+              Code.ETCD_UNREACHABLE,
+              "The SDK can use no master besides %s.".formatted(usable.get(0).name()),
+              "Correct the faults of the other masters."),
+          Scenario.of(usable, Disaster.MASTER_LOST));
+    }
+    Concurrently.map(
+        looks,
+        look -> {
+          look.run();
+          return true;
+        });
+    findings.add(
+        Answer.NOT_PROVEN,
+        new Refusal(
+            Code.PEER_CONNECTION_FAILED,
+            "Hosts that do not exist yet.",
+            "Set a spare one up, and run 'recover add SITE --new NAME=ADDRESS --plan'."),
+        Set.of());
+  }
+
+  private RecoverySite connect(ClusterHost host, Consumer<QuorumRestorerBuilder> source) {
+    HostPrograms.refusal(cluster.connect(host.name()))
+        .ifPresent(
+            why -> {
+              throw new RefusedException(why, null);
+            });
+    RecoverySite site = ClusterRestore.of(cluster).survivor(host.name()).restoring(source).site();
+    List<String> described =
+        cluster.etcdHosts().stream()
+            .map(each -> site.parts().settings().memberName(each.master()))
+            .toList();
+    List<EtcdMember> members = EtcdMember.listedBy(site.etcd());
+    List<String> listed =
+        members.stream()
+            .filter(one -> one.votes() || described.contains(one.name()))
+            .map(one -> one.started() ? one.name() : one.id())
+            .sorted()
+            .toList();
+    if (!Set.copyOf(listed).equals(Set.copyOf(described))) {
+      findings.refuse(
+          new Refusal(
+              Code.MEMBER_UNKNOWN,
+              "etcd has the members %s, but the site describes %s."
+                  .formatted(String.join(", ", listed), String.join(", ", described)),
+              "Correct 'masters' in the site file. 'recover init HOST' shows today's masters."),
+          Scenario.about(cluster.etcdHosts()));
+    }
+    return site;
+  }
+
+  /** {@return whether a single master can be replaced} */
+  private boolean tellMissingRemedies() {
+    List<ClusterHost> all = cluster.etcdHosts();
+    String platform = cluster.platform().name();
+    if (!cluster.platform().method().restoresOwnData()) {
+      tellMissing(
+          Disaster.QUORUM_LOST_OWN_DATA,
+          "The platform %s restores no own data.".formatted(platform),
+          "Keep backups.");
+    }
+    if (all.size() < 3) {
+      tellMissing(Disaster.MASTER_LOST, "Each master is needed for quorum.", "Run at least three.");
+      return false;
+    }
+    boolean replaces =
+        cluster.platform() instanceof OperatedPlatform
+            || findings
+                .attempt(
+                    Scenario.about(all),
+                    () ->
+                        cluster
+                            .platform()
+                            .onSite(cluster.site().platformSettings(), all.get(0).master())
+                            .rejoining()
+                            .isPresent())
+                .orElse(true);
+    if (!replaces) {
+      tellMissing(
+          Disaster.MASTER_LOST,
+          "The SDK replaces no single master of %s.".formatted(platform),
+          "Follow the platform's own procedure.");
+    }
+    return replaces;
+  }
+
+  private void tellMissing(Disaster disaster, String found, String next) {
+    findings.add(
+        Answer.NO_REMEDY,
+        new Refusal(Code.PLATFORM_UNSUPPORTED, found, next),
+        Scenario.of(cluster.etcdHosts(), disaster));
+  }
+
+  private void checkRestore(ClusterHost host, RecoverySite site) {
+    List<ClusterHost> survivor = List.of(host);
+    findings
+        .attempt(Scenario.surviving(survivor), () -> site.restorer().forecast())
+        .ifPresent(
+            forecast -> {
+              findings.ask(
+                  Scenario.of(survivor, Disaster.QUORUM_LOST_OWN_DATA), forecast::fromOwnData);
+              findings.ask(
+                  Scenario.of(survivor, Disaster.QUORUM_LOST_BACKUP), forecast::fromSnapshot);
+            });
+  }
+
+  /** The lost master's own host stands in for its successor. */
+  private List<Refusal> planReplacement(ClusterHost lost, RecoverySite site) {
+    SiteSettings settings = site.parts().settings();
+    Optional<MemberStarter> starter = settings.platform().rejoining();
+    if (starter.isEmpty()) {
+      return MasterChange.of(cluster)
+          .replace(lost.name())
+          .build()
+          .runbook()
+          .listener(EventListener.NONE)
+          .build()
+          .plan()
+          .refusals();
+    }
+    Master master = lost.master();
+    RemoteHost host = site.host(master);
+    MemberRetirer removal =
+        site.parts()
+            .retirer()
+            .remove(settings.memberName(master), settings.peerUrl(master), host)
+            .build();
+    Plan.Builder fence = Plan.of("fence", host.name());
+    Object unused = settings.platform().restoreMethod(site).prepareFence(host, run, fence);
+    MemberExpander growth = site.expander(List.of(master)).starter(starter.get()).build();
+    return Stream.of(
+            fence.build().refusals(),
+            growth.planAfter(removal, run).refusals(),
+            growth.probeTunnels())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Looks at what the steps after the restore need of the master that they work through. */
+  private void checkKubernetes(ClusterHost host, RecoverySite site, List<ClusterHost> replaced) {
+    SiteSettings settings = site.parts().settings();
+    if (!settings.layout().hasKubernetes()) {
+      return;
+    }
+    Set<Scenario> through = new HashSet<>(Scenario.surviving(List.of(host)));
+    through.addAll(Scenario.of(replaced, Disaster.MASTER_LOST));
+    Master api = settings.layout().stacked() ? host.master() : settings.layout().apiHosts().get(0);
+    findings.ask(through, () -> reviewLogin(api, site, through));
+    if (settings.layout().stacked()) {
+      findings.ask(through, () -> settings.platform().checkAdmission(site));
+      findings
+          .attempt(
+              through,
+              () ->
+                  EndpointCheck.on(
+                          site.kubernetes(), api, List.of(site.host(api)), site.remaining())
+                      .findDependencies())
+          .ifPresent(
+              found -> found.forEach((endpoint, behind) -> refuseEndpoint(host, endpoint, behind)));
+    }
+  }
+
+  private List<Refusal> reviewLogin(Master master, RecoverySite site, Set<Scenario> through) {
+    AccessReview review = AccessReview.of(site.kubernetes());
+    Optional<String> standIn = cluster.connections().login(master).warning();
+    standIn.ifPresent(findings::warn);
+    if (review.usesToken() && standIn.isEmpty()) {
+      findings.add(
+          Answer.NOT_PROVEN,
+          new Refusal(
+              Code.API_ACCESS_DENIED,
+              "The login to Kubernetes is a token or a plugin, which may need the cluster itself.",
+              "Use a kubeconfig with a client certificate."),
+          through);
+    }
+    try {
+      return review.findMissing(cluster.platform().name()).stream().toList();
+    } catch (RefusedException e) {
+      return List.of(new Refusal(e.code(), FailedLook.about(master.name(), e.found()), e.next()));
+    }
+  }
+
+  private void refuseEndpoint(ClusterHost survivor, String endpoint, List<Master> behind) {
+    Set<Scenario> scenarios = new HashSet<>(Scenario.surviving(List.of(survivor)));
+    if (behind.size() == 1) {
+      scenarios.add(new Scenario(Disaster.MASTER_LOST, behind.get(0).name()));
+    }
+    findings.refuse(
+        new Refusal(
+            Code.ENDPOINT_UNREACHABLE,
+            "A kubeconfig on %s has the endpoint %s, which leads only to %s."
+                .formatted(
+                    survivor.name(),
+                    endpoint,
+                    String.join(" and ", behind.stream().map(Master::name).toList())),
+            "Use a load balancer, a virtual address or a name that leads to all masters."),
+        scenarios);
+  }
+}

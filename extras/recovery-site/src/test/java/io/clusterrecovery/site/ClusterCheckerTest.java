@@ -1,0 +1,142 @@
+package io.clusterrecovery.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.HostState;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.MasterNames;
+import io.clusterrecovery.site.RecoveryReadiness.Answer;
+import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The parts of a check that need no host. */
+class ClusterCheckerTest {
+  private static final String SITE =
+      "platform: systemd\nssh: {config: config}\nmasters: {a: 127.0.0.1, b: 192.0.2.2, c: 192.0.2.3}\n";
+
+  @TempDir Path folder;
+  private final CheckFindings findings = new CheckFindings();
+
+  private ClusterDescription read(String sshConfig) throws IOException {
+    Files.writeString(folder.resolve("config"), sshConfig);
+    return ClusterDescription.read(Files.writeString(folder.resolve("site.yaml"), SITE));
+  }
+
+  private RecoveryReadiness result() {
+    MasterNames names = new MasterNames(Map.of());
+    return new RecoveryReadiness(
+        Instant.EPOCH,
+        List.of("a", "b", "c"),
+        findings.list(names),
+        findings.warnings(names),
+        Optional.of(Duration.ofHours(7)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "ProxyJump core@192.0.2.2:22 | NOT_READY", "ProxyJump 192.0.2.9,alias | NOT_READY",
+            "ProxyJump inner | NOT_READY", "ProxyCommand ssh -q -i key -W %h:%p alias | NOT_READY",
+        "ProxyCommand kubectl exec -i pod -- nc %h %p | NOT_PROVEN",
+            "ProxyCommand ssh -W 192.0.2.2:22 192.0.2.9 | READY", "ProxyJump 192.0.2.9 | READY",
+            "ProxyJump none | READY"
+      })
+  void check_routeToOneMaster_isJudgedByWhatItNeeds(String route, Answer answer)
+      throws IOException {
+    try (ClusterDescription cluster =
+        read(
+            "Host 192.0.2.3\n%s\nHost alias\nHostName 192.0.2.2\nHost inner\nHostName 192.0.2.8\nProxyJump alias\n"
+                .formatted(route))) {
+      new RouteForecast(cluster, findings).check();
+    }
+
+    assertThat(result().answer(Disaster.QUORUM_LOST_OWN_DATA, "c")).isEqualTo(answer);
+    assertThat(result().answer(Disaster.QUORUM_LOST_OWN_DATA, "b")).isEqualTo(Answer.READY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/dev/sda1, ext4, a",
+    "192.0.2.2:/export, nfs4, b",
+    "core@192.0.2.3:backups, fuse.sshfs, c",
+    "//192.0.2.3/share, cifs, c",
+    "192.0.2.9:/export, nfs4,",
+    "s3fs, fuse.s3fs,"
+  })
+  void findHolder_mountOnTheMasterA_isItsServerOrThisMachine(
+      String source, String type, String master) throws IOException {
+    try (ClusterDescription cluster = read("")) {
+      assertThat(new MasterPlaces(cluster).findHolder(source, type).map(ClusterHost::name))
+          .isEqualTo(Optional.ofNullable(master));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"29, false, true", "31, false, false", "-1, false, false", "29, true, false"})
+  void findEndingCertificates_byDaysLeft_warnsWithin30(int days, boolean rotated, boolean warns) {
+    HostState host =
+        new HostState(
+            "a",
+            new HostState.ClockReading(Duration.ZERO, Duration.ZERO),
+            "off",
+            Map.of(),
+            Map.of(),
+            List.of(
+                new HostState.CertificateSpan(
+                    "/apiserver.crt",
+                    "CN=a",
+                    Instant.MIN,
+                    Instant.EPOCH.plus(Duration.ofDays(days)))),
+            List.of());
+
+    assertThat(
+            HealthForecast.findEndingCertificates(List.of(host), rotated, Instant.EPOCH)
+                .isPresent())
+        .isEqualTo(warns);
+  }
+
+  @Test
+  void toString_manyFindings_fitsOneScreenWithTheObstaclesFirst() {
+    findings.warn("A certificate ends.");
+    IntStream.range(10, 40)
+        .forEach(
+            i ->
+                findings.refuse(
+                    new Refusal(Code.TOOL_MISSING, "Fault " + i, "Cure " + i),
+                    Set.of(new Scenario(Disaster.MASTER_LOST, "b"))));
+
+    assertThat(result().toString().lines()).hasSizeLessThanOrEqualTo(30);
+    assertThat(result().toString())
+        .contains("lose the last 7 hours", "Fault 10\n  Next: Cure 10")
+        .endsWith("21 more not shown: see details().");
+    assertThat(result().details()).contains("Cure 39", "A certificate ends.");
+  }
+
+  @Test
+  void isReady_obstacleOnlyToAMissingRemedy_holds() {
+    Set<Scenario> all = Set.of(new Scenario(Disaster.ALL_LOST, "a"));
+    findings.refuse(new Refusal(Code.BACKUP_MISSING, "No store.", "Add one."), all);
+    assertThat(result().isReady()).isFalse();
+
+    findings.add(
+        Answer.NO_REMEDY, new Refusal(Code.PLATFORM_UNSUPPORTED, "None.", "Keep an image."), all);
+
+    assertThat(result().isReady()).isTrue();
+    assertThat(result().answer(Disaster.ALL_LOST, "c")).isEqualTo(Answer.NO_REMEDY);
+  }
+}
