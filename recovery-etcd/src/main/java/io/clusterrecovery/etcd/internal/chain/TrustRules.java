@@ -182,12 +182,13 @@ record TrustRules(List<MasterValues> masters, Differences found) {
     List<SharedFile> signers = List.of(SharedFile.TOKEN_SIGNER, SharedFile.LEGACY_TOKEN_SIGNER);
     compareUse(
         master ->
-            "The key for service account tokens, in "
-                + Stream.concat(Stream.of(SharedFile.TOKEN_KEYS), signers.stream())
-                    .filter(master::names)
-                    .map(master::describe)
-                    .collect(Collectors.joining(", "))
-                + ",",
+            "kube-apiserver's key for service account tokens (%s)"
+                .formatted(
+                    LogQuotes.clean(
+                        Stream.concat(Stream.of(SharedFile.TOKEN_KEYS), signers.stream())
+                            .flatMap(file -> master.values(file.component, file.flag).stream())
+                            .distinct()
+                            .collect(Collectors.joining(", ")))),
         having(SharedFile.TOKEN_KEYS),
         master ->
             signers.stream()

@@ -137,13 +137,20 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             .filter(this::isFoundedAnew)
             .flatMap(side -> hosts(side).stream())
             .toList();
+    // The leases of an idle control plane raise its revision too.
+    boolean allInUse =
+        clusters.stream()
+            .allMatch(
+                side ->
+                    hosts(side).stream()
+                        .anyMatch(look -> look.quorum() && look.identity().isPresent()));
     List<Advice> advice =
         clusters.stream()
             .sorted(
                 Comparator.comparing(
                         (Side side) ->
                             isFoundedAnew(side) || side.whyObsoleteAmong(clusters).isPresent())
-                    .thenComparingLong(side -> -side.revision())
+                    .thenComparingLong(side -> allInUse ? 0 : -side.revision())
                     .thenComparingInt(side -> -side.names().size()))
             .map(kept -> keep(kept, clusters))
             .toList();
@@ -151,7 +158,10 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
         ? new Choice(
             Situation.TWO_CLUSTERS,
             "The hosts have the data of %s clusters. They cannot be merged: you choose one."
-                .formatted(clusters.size() == 2 ? "two" : clusters.size()),
+                    .formatted(clusters.size() == 2 ? "two" : clusters.size())
+                + (allInUse
+                    ? " Each serves, so the revisions do not show where your writes are: compare the objects first, such as with 'recover diff' on a snapshot of each."
+                    : ""),
             advice)
         : new Choice(
             Situation.EMPTY_CLUSTER,

@@ -265,7 +265,8 @@ public final class KubeApi {
 
   private Request request(String method, String path, String[] query, @Nullable JsonObject document)
       throws ApiException {
-    Map<String, String> headers = new HashMap<>(Map.of("Accept", "application/json"));
+    // As client-go sends it. The keys for tokens come only as application/jwk-set+json.
+    Map<String, String> headers = new HashMap<>(Map.of("Accept", "application/json, */*"));
     boolean patch = document != null && method.equals("PATCH");
     if (document != null) {
       headers.put("Content-Type", patch ? "application/merge-patch+json" : "application/json");
