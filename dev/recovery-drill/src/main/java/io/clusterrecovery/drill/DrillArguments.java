@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
       "       bin/drill [--platform NAME] --lose all [--kill-at POINT|all]",
       "       bin/drill [--platform NAME] --faults N [--seed S] [--except DIR]...",
       "       bin/drill [--platform NAME] --fault ID,...",
+      "       bin/drill --platform NAME --masters 2 --faults N|--fault ID,...",
       "       bin/drill [--platform NAME] --latent N|ID,... [--seed S]",
       "       bin/drill --hardened [--objects N] [--report DIR]",
       "       bin/drill --stop ID|all",
@@ -70,7 +71,8 @@ public final class DrillArguments {
           "--latent",
           "--lose",
           "--hardened");
-  private static final List<String> OF_FAULTS = List.of("--faults", "--fault", "--except");
+  private static final List<String> OF_FAULTS =
+      List.of("--faults", "--fault", "--except", "--masters");
   private static final List<String> OF_MANY =
       List.of("--clusters", "--labs", "--kills", "--seed", "--simulated");
   private static final String EXIT_STATUS =
@@ -195,6 +197,13 @@ public final class DrillArguments {
           "break one thing of a master at a time, and judge what 'recover diagnose' says,"
               + " until N faults have done harm")
   @Nullable Integer faults;
+
+  @Option(
+      names = "--masters",
+      paramLabel = "1|2",
+      description =
+          "with 2, the faults are another value on one master, and mistakes in procedures by hand (default 1)")
+  int masters = 1;
 
   @Option(
       names = "--except",

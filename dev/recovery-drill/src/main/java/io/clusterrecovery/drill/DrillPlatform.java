@@ -96,8 +96,8 @@ interface DrillPlatform {
     return revision > 100_000_000;
   }
 
-  /** {@return its lab with one master for {@code --faults}} */
-  default Optional<Outage.Kind> faultLab() {
+  /** {@return its lab with so many masters for {@code --faults}} */
+  default Optional<Outage.Kind> faultLab(int masters) {
     return Optional.empty();
   }
 

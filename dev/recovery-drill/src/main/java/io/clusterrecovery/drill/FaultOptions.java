@@ -12,9 +12,10 @@ import java.util.List;
 record FaultOptions(Outage.Kind lab, FaultChoice choice) {
   private static final int MOST_FAULTS = 1000;
   private static final List<String> OF_A_DRAW =
-      List.of("--faults", "--seed", "--except", "--platform", "--report", "--download");
+      List.of(
+          "--faults", "--seed", "--except", "--masters", "--platform", "--report", "--download");
   private static final List<String> OF_NAMED =
-      List.of("--fault", "--platform", "--report", "--download");
+      List.of("--fault", "--masters", "--platform", "--report", "--download");
 
   /** {@return the options, or why they are wrong as an {@link IllegalArgumentException}} */
   static FaultOptions of(DrillArguments typed, List<String> given) {
@@ -26,17 +27,18 @@ record FaultOptions(Outage.Kind lab, FaultChoice choice) {
       throw new IllegalArgumentException(
           taken.get(0) + " takes only " + String.join(", ", taken.subList(1, taken.size())));
     }
+    int masters = CommandLines.within("--masters", typed.masters, 1, 2);
     Outage.Kind lab =
         typed
             .listedPlatform()
             .parts()
-            .faultLab()
+            .faultLab(masters)
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        taken.get(0)
+                        (masters == 1 ? taken.get(0) : "--masters 2")
                             + " needs --platform "
-                            + DrillPlatforms.names(parts -> parts.faultLab().isPresent())));
+                            + DrillPlatforms.names(parts -> parts.faultLab(masters).isPresent())));
     return new FaultOptions(
         lab,
         typed.faults == null

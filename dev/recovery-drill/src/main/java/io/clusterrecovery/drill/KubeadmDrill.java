@@ -44,8 +44,8 @@ final class KubeadmDrill implements DrillPlatform {
   }
 
   @Override
-  public Optional<Outage.Kind> faultLab() {
-    return Optional.of(KubeadmOutages.ONE_MASTER);
+  public Optional<Outage.Kind> faultLab(int masters) {
+    return Optional.of(masters == 1 ? KubeadmOutages.ONE_MASTER : KubeadmOutages.TWO_MASTERS);
   }
 
   @Override

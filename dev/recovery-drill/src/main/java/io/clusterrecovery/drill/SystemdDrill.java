@@ -46,8 +46,8 @@ final class SystemdDrill implements DrillPlatform {
   }
 
   @Override
-  public Optional<Outage.Kind> faultLab() {
-    return Optional.of(SystemdOutages.ONE_MASTER);
+  public Optional<Outage.Kind> faultLab(int masters) {
+    return Optional.of(SystemdOutages.ONE_MASTER).filter(lab -> lab.hosts() == masters);
   }
 
   @Override

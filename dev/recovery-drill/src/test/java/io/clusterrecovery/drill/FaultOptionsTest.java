@@ -19,11 +19,22 @@ class FaultOptionsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"--faults 3, 1", "--faults 3 --masters 2, 2", "--fault a --masters 2, 2"})
+  void parse_masters_choosesTheLab(String line, int hosts) {
+    DrillArguments typed =
+        DrillArguments.parse(List.of(("--platform kubeadm " + line).split(" ", -1)));
+    assertThat(typed.faultOptions().orElseThrow().lab().hosts()).isEqualTo(hosts);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "--faults 0, --faults",
     "--faults 3 --keep, takes only",
     "--fault a --seed 1, takes only",
     "--except a, is missing",
+    "--masters 2, is missing",
+    "--faults 3 --masters 3, --masters",
+    "--faults 3 --masters 2, --masters 2 needs --platform kubeadm",
     "--faults 3 --except no-such-folder, results.tsv",
     "--faults 3 --platform openshift4, needs --platform systemd"
   })

@@ -25,7 +25,7 @@ final class FaultCatalog {
   /** Linux hands out ports from here on, so they differ at each start; see ip(7). */
   private static final int FIRST_EPHEMERAL_PORT = 32768;
 
-  private static final String MISSING =
+  static final String MISSING =
       "missing|absent|not[- ]found|not loaded|not there|not exist|no (such|manifest|unit)|is gone";
   private static final String INVALID =
       "empty|invalid|not valid|pars(e|ing)|no (valid )?(pod|YAML)|not (a pod|YAML)|bad[- ](unit|setting)";
@@ -216,7 +216,7 @@ final class FaultCatalog {
             kind, subject, List.of(installed.component()), List.of(change), List.of(clues)));
   }
 
-  private static String word(String text) {
+  static String word(String text) {
     return "(?<!\\w)" + Pattern.quote(text) + "(?!\\w)";
   }
 

@@ -38,26 +38,28 @@ public record FaultChoice(int harmful, int seed, List<String> named, Set<String>
   }
 
   /** {@return the ids in the order in which they are tried} */
-  List<String> order(List<SingleFault> catalog) {
+  List<String> order(List<? extends GeneratedFault> catalog) {
     if (!isDrawn()) {
       return named;
     }
-    List<SingleFault> left = new ArrayList<>(catalog);
+    List<GeneratedFault> left = new ArrayList<>(catalog);
     Collections.shuffle(left, new Random(seed));
     left.removeIf(fault -> excluded.contains(fault.id()));
     // An even draw would mostly give flags of the API server.
-    List<SingleFault> drawn = new ArrayList<>();
+    List<GeneratedFault> drawn = new ArrayList<>();
     while (!left.isEmpty()) {
-      SingleFault next =
+      GeneratedFault next =
           Collections.min(left, Comparator.comparingLong(fault -> likeness(fault, drawn)));
       left.remove(next);
       drawn.add(next);
     }
-    return drawn.stream().map(SingleFault::id).toList();
+    return drawn.stream().map(GeneratedFault::id).toList();
   }
 
-  private static long likeness(SingleFault fault, List<SingleFault> drawn) {
-    return drawn.stream().filter(other -> other.kind() == fault.kind()).count()
-        + drawn.stream().filter(other -> other.lowest() == fault.lowest()).count();
+  private static long likeness(GeneratedFault fault, List<GeneratedFault> drawn) {
+    return drawn.stream()
+        .flatMap(other -> other.groups().stream())
+        .filter(fault.groups()::contains)
+        .count();
   }
 }

@@ -1,201 +1,38 @@
 package io.clusterrecovery.drill.faults;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.clusterrecovery.EventListener;
-import io.clusterrecovery.Poll;
-import io.clusterrecovery.RunContext;
-import io.clusterrecovery.Wait;
-import io.clusterrecovery.internal.shared.HostScripts;
-import io.clusterrecovery.testkit.Lab;
-import io.clusterrecovery.testkit.LabHost;
-import io.clusterrecovery.testkit.Ran;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
 
-/** Injects faults into the only master of a lab, and undoes them. */
-final class FaultLab {
-  static final String HOST = "master-0";
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
-  private static final Duration PACE = Duration.ofMillis(500);
-  private static final Duration REPAIR_LIMIT = Duration.ofSeconds(90);
-  private static final Duration SHORTEST_START_LIMIT = Duration.ofSeconds(24);
+/** A lab that takes the faults of its catalog, one at a time. It works when it is made. */
+interface FaultLab<F extends GeneratedFault> {
+  /** The diagnosis calls a component stuck when an object has waited for it for 60 s. */
+  Duration OVERDUE = Duration.ofSeconds(70);
 
-  private final Lab lab;
-  private final RecoverCommand recover;
-  private final LabHost host;
-  private final Set<Component> components = EnumSet.noneOf(Component.class);
-  private final Set<Component> pods = EnumSet.noneOf(Component.class);
-  private final HealthProbe probe;
-  private final List<SingleFault> catalog;
-  private Duration startLimit = SHORTEST_START_LIMIT;
-  private Instant started = Instant.now();
+  List<F> catalog();
 
-  /** Reads the master's settings, and proves that it works after a restart without a fault. */
-  FaultLab(Lab lab, RecoverCommand recover) throws IOException {
-    this.lab = lab;
-    this.recover = recover;
-    this.host = lab.host(HOST);
-    run("one-member.sh", List.of());
-    List<Installation> master =
-        Installation.readAll(
-            path -> Optional.of(host.run("cat", path)).filter(Ran::ok).map(Ran::out));
-    master.stream().map(Installation::component).forEach(components::add);
-    master.stream().filter(Installation::isPod).map(Installation::component).forEach(pods::add);
-    this.probe = new HealthProbe(host, Files.readString(lab.kubeconfig()), components);
-    repair(components);
-    this.catalog =
-        FaultCatalog.derive(
-            master,
-            host.run("ss", "-Hltnp").orThrow(),
-            host.address().replaceFirst("\\d+$", "249"));
-  }
+  UnschedulablePod unschedulablePod();
 
-  List<SingleFault> catalog() {
-    return catalog;
-  }
+  /** Brings the fault about. The details get what went wrong on the way. */
+  void inject(F fault, StringBuilder details);
 
-  /** Breaks the thing while its users are stopped, and starts them again. */
-  void inject(SingleFault fault) {
-    Set<Component> restarted = withDependents(fault.components());
-    stop(restarted);
-    for (SingleFault.Change change : fault.changes()) {
-      host.write("/run/fault/text", change.text().getBytes(UTF_8), "0600");
-      run("change.sh", List.of(change.action(), change.target()));
-    }
-    start(restarted);
-  }
-
-  /** Undoes the fault, and waits until the control plane works. */
-  void undo(SingleFault fault, boolean harmful) {
-    List<Component> hit = new ArrayList<>(fault.components());
-    if (harmful && hit.contains(Component.ETCD)) {
-      hit.add(Component.API_SERVER);
-    }
-    repair(withDependents(hit));
-  }
+  /** Makes the lab ready for the next fault. */
+  void undo(F fault, boolean harmful);
 
   /** {@return why the control plane does not work; empty as soon as it works} */
-  Optional<String> awaitOutcome(SingleFault fault) {
-    return awaitHealth(() -> hasHadItsTime(fault.lowest()));
-  }
+  Optional<String> awaitOutcome(F fault);
 
-  /** A process comes in the first third of the limit. One that came later still gets the rest. */
-  private boolean hasHadItsTime(Component broken) {
-    Duration third = startLimit.dividedBy(3);
-    if (!runs(broken)) {
-      return hasPassed(third);
-    }
-    String rest = String.valueOf(startLimit.minus(third).toSeconds());
-    return hasPassed(REPAIR_LIMIT)
-        || (hasPassed(startLimit)
-            && host.run("pgrep", "--older", rest, "-x", broken.processName()).ok());
-  }
+  /** {@return when the work that the judge still waits for is {@link #OVERDUE}} */
+  Optional<Instant> overdueAt();
 
   /** {@return whether the last start is longer ago than this} */
-  boolean hasPassed(Duration time) {
-    return Instant.now().isAfter(started.plus(time));
-  }
+  boolean hasPassed(Duration time);
 
-  Screen diagnose() {
-    return recover.run("diagnose", HOST, "--ssh-config", lab.sshConfig().toString());
-  }
+  Screen diagnose();
 
-  /**
-   * Adds the components that would hide a fault, or back off for long. The kubelet is always among
-   * them: it keeps the back-off of containers in memory, and renews its lease when it starts.
-   */
-  private Set<Component> withDependents(List<Component> hit) {
-    Set<Component> all = EnumSet.copyOf(hit);
-    if (all.contains(Component.RUNTIME) || all.contains(Component.KUBELET)) {
-      all.addAll(pods);
-    }
-    // A new kubelet starts no pod for 30 s while an API server hangs without its etcd.
-    if (all.contains(Component.ETCD) && pods.contains(Component.ETCD)) {
-      all.add(Component.API_SERVER);
-    }
-    if (all.contains(Component.API_SERVER)) {
-      all.addAll(List.of(Component.CONTROLLER_MANAGER, Component.SCHEDULER));
-    }
-    all.add(Component.KUBELET);
-    all.retainAll(components);
-    return all;
-  }
+  Verdict judge(F fault, Screen screen, boolean works);
 
-  /** The time of a sound start of the API server sets the limit for the next starts. */
-  private void repair(Set<Component> restarted) {
-    stop(restarted);
-    run("undo.sh", restarted.stream().map(Component::program).toList());
-    start(restarted);
-    Optional<String> failure = awaitHealth(() -> hasPassed(REPAIR_LIMIT));
-    if (failure.isPresent()) {
-      throw new IllegalStateException(
-          "%d s after a start without a fault, %s"
-              .formatted(REPAIR_LIMIT.toSeconds(), failure.get()));
-    }
-    if (restarted.contains(Component.API_SERVER)) {
-      Duration taken = Duration.between(started, Instant.now());
-      startLimit = Collections.max(List.of(SHORTEST_START_LIMIT, taken.plus(taken.dividedBy(2))));
-    }
-  }
-
-  private void stop(Set<Component> restarted) {
-    run(
-        "stop.sh",
-        restarted.stream()
-            .map(each -> each.program() + (pods.contains(each) ? "" : ".service"))
-            .toList());
-  }
-
-  private void start(Set<Component> restarted) {
-    host.run("systemctl", "daemon-reload").orThrow();
-    probe.reset();
-    started = Instant.now();
-    // systemd refuses a unit that a fault has broken, so the status does not count.
-    restarted.stream()
-        .filter(each -> !pods.contains(each))
-        .forEach(each -> host.run("systemctl", "start", "--no-block", each.program()));
-  }
-
-  private Optional<String> awaitHealth(BooleanSupplier giveUp) {
-    return RunContext.builder()
-        .listener(EventListener.NONE)
-        .build()
-        .await(
-            Wait.named("a working control plane", LONGEST_WAIT).every(PACE),
-            () -> {
-              Optional<String> failure = probe.findFailure().or(this::findStopped);
-              return failure.isEmpty() || giveUp.getAsBoolean()
-                  ? Poll.done(failure)
-                  : Poll.notYet(failure.get());
-            });
-  }
-
-  private Optional<String> findStopped() {
-    return components.stream()
-        .filter(each -> !runs(each))
-        .findFirst()
-        .map(each -> each.program() + " does not run");
-  }
-
-  private boolean runs(Component component) {
-    return host.run("pgrep", "-x", component.processName()).ok();
-  }
-
-  private void run(String script, List<String> arguments) {
-    host.run(
-            HostScripts.sh(HostScripts.load(FaultLab.class, script), arguments)
-                .arguments()
-                .toArray(String[]::new))
-        .orThrow();
-  }
+  /** {@return what the screen would need to name the fault} */
+  List<String> lacks(F fault, Screen screen);
 }

@@ -41,10 +41,11 @@ final class FaultReport {
     }
   }
 
-  void saveCatalog(List<SingleFault> catalog) throws IOException {
+  void saveCatalog(List<? extends GeneratedFault> catalog) throws IOException {
     Path file =
-        Files.write(folder.resolve("catalog.txt"), catalog.stream().map(SingleFault::id).toList());
-    out.printf("The lab's settings give %d faults: %s%n", catalog.size(), file);
+        Files.write(
+            folder.resolve("catalog.txt"), catalog.stream().map(GeneratedFault::id).toList());
+    out.printf("The lab has %d faults: %s%n", catalog.size(), file);
   }
 
   void addHealthy(Screen screen) throws IOException {
@@ -79,10 +80,12 @@ final class FaultReport {
     return verdicts.stream().filter(Verdict::isHarmful).count();
   }
 
-  /** {@return whether nine in ten harmful faults are named, and no result is dangerous or lost} */
-  boolean meetsGoal() {
+  /**
+   * {@return whether so many in ten harmful faults are named, and no result is dangerous or lost}
+   */
+  boolean meetsGoal(int namedInTen) {
     return falseAlarms == 0
-        && count(Verdict.NAMED) * 10L >= harmful() * 9
+        && count(Verdict.NAMED) * 10L >= harmful() * namedInTen
         && Collections.disjoint(
             verdicts, List.of(Verdict.CALLED_HEALTHY, Verdict.LOSES_DATA, Verdict.NOT_JUDGED));
   }

@@ -3,14 +3,10 @@ package io.clusterrecovery.drill.faults;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.testkit.LabHost;
-import io.clusterrecovery.testkit.Ran;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Tells whether a control plane works, by requests that {@code curl} sends to its endpoint. */
 final class HealthProbe {
-  private static final String LOGIN = "/run/health-probe/";
+
   private static final String NAMESPACE = "/api/v1/namespaces/kube-public";
 
   /** The controller manager makes it again, once it has started all of its controllers. */
@@ -29,34 +25,22 @@ final class HealthProbe {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final LabHost host;
-  private final String server;
+  private final Curl api;
   private final List<String> leases = new ArrayList<>();
   private final String namespaceId;
   private Instant since = Instant.EPOCH;
   private boolean accountDeleted;
 
   /** The control plane must work now. */
-  HealthProbe(LabHost host, String kubeconfig, Set<Component> components) {
+  HealthProbe(LabHost host, Curl api, Set<Component> components) {
     this.host = host;
-    List<Setting> login = Setting.parse("kubeconfig", kubeconfig);
-    login.stream()
-        .filter(setting -> setting.name().endsWith("-data"))
-        .forEach(
-            setting ->
-                host.write(
-                    LOGIN + setting.name(), Base64.getDecoder().decode(setting.value()), "0600"));
-    this.server =
-        login.stream()
-            .filter(setting -> setting.name().equals("server"))
-            .findFirst()
-            .orElseThrow()
-            .value();
+    this.api = api;
     String lease = "/apis/coordination.k8s.io/v1/namespaces/%s/leases/%s";
     leases.add(lease.formatted("kube-node-lease", host.name()));
     Stream.of(Component.CONTROLLER_MANAGER, Component.SCHEDULER)
         .filter(components::contains)
         .forEach(each -> leases.add(lease.formatted("kube-system", each.program())));
-    this.namespaceId = get(NAMESPACE).requiredAt("/metadata/uid").asText();
+    this.namespaceId = api.get(NAMESPACE).requiredAt("/metadata/uid").asText();
   }
 
   /** From now on, only new work counts as proof. */
@@ -67,15 +51,14 @@ final class HealthProbe {
 
   /** {@return the first proof that is missing; empty if the control plane works} */
   Optional<String> findFailure() {
-    if (!request("/readyz").ok()) {
+    if (!api.request("/readyz").ok()) {
       return Optional.of("the API is not ready");
     }
-    if (!get(NAMESPACE).at("/metadata/uid").asText().equals(namespaceId)) {
+    if (!api.get(NAMESPACE).at("/metadata/uid").asText().equals(namespaceId)) {
       return Optional.of("the API does not serve the old objects");
     }
     if (!accountDeleted) {
-      Ran deletion = request(ACCOUNT, "-X", "DELETE");
-      accountDeleted = deletion.ok() || deletion.out().contains("error: 404");
+      accountDeleted = api.delete(ACCOUNT);
     }
     List<String> stale =
         leases.stream()
@@ -85,10 +68,10 @@ final class HealthProbe {
     if (!stale.isEmpty()) {
       return Optional.of("no renewed lease: " + String.join(", ", stale));
     }
-    if (!accountDeleted || !request(ACCOUNT).ok()) {
+    if (!accountDeleted || !api.request(ACCOUNT).ok()) {
       return Optional.of("the controllers do no work");
     }
-    for (JsonNode condition : get("/api/v1/nodes/" + host.name()).at("/status/conditions")) {
+    for (JsonNode condition : api.get("/api/v1/nodes/" + host.name()).at("/status/conditions")) {
       if (condition.path("type").asText().equals("Ready")
           && condition.path("status").asText().equals("True")) {
         return Optional.empty();
@@ -99,7 +82,7 @@ final class HealthProbe {
 
   /** {@return whether a lease was renewed since the reset, and holds} It ages an older one. */
   private boolean checkRenewal(String path) {
-    JsonNode lease = get(path);
+    JsonNode lease = api.get(path);
     Instant renewed = Instant.parse(lease.at("/spec/renewTime").asText(Instant.EPOCH.toString()));
     if (renewed.isAfter(since)) {
       return renewed
@@ -127,7 +110,7 @@ final class HealthProbe {
             Map.of("resourceVersion", lease.at("/metadata/resourceVersion")),
             "spec",
             Map.of("renewTime", time, "leaseDurationSeconds", seconds));
-    request(
+    api.request(
         path,
         "-X",
         "PATCH",
@@ -135,24 +118,5 @@ final class HealthProbe {
         "Content-Type: application/merge-patch+json",
         "-d",
         JSON.valueToTree(patch).toString());
-  }
-
-  private JsonNode get(String path) {
-    Ran answer = request(path);
-    try {
-      return answer.ok() ? JSON.readTree(answer.out()) : JSON.missingNode();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private Ran request(String path, String... options) {
-    List<String> curl = new ArrayList<>(List.of("curl", "-fsS", "--noproxy", "*", "-m", "3"));
-    curl.addAll(List.of("--cacert", LOGIN + "certificate-authority-data"));
-    curl.addAll(List.of("--cert", LOGIN + "client-certificate-data"));
-    curl.addAll(List.of("--key", LOGIN + "client-key-data"));
-    curl.addAll(List.of(options));
-    curl.add(server + path);
-    return host.run(curl.toArray(String[]::new));
   }
 }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.drill.faults;
 
+import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.Ran;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +36,10 @@ record Installation(
           .ifPresent(path -> all.add(read(component, path, disk)));
     }
     return all;
+  }
+
+  static List<Installation> readFrom(LabHost host) {
+    return readAll(path -> Optional.of(host.run("cat", path)).filter(Ran::ok).map(Ran::out));
   }
 
   private static Installation read(

@@ -12,11 +12,8 @@ import java.util.stream.Stream;
  * @param clues regular expressions; a screen names the thing if it has them all
  */
 record SingleFault(
-    Kind kind,
-    String subject,
-    List<Component> components,
-    List<Change> changes,
-    List<String> clues) {
+    Kind kind, String subject, List<Component> components, List<Change> changes, List<String> clues)
+    implements GeneratedFault {
   enum Kind {
     FILE_REMOVED,
     FILE_EMPTIED,
@@ -55,9 +52,19 @@ record SingleFault(
     }
   }
 
-  /** {@return the value of {@code --fault}} */
-  String id() {
+  @Override
+  public String id() {
     return kind.name().toLowerCase(Locale.ROOT).replace('_', '-') + ":" + subject;
+  }
+
+  @Override
+  public List<String> groups() {
+    return List.of(kind.name(), lowest().name());
+  }
+
+  @Override
+  public String describe() {
+    return "changes: %s\ncomponents: %s\nclues: %s\n".formatted(changes, components, clues);
   }
 
   Component lowest() {

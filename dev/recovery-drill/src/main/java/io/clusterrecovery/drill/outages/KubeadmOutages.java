@@ -12,6 +12,7 @@ public final class KubeadmOutages {
   static final Outage.Kind THREE_MASTERS = new Outage.Kind(3, lab -> lab.kubeadm(true), true, true);
   public static final Outage.Kind ONE_MASTER =
       new Outage.Kind(1, lab -> lab.kubeadm(true).aws(false), true, true);
+  public static final Outage.Kind TWO_MASTERS = new Outage.Kind(2, ONE_MASTER.setUp(), true, true);
   private static final String MANIFESTS = "/etc/kubernetes/manifests";
 
   /** The same certificates, which ended yesterday. */

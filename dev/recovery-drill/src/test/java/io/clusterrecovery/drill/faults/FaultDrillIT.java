@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/drill --fault}: the diagnosis names generated faults of real labs. */
-// Takes about 300 s: six faults in two labs, each with restarts of the control plane.
+// Takes about 520 s: eight faults in three labs, each with restarts of the control plane.
 class FaultDrillIT {
   @TempDir Path reports;
 
@@ -28,6 +28,7 @@ class FaultDrillIT {
     assertThat(
             verdicts(
                 "kubeadm",
+                1,
                 "manifest-unusable:kube-scheduler.yaml:removed",
                 "file-removed:/etc/kubernetes/pki/sa.key",
                 "port-wrong:kube-apiserver.yaml:--etcd-servers"))
@@ -39,18 +40,32 @@ class FaultDrillIT {
     assertThat(
             verdicts(
                 "systemd",
+                1,
                 "flag-unknown:kube-controller-manager.service:--cluster-name",
                 "flag-unknown:etcd.env:ETCD_INITIAL_CLUSTER_TOKEN",
                 "file-removed:/etc/etcd/pki/peer.key"))
         .containsExactly("named", "harmless", "named");
   }
 
-  private List<String> verdicts(String platform, String... faults) throws IOException {
+  @Test
+  void run_twoMasters_namesAnotherValueAndAStepLeftOut() throws IOException {
+    assertThat(
+            verdicts(
+                "kubeadm",
+                2,
+                "value-differs:master-1:/etc/kubernetes/pki/sa.pub+key:own",
+                "by-hand:restore:name-members:left-out"))
+        .containsExactly("named", "named");
+  }
+
+  private List<String> verdicts(String platform, int masters, String... faults) throws IOException {
     int status =
         Drill.status(
             List.of(
                 "--platform",
                 platform,
+                "--masters",
+                String.valueOf(masters),
                 "--fault",
                 String.join(",", faults),
                 "--report",

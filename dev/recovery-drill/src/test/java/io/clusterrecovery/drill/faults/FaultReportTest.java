@@ -36,14 +36,14 @@ class FaultReportTest {
       report.add("fault", Verdict.NAMED, Duration.ZERO, "");
     }
     report.add("fault", other, Duration.ZERO, "");
-    assertThat(report.meetsGoal()).isEqualTo(met);
+    assertThat(report.meetsGoal(9)).isEqualTo(met);
   }
 
   @Test
   void meetsGoal_falseAlarm_isFalse() throws IOException {
     FaultReport report = new FaultReport(folder, SILENT);
     report.addHealthy(new Screen(1, ""));
-    assertThat(report.meetsGoal()).isFalse();
+    assertThat(report.meetsGoal(9)).isFalse();
   }
 
   @Test

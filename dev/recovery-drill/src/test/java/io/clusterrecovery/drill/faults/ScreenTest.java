@@ -43,6 +43,31 @@ class ScreenTest {
         .isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      NAMED      | master-1: /pki/etcd/peer.crt has~  expired.
+      NAMED      | /pki/etcd/peer.crt has expired.~~  member  host~  a       b~~Renew it on master-1.
+      UNNAMED    | /pki/etcd/peer.crt has expired.~~Renew it.~~master-1 is slow.
+      NAMED      | etcd fails on master-1.~~Expired: /pki/etcd/peer.crt
+      UNNAMED    | master-1: /pki/etcd/server.crt has expired.
+      UNNAMED    | master-1: /pki/etcd/peer.crt has expired. Give it a minute.
+      UNNAMED    | master-0: /pki/etcd/peer.crt has expired.~  recover renew \\~    master-1
+      LOSES_DATA | master-1: /pki/etcd/peer.crt has expired.~~  recover replace site.yaml master-1
+      """)
+  void judge_twoMasters_needsTheHostBesideTheClue(Verdict verdict, String below) {
+    String text = "It is down.~~  part  master-0  master-1~  etcd  ok        ok~~" + below;
+    assertThat(
+            new Screen(1, text.replace('~', '\n'))
+                .judge(
+                    ProcedureTest.fault("renewal:etcd-peer:only-on-master-0"),
+                    DataCopiesTest.COPIES,
+                    false))
+        .isEqualTo(verdict);
+  }
+
   @Test
   void lacks_portWithoutItsCause_isNotEnough() {
     SingleFault blocked = SampleMaster.fault("port-blocked:6443");
