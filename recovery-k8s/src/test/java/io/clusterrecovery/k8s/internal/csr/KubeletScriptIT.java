@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script runs in a real shell, on a folder that looks like {@code /proc}. */
 class KubeletScriptIT {
@@ -27,6 +28,7 @@ class KubeletScriptIT {
   private static final String STAT = "1 (a b) S 1 1 1 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 90000 0";
 
   @TempDir Path proc;
+  private String ownName = "master-3";
 
   @BeforeEach
   void boot() throws IOException {
@@ -110,6 +112,18 @@ class KubeletScriptIT {
     assertThat(current).isSymbolicLink();
     assertThat(Files.getPosixFilePermissions(current)).isEqualTo(fromString("rw-------"));
     assertThat(Files.readString(proc.resolve("calls"))).contains("restart kubelet.service");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {53, 63, 253})
+  void script_nameIsTooLongForACommonNameOfOpenSsl_givesASignedRequest(int length)
+      throws Exception {
+    ownName = "n".repeat(length);
+    kubeletWithoutCertificate();
+
+    assertThat(requested().node()).isEqualTo(ownName);
+    assertThat(run("openssl req -verify -noout 2>&1", run(KubeletScript.MAKE_KEY, "")))
+        .contains("verify OK");
   }
 
   @Test
@@ -222,7 +236,7 @@ class KubeletScriptIT {
 
   private Process shell(String text, String input) throws IOException {
     String script = text.replace("/proc", proc.toString());
-    ProcessBuilder shell = new ProcessBuilder("sh", "-c", script, "sh", "master-3");
+    ProcessBuilder shell = new ProcessBuilder("sh", "-c", script, "sh", ownName);
     shell.environment().merge("PATH", proc.toString(), (path, first) -> first + ":" + path);
     Process process = shell.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     try (OutputStream in = process.getOutputStream()) {
