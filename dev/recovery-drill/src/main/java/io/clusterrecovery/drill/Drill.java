@@ -157,7 +157,7 @@ public final class Drill {
       throws IOException {
     Lab lab = stage.lab();
     Path folder = stage.folder();
-    DrillLab drill =
+    DrillLab prepared =
         DrillLab.prepare(
             lab,
             options.objects(),
@@ -168,9 +168,11 @@ public final class Drill {
             },
             screen::tell);
     Path objects = folder.resolve("objects.txt");
-    DrillObjects.save(drill.digests(), objects);
+    DrillObjects.save(prepared.digests(), objects);
     // A kill point is an event of the run, and only a listener can stop exactly there.
     boolean typing = points.isEmpty() && options.platform().parts().typesCommands();
+    // The lists of kill points have the short names.
+    DrillLab drill = typing ? prepared.withLongName() : prepared;
     TypedRecovery typed = new TypedRecovery(drill, folder, screen);
     if (typing) {
       typed.prepare();
@@ -278,7 +280,7 @@ public final class Drill {
     Map<String, String> more = new LinkedHashMap<>();
     more.put("LAB_SURVIVOR", DrillLab.SURVIVOR);
     more.put("LAB_LOST", String.join(" ", DrillLab.LOST));
-    more.put("LAB_NEW", String.join(" ", DrillLab.NEW));
+    more.put("LAB_NEW", String.join(" ", drill.fresh()));
     more.put("LAB_OBJECTS", objects.toString());
     more.put("LAB_SNAPSHOT", drill.snapshot().toString());
     drill.lab().writeEnv(objects.resolveSibling("lab.env"), more);

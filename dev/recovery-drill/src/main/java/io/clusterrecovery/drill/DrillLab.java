@@ -16,9 +16,14 @@ import java.util.function.Supplier;
  * @param digests what the digest of every object shall be that was written before the snapshot, by
  *     its key
  * @param late what was written after the snapshot, by key: {@code created} or {@code changed}
+ * @param fresh the names of the new masters
  */
 public record DrillLab(
-    Lab lab, Path snapshot, Map<String, String> digests, Map<String, String> late) {
+    Lab lab,
+    Path snapshot,
+    Map<String, String> digests,
+    Map<String, String> late,
+    List<String> fresh) {
   public static final String SURVIVOR = "master-0";
   public static final List<String> LOST = List.of("master-1", "master-2");
   public static final List<String> NEW = List.of("master-3", "master-4");
@@ -54,7 +59,17 @@ public record DrillLab(
           case SNAPSHOT -> digests;
           case OWN_DATA -> DrillObjects.digests(etcdctl, EARLY);
         };
-    return new DrillLab(lab, snapshot, wanted, DrillObjects.written(before, etcdctl));
+    return new DrillLab(lab, snapshot, wanted, DrillObjects.written(before, etcdctl), NEW);
+  }
+
+  /** {@return a name of 63 characters, the most that a node's host name has} */
+  public static String lengthen(String name) {
+    return (name + "-has-a-name-as-long-as-those-that-cloud-installers-give").substring(0, 63);
+  }
+
+  /** {@return this with the longest possible name for the second new master} */
+  DrillLab withLongName() {
+    return new DrillLab(lab, snapshot, digests, late, List.of(NEW.get(0), lengthen(NEW.get(1))));
   }
 
   /** Powers the lost hosts off and wipes them. */
@@ -73,6 +88,6 @@ public record DrillLab(
 
   /** The three hosts of the control plane after a recovery. */
   List<LabHost> members() {
-    return List.of(survivor(), lab.host(NEW.get(0)), lab.host(NEW.get(1)));
+    return List.of(survivor(), lab.host(fresh.get(0)), lab.host(fresh.get(1)));
   }
 }

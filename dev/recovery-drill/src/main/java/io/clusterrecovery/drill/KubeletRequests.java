@@ -14,8 +14,10 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.Base64;
 import java.util.List;
+import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
-import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.ExtensionsGenerator;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -82,7 +84,11 @@ public final class KubeletRequests {
       KeyPair pair = generator.generateKeyPair();
       JcaPKCS10CertificationRequestBuilder builder =
           new JcaPKCS10CertificationRequestBuilder(
-              new X500Name("O=system:nodes,CN=system:node:" + node), pair.getPublic());
+              new X500NameBuilder()
+                  .addRDN(BCStyle.O, "system:nodes")
+                  .addRDN(BCStyle.CN, new DERUTF8String("system:node:" + node))
+                  .build(),
+              pair.getPublic());
       if (address != null) {
         ExtensionsGenerator extensions = new ExtensionsGenerator();
         extensions.addExtension(

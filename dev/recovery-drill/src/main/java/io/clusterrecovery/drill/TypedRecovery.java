@@ -76,8 +76,9 @@ final class TypedRecovery {
     screen.tell(
         "\nThe drill boots two new hosts"
             + (snapshot ? ", and practises with the snapshot instead." : "."));
-    DrillLab.NEW.forEach(
-        name -> command.add("--new %s=%s".formatted(name, site.boot(name).address())));
+    drill
+        .fresh()
+        .forEach(name -> command.add("--new %s=%s".formatted(name, site.boot(name).address())));
     if (!screen.terminal()) {
       command.add("--details");
     }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill.outages;
 
+import io.clusterrecovery.drill.DrillLab;
 import io.clusterrecovery.drill.KubeletRequests;
 import io.clusterrecovery.drill.LabApi;
 import io.clusterrecovery.drill.OpenShiftBootstrapper;
@@ -13,15 +14,16 @@ import java.util.stream.Stream;
 /**
  * An OpenShift cluster that was shut down as {@code graceful-shutdown.adoc} of
  * github.com/openshift/openshift-docs says, and starts after its certificates have expired. The SDK
- * can log in to worker-1, and not to worker-2. worker-0 is dead.
+ * can log in to worker-1, whose name is long, and not to worker-2. worker-0 is dead.
  */
 final class OpenShift4OffTooLong {
   private static final String EXPIRE =
       HostScripts.load(OpenShift4OffTooLong.class, "expire-openshift.sh");
   private static final String FIRST = "master-0";
   private static final String DEAD = "worker-0";
-  private static final List<String> WORKERS = List.of("worker-1", "worker-2");
-  private static final List<String> FORGED = List.of(FIRST, DEAD, "worker-1");
+  private static final String WITH_SSH = DrillLab.lengthen("worker-1");
+  private static final List<String> WORKERS = List.of(WITH_SSH, "worker-2");
+  private static final List<String> FORGED = List.of(FIRST, DEAD, WITH_SSH);
 
   private static final String NODE =
       """

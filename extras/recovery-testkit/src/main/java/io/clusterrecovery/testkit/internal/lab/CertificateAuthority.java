@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -169,7 +170,8 @@ public final class CertificateAuthority {
   private static X500Name name(String commonName, List<String> organizations) {
     X500NameBuilder name = new X500NameBuilder(BCStyle.INSTANCE);
     organizations.forEach(each -> name.addRDN(BCStyle.O, each));
-    return name.addRDN(BCStyle.CN, commonName).build();
+    // Kubernetes has common names of more than the 64 characters that X.509 allows.
+    return name.addRDN(BCStyle.CN, new DERUTF8String(commonName)).build();
   }
 
   private static GeneralName general(String name) {

@@ -117,7 +117,7 @@ public final class LabHosts {
   }
 
   private void check(String name) {
-    if (!name.matches("[a-z]([a-z0-9-]{0,39}[a-z0-9])?") || name.equals(ServicesSeed.HOST)) {
+    if (!name.matches("[a-z]([a-z0-9-]{0,61}[a-z0-9])?") || name.equals(ServicesSeed.HOST)) {
       throw new IllegalArgumentException("not a name for a host: " + name);
     }
     if (all().stream().anyMatch(host -> host.name().equals(name))) {

@@ -2,6 +2,7 @@ package io.clusterrecovery.testkit.internal.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterrecovery.internal.shared.Sha256;
 import io.clusterrecovery.testkit.LabException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +22,9 @@ public final class Container {
   private final Cgroups cgroups;
 
   public Container(String labId, String name, HostFolder folder, Cgroups cgroups) {
-    this.machine = "crl-" + labId + "-" + name;
+    // A machine's name is a host name, and so has at most 64 characters.
+    this.machine =
+        "crl-" + labId + "-" + (name.length() > 41 ? Sha256.hex(name.getBytes(UTF_8), 16) : name);
     this.name = name;
     this.folder = folder;
     this.cgroups = cgroups;

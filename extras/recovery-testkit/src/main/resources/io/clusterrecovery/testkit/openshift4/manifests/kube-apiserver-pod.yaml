@@ -22,7 +22,9 @@ spec:
     - {name: program, mountPath: /opt/kube-apiserver, readOnly: true}
     - {name: pki, mountPath: /etc/kubernetes/pki, readOnly: true}
     - {name: resource-dir, mountPath: /etc/kubernetes/static-pod-resources, readOnly: true}
+    - {name: cert-dir, mountPath: /etc/kubernetes/static-pod-certs, readOnly: true}
   volumes:
+  - {name: cert-dir, hostPath: {path: /etc/kubernetes/static-pod-resources/kube-apiserver-certs}}
   - {name: program, hostPath: {path: /usr/local/bin/kube-apiserver}}
   - {name: pki, hostPath: {path: /etc/kubernetes/pki}}
   - {name: resource-dir, hostPath: {path: /etc/kubernetes/static-pod-resources/kube-apiserver-pod-REVISION}}

@@ -20,6 +20,15 @@ ENCRYPTION = "encryption-config"
 RECOVERY_CLIENT = "localhost-recovery-client"
 PKI = "/etc/kubernetes/pki/"
 REVISION = "/etc/kubernetes/static-pod-resources/"
+CERTS = "/etc/kubernetes/static-pod-certs/"
+# Every cluster has these: pkg/operator/configobservation/apiserver/observe_apiserver.go.
+NAMED_CERTIFICATES = [
+    CERTS + "secrets/localhost-serving-cert-certkey/",
+    CERTS + "secrets/service-network-serving-certkey/",
+    CERTS + "secrets/external-loadbalancer-serving-certkey/",
+    CERTS + "secrets/internal-loadbalancer-serving-certkey/",
+    REVISION + "secrets/localhost-recovery-serving-certkey/",
+]
 # Without quorum, a kubelet waits for a request to end before each step of etcd's pod, so requests have 4 seconds
 # here, not 60. OpenShift names all members besides the host's own; here a changed member list restarts no API server.
 # OpenShift's prefix in etcd is /kubernetes.io; here it is /registry, as on the lab's other platforms.
@@ -57,8 +66,15 @@ OTHER_SERVERS = {
 def config() -> str:
     """Gives config.yaml, which is JSON."""
     arguments = {name: [value] for name, value in ARGUMENTS.items()}
-    return json.dumps({"apiServerArguments": arguments, "apiVersion": "kubecontrolplane.config.openshift.io/v1",
-                       "kind": "KubeAPIServerConfig"}, separators=(",", ":"))
+    named = [{"certFile": folder + "tls.crt", "keyFile": folder + "tls.key"} for folder in NAMED_CERTIFICATES]
+    return json.dumps({
+        "admission": {"pluginConfig": {"PodSecurity": {"configuration": {"kind": "PodSecurityConfiguration"}}}},
+        "apiServerArguments": arguments,
+        "apiVersion": "kubecontrolplane.config.openshift.io/v1",
+        "authConfig": {"oauthMetadataFile": ""},
+        "kind": "KubeAPIServerConfig",
+        "servingInfo": {"bindAddress": "0.0.0.0:6443", "bindNetwork": "tcp4", "namedCertificates": named},
+    }, separators=(",", ":"))
 
 
 def encryption_config(key: str) -> str:

@@ -8,6 +8,7 @@ import subprocess
 
 import apiserver
 import assets
+import certificates
 
 KUBERNETES = "/etc/kubernetes/"
 RESOURCES = KUBERNETES + "static-pod-resources/"
@@ -80,7 +81,18 @@ def admit_service_accounts():
           f'"system:serviceaccounts,system:serviceaccounts:{apiserver.NAMESPACE}"\n')
 
 
+def install_named_certificates(revision: str) -> None:
+    """Gives each of the API server's named certificates a key of its own. The lab's server does not show them."""
+    for in_pod in apiserver.NAMED_CERTIFICATES:
+        folder = in_pod.replace(apiserver.REVISION, revision).replace(apiserver.CERTS, RESOURCES + "kube-apiserver-certs/")
+        if not os.path.exists(folder + "tls.crt"):
+            write(folder + "tls.key", certificates.openssl("genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256"))
+            write(folder + "tls.crt", certificates.openssl(
+                "req", "-x509", "-key", folder + "tls.key", "-days", "30", "-subj", "/CN=" + folder.split("/")[-2]))
+
+
 def install_api_server_files(folder, shared):
+    install_named_certificates(folder)
     admit_service_accounts()
     write(f"{folder}secrets/{apiserver.RECOVERY_CLIENT}-token/token", recovery_token())
     write(folder + "configmaps/config/config.yaml", apiserver.config())

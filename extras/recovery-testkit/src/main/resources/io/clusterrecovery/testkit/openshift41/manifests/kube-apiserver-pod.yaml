@@ -1,5 +1,5 @@
-# Without quorum, a kubelet waits for a request to end before each of etcd's containers, so requests
-# have 10 seconds here, not 60 as usual.
+# As bindata/v3.11.0/kube-apiserver/pod.yaml of github.com/openshift/cluster-kube-apiserver-operator, release-4.1:
+# all settings are in a file of the revision. The image has the stand-in for hypershift; the server is the host's.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -10,33 +10,16 @@ spec:
   hostNetwork: true
   priorityClassName: system-node-critical
   containers:
-  - name: kube-apiserver
-    image: registry.k8s.io/kube-apiserver:v@KUBERNETES@
-    command:
-    - kube-apiserver
-    - --advertise-address=@ADDRESS@
-    - --secure-port=6443
-    - --request-timeout=10s
-    - --allow-privileged=true
-    - --authorization-mode=Node,RBAC
-    - --enable-admission-plugins=NodeRestriction
-    - --enable-bootstrap-token-auth=true
-    - --client-ca-file=/etc/kubernetes/pki/ca.crt
-    - --tls-cert-file=/etc/kubernetes/pki/apiserver.crt
-    - --tls-private-key-file=/etc/kubernetes/pki/apiserver.key
-    - --etcd-servers=@ETCD_SERVERS@
-    - --etcd-cafile=/etc/kubernetes/static-pod-resources/kube-apiserver-pod-1/configmaps/etcd-serving-ca/ca-bundle.crt
-    - --etcd-certfile=/etc/kubernetes/static-pod-resources/kube-apiserver-pod-1/secrets/etcd-client/tls.crt
-    - --etcd-keyfile=/etc/kubernetes/static-pod-resources/kube-apiserver-pod-1/secrets/etcd-client/tls.key
-    - --kubelet-certificate-authority=/etc/kubernetes/pki/ca.crt
-    - --kubelet-client-certificate=/etc/kubernetes/pki/apiserver-kubelet-client.crt
-    - --kubelet-client-key=/etc/kubernetes/pki/apiserver-kubelet-client.key
-    - --kubelet-preferred-address-types=InternalIP,Hostname
-    - --service-account-issuer=https://kubernetes.default.svc.cluster.local
-    - --service-account-key-file=/etc/kubernetes/pki/sa.pub
-    - --service-account-signing-key-file=/etc/kubernetes/pki/sa.key
-    - --service-cluster-ip-range=10.96.0.0/16
+  - name: kube-apiserver-1
+    image: quay.lab.test/openshift/hypershift:4.1
+    command: [hypershift, openshift-kube-apiserver]
+    args:
+    - --config=/etc/kubernetes/static-pod-resources/configmaps/config/config.yaml
     volumeMounts:
-    - {name: kubernetes, mountPath: /etc/kubernetes, readOnly: true}
+    - {name: program, mountPath: /opt/kube-apiserver, readOnly: true}
+    - {name: pki, mountPath: /etc/kubernetes/pki, readOnly: true}
+    - {name: resource-dir, mountPath: /etc/kubernetes/static-pod-resources, readOnly: true}
   volumes:
-  - {name: kubernetes, hostPath: {path: /etc/kubernetes}}
+  - {name: program, hostPath: {path: /usr/local/bin/kube-apiserver}}
+  - {name: pki, hostPath: {path: /etc/kubernetes/pki}}
+  - {name: resource-dir, hostPath: {path: /etc/kubernetes/static-pod-resources/kube-apiserver-pod-1}}

@@ -33,7 +33,12 @@ final class OpenShift41Seed {
           "kube-scheduler-pod.yaml");
 
   private static final List<String> IMAGE_PROGRAMS =
-      List.of("etcd", "kube-client-agent", "kube-etcd-signer-server", "setup-etcd-environment");
+      List.of(
+          "etcd",
+          "hypershift",
+          "kube-client-agent",
+          "kube-etcd-signer-server",
+          "setup-etcd-environment");
   private static final List<String> PROGRAMS =
       List.of(
           "crictl",
@@ -63,6 +68,10 @@ final class OpenShift41Seed {
                 "/etc/kubernetes/manifests/" + each, FOLDER + "manifests/" + each, values));
     seed.file("/etc/etcd/etcd.conf", HostSeed.resource(FOLDER + "etcd.conf"))
         .secret("/var/lib/kubelet/config.json", "{\"auths\": {\"quay.lab.test\": {}}}\n");
+    seed.template(
+        API_SERVER + "configmaps/config/config.yaml",
+        FOLDER + "kube-apiserver-config.json",
+        values);
     authorities(seed);
     programs(seed);
     parts.scripts().ifPresent(own -> overlay(seed, own));
