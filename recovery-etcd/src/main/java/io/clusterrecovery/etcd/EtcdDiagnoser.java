@@ -68,7 +68,8 @@ public final class EtcdDiagnoser {
   /**
    * {@return a builder}
    *
-   * @param method {@link SystemdEtcd}, {@link KubeadmStaticPods} or {@link OpenShift4Scripts}
+   * @param method {@link SystemdEtcd}, {@link KubeadmStaticPods}, {@link OpenShift4Scripts} or
+   *     {@link OpenShift41Scripts}
    */
   public static Builder on(RestoreMethod method) {
     return new Builder(requireNonNull(method, "method"));
@@ -99,7 +100,7 @@ public final class EtcdDiagnoser {
   private EtcdDiagnosis lookAndDecide(
       BiFunction<String, Duration, List<Link>> kubernetes, Consumer<Link> links) {
     EtcdService service =
-        SupervisedEtcd.serviceOf(method)
+        SupervisedEtcd.observedServiceOf(method)
             .orElseThrow(
                 () ->
                     refused(
@@ -113,7 +114,8 @@ public final class EtcdDiagnoser {
     ClusterLook seen =
         new ClusterObserver(method, service, chain.surveyed(), hashLarge, remarks)
             .observe(lost, inspected, chain::noteFailedLogin);
-    return DiagnosisRules.decide(chain.walk(seen, links).withBackup(backup, backupMembers));
+    return DiagnosisRules.decide(
+        chain.walk(seen, links).withBackup(backup, backupMembers), service.restoresOnlySnapshots());
   }
 
   @Override

@@ -89,13 +89,16 @@ public record EtcdSetup(
   }
 
   private static Map<String, String> readSettings(RemoteHost host, RestoreMethod method) {
-    return SupervisedEtcd.serviceOf(method).map(service -> service.settings(host)).orElse(Map.of());
+    return SupervisedEtcd.observedServiceOf(method)
+        .map(service -> service.settings(host))
+        .orElse(Map.of());
   }
 
   /**
    * {@return a host's static pods, and its units of the control plane} Changes nothing.
    *
-   * @param units their names without {@code .service}; a running API server is found under any name
+   * @param units their names without {@code .service}; a running API server is found under any
+   *     name, and a running haproxy or keepalived by its usual name
    */
   public static List<HostComponent> componentsOn(RemoteHost host, List<String> units) {
     Map<String, Optional<String>> read = new HashMap<>();

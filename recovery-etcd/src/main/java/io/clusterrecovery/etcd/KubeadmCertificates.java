@@ -6,6 +6,7 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.internal.health.KubernetesCertificates;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.CertificateRenewal;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,15 @@ public final class KubeadmCertificates implements RecoveryStep<Boolean> {
         new CertificateRenewal(requireNonNull(master, "master"), Optional.of(etcd), OPERATION));
   }
 
-  /** {@return the renewal on a master without an etcd member} */
+  /**
+   * {@return whether kubeadm has set a master's API server up, as it does for kubespray too}
+   * Changes nothing.
+   */
+  public static boolean areUsedOn(RemoteHost master) {
+    return KubernetesCertificates.areKubeadms(requireNonNull(master, "master"));
+  }
+
+  /** {@return the renewal on a master without a static pod of etcd} */
   public static KubeadmCertificates on(RemoteHost master) {
     return new KubeadmCertificates(
         new CertificateRenewal(requireNonNull(master, "master"), Optional.empty(), OPERATION));

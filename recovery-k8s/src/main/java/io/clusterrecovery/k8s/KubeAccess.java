@@ -109,7 +109,15 @@ public final class KubeAccess {
    *     the context does not exist; the message names the field, or lists the existing contexts
    */
   public ApiClient client() {
-    return source.client(context);
+    return source.client(context, true);
+  }
+
+  /**
+   * {@return a new client for an {@link ApiTunnel}} A tunnel uses no proxy, so this ignores {@code
+   * proxy-url} and {@code HTTPS_PROXY}. Otherwise it is as {@link #client}.
+   */
+  public ApiClient clientForTunnel() {
+    return source.client(context, false);
   }
 
   @Override

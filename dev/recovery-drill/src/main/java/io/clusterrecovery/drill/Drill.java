@@ -173,7 +173,8 @@ public final class Drill {
     boolean typing = points.isEmpty() && options.platform().parts().typesCommands();
     // The lists of kill points have the short names.
     DrillLab drill = typing ? prepared.withLongName() : prepared;
-    TypedRecovery typed = new TypedRecovery(drill, folder, screen);
+    TypedRecovery typed =
+        new TypedRecovery(drill, folder, screen, options.platform().parts().isScripted());
     if (typing) {
       typed.prepare();
     }

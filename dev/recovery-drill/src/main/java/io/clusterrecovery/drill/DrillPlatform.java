@@ -60,6 +60,13 @@ interface DrillPlatform {
     return false;
   }
 
+  /**
+   * {@return whether a script restores etcd that takes only snapshots, and holds no controllers}
+   */
+  default boolean isScripted() {
+    return false;
+  }
+
   /** {@return a new master with all that its certificate may contain} */
   default Master described(Master host) {
     return host;

@@ -1,6 +1,7 @@
 package io.clusterrecovery.drill;
 
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.drill.outages.KubeadmByKubespray;
 import io.clusterrecovery.drill.outages.KubeadmOutages;
 import io.clusterrecovery.drill.outages.KubeadmTotalLoss;
 import io.clusterrecovery.drill.outages.Outage;
@@ -11,6 +12,7 @@ import io.clusterrecovery.testkit.LabBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** etcd and the control plane as static pods that kubeadm has made. */
 final class KubeadmDrill implements DrillPlatform {
@@ -40,7 +42,7 @@ final class KubeadmDrill implements DrillPlatform {
 
   @Override
   public List<Outage> outages() {
-    return KubeadmOutages.all();
+    return Stream.concat(KubeadmOutages.all().stream(), KubeadmByKubespray.all().stream()).toList();
   }
 
   @Override

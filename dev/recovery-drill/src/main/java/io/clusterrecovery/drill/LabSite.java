@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /** A drill's lab in this process. One request at a time. */
 final class LabSite implements DrillSite {
-  private static final Duration API_LIMIT = Duration.ofMinutes(3);
+  private static final Duration API_LIMIT = Duration.ofMinutes(10);
 
   private final DrillLab drill;
   private final Lab lab;

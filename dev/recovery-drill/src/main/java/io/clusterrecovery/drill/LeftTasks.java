@@ -13,7 +13,7 @@ public final class LeftTasks {
   public static final String DEAD_WORKER = "The node worker-0 is down.";
   public static final String OLD_MACHINES = "The nodes of these Machines are gone";
 
-  static final String LOST_ETCD_SERVERS = "Remove https://";
+  public static final String LOST_ETCD_SERVERS = "Remove https://";
 
   private LeftTasks() {}
 

@@ -25,6 +25,16 @@ final class OpenShift41Drill implements DrillPlatform {
         signer -> signer.hostname(DrillLab.SURVIVOR).kubeconfig("/etc/kubernetes/admin.conf"));
   }
 
+  @Override
+  public boolean typesCommands() {
+    return true;
+  }
+
+  @Override
+  public boolean isScripted() {
+    return true;
+  }
+
   /** etcd goes by the name of its pod. */
   @Override
   public String memberName(String host) {

@@ -324,7 +324,7 @@ final class ClusterConnections implements AutoCloseable {
     RemoteHost host = host(master);
     KubeAccess kubeconfig = login(master).access();
     ApiClient client =
-        settings.optional("context").map(kubeconfig::context).orElse(kubeconfig).client();
+        settings.optional("context").map(kubeconfig::context).orElse(kubeconfig).clientForTunnel();
     closing.add(
         ApiTunnel.open(host, client, master.address(), settings.port("port", API_PORT))::close);
     return client;

@@ -138,9 +138,11 @@ final class ClusterDiscovery {
             .max(Comparator.comparing(told -> told.members().size()))
             .orElseThrow(
                 () ->
-                    new IllegalArgumentException(
-                        "%s has no etcd, and the SDK cannot log in to a host of its etcd. %s"
-                            .formatted(target, reasons(replies))));
+                    ForeignPlatforms.runsOn(seed)
+                        ? ForeignPlatforms.failure(seed, platforms)
+                        : new IllegalArgumentException(
+                            "%s has no etcd, and the SDK cannot log in to a host of its etcd. %s"
+                                .formatted(target, reasons(replies))));
     List<ClusterHost> hosts =
         new ArrayList<>(
             hosts(
@@ -209,9 +211,19 @@ final class ClusterDiscovery {
     // Without its settings, etcd may have founded a cluster in another folder.
     List<EtcdMember> left =
         read.member().isEmpty() ? EtcdMember.listedInUsualFolder(host) : List.of();
-    List<EtcdMember> stored = left.isEmpty() ? members : left;
+    List<EtcdMember> stored = withoutReplaced(left.isEmpty() ? members : left);
     return new Told(
         platform, read, stored.isEmpty() ? listed(() -> asked(host, read)) : stored, join(lines));
+  }
+
+  /**
+   * After a restore, the database of an old etcd still has the lost members. One whose peer URL a
+   * successor has is no host of the cluster.
+   */
+  static List<EtcdMember> withoutReplaced(List<EtcdMember> stored) {
+    return stored.stream()
+        .filter(member -> member.votes() || !member.peerUrls().isEmpty())
+        .toList();
   }
 
   /** The database of an etcd that writes all the time can rarely be read. */
@@ -432,7 +444,7 @@ final class ClusterDiscovery {
   }
 
   /** {@return the host's name as a node, then its addresses} */
-  private static List<String> node(RemoteHost host) {
+  static List<String> node(RemoteHost host) {
     return runScript(host, "reading the host's name", NODE).text().lines().toList();
   }
 

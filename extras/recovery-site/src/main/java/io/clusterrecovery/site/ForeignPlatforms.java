@@ -18,12 +18,17 @@ final class ForeignPlatforms {
   private static final Map<String, String> PROCEDURES =
       Map.of(
           "k3s",
-              "'k3s server --cluster-reset', with --cluster-reset-restore-path for a snapshot: docs.k3s.io/datastore/backup-restore",
+          "'k3s server --cluster-reset', with --cluster-reset-restore-path for a snapshot: docs.k3s.io/datastore/backup-restore",
           "RKE2",
-              "'rke2 server --cluster-reset', with --cluster-reset-restore-path for a snapshot: docs.rke2.io/datastore/backup_restore",
-          "RKE", "'rke etcd snapshot-restore': rke.docs.rancher.com/etcd-snapshots",
-          "k0s", "'k0s restore': docs.k0sproject.io/stable/backup",
-          "MicroK8s", "the recovery of its dqlite: microk8s.io/docs/restore-quorum");
+          "'rke2 server --cluster-reset', with --cluster-reset-restore-path for a snapshot: docs.rke2.io/datastore/backup_restore",
+          "RKE",
+          "'rke etcd snapshot-restore': rke.docs.rancher.com/etcd-snapshots",
+          "kOps",
+          "'etcd-manager-ctl restore-backup': kops.sigs.k8s.io/operations/etcd_backup_restore_encryption",
+          "k0s",
+          "'k0s restore': docs.k0sproject.io/stable/backup",
+          "MicroK8s",
+          "the recovery of its dqlite: microk8s.io/docs/restore-quorum");
 
   private ForeignPlatforms() {}
 

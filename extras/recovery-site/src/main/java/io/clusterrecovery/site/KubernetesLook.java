@@ -55,7 +55,7 @@ final class KubernetesLook {
   /** {@return the proofs from a host's own API server; none if it should have none} */
   List<Link> prove(String name, Duration limit) {
     ClusterHost host = cluster.host(name);
-    if (!hasApiServer(host)) {
+    if (cluster.platform() instanceof OpenShift41Type || !hasApiServer(host)) {
       return List.of();
     }
     try {
@@ -142,6 +142,10 @@ final class KubernetesLook {
 
   /** A master that has lost its API server's unit still has the administrator's kubeconfig. */
   private boolean hasApiServer(ClusterHost host) {
+    if (cluster.platform() instanceof OperatedPlatform operated
+        && operated.isArbiter(cluster.connect(host.name()))) {
+      return false;
+    }
     return SiteAssembly.isStacked(cluster, host)
         || (!cluster.site().rolesGiven()
             && HostCommands.holds(

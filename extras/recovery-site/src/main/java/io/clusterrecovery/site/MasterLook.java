@@ -36,6 +36,12 @@ record MasterLook(Map<String, String> found, boolean hasUsualCertificate) {
         .wholeOut()
         .lines()
         .forEach(path -> found.put("kubeconfig", path));
+    if (!found.containsKey("kubeconfig")
+        && platform instanceof OperatedPlatform operated
+        && operated.isArbiter(host)) {
+      // The masters have it.
+      found.put("kubeconfig", platform.kubeconfig());
+    }
     return new MasterLook(found, platform.certificate(host).isPresent());
   }
 

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.k8s.KubeClusterProxy;
 import io.clusterrecovery.k8s.KubeSignerPods;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -27,9 +28,10 @@ import java.util.function.Consumer;
 public final class OpenShift41Platform implements SitePlatform {
   private static final String GROWTH = "grow etcd with a signer";
 
-  private final Consumer<EtcdSigner.Builder> signer;
+  private final BiConsumer<EtcdSigner.Builder, RemoteHost> signer;
 
-  private OpenShift41Platform(Consumer<EtcdSigner.Builder> signer) {
+  /** Takes the signer's settings, which may ask the survivor. */
+  OpenShift41Platform(BiConsumer<EtcdSigner.Builder, RemoteHost> signer) {
     this.signer = signer;
   }
 
@@ -39,7 +41,8 @@ public final class OpenShift41Platform implements SitePlatform {
    * @param settings sets what the signer needs: {@link EtcdSigner.Builder#hostname} at least
    */
   public static OpenShift41Platform signedBy(Consumer<EtcdSigner.Builder> settings) {
-    return new OpenShift41Platform(requireNonNull(settings, "settings"));
+    requireNonNull(settings, "settings");
+    return new OpenShift41Platform((signer, survivor) -> settings.accept(signer));
   }
 
   @Override
@@ -67,7 +70,7 @@ public final class OpenShift41Platform implements SitePlatform {
   private EtcdSigner signerOn(RecoverySite site) {
     EtcdSigner.Builder builder =
         EtcdSigner.on(site.host(site.survivor()), KubeSignerPods.on(site.kubernetes()));
-    signer.accept(builder);
+    signer.accept(builder, site.host(site.survivor()));
     return builder.build();
   }
 

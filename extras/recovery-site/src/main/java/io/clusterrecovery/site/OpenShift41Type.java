@@ -1,14 +1,29 @@
 package io.clusterrecovery.site;
 
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdSigner;
 import io.clusterrecovery.etcd.OpenShift41;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.internal.client.ClientCertificate;
+import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
+import java.util.Optional;
 
 /** Masters of OpenShift 4.1. */
 final class OpenShift41Type implements PlatformType {
+  /** The proofs of these parts need leases that Kubernetes 1.13 does not have. */
+  static final String UNPROVEN =
+      "the API servers, their endpoint, the controller managers, the schedulers and the Nodes work (on OpenShift 4.1, ask 'oc get clusteroperators,nodes')";
+
+  private static final String REVISION =
+      HostScripts.load(OpenShift41Type.class, "etcd-client-revision.sh");
+  private static final String CA = "configmaps/etcd-serving-ca/ca-bundle.crt";
+  private static final String CERTIFICATE = "secrets/etcd-client/tls.crt";
+  private static final String KEY = "secrets/etcd-client/tls.key";
 
   @Override
   public String name() {
@@ -22,11 +37,13 @@ final class OpenShift41Type implements PlatformType {
 
   @Override
   public SitePlatform onSite(SiteSection settings, Master survivor) {
-    return OpenShift41Platform.signedBy(signer -> set(signer, settings, survivor));
+    return new OpenShift41Platform((signer, host) -> set(signer, settings, host));
   }
 
-  private static void set(EtcdSigner.Builder signer, SiteSection settings, Master survivor) {
-    signer.hostname(settings.optional("hostname").orElse(survivor.name()));
+  /** In AWS, a node's name has a domain, and its label has only the host's name. */
+  private static void set(EtcdSigner.Builder signer, SiteSection settings, RemoteHost survivor) {
+    signer.hostname(
+        settings.optional("hostname").orElseGet(() -> ClusterDiscovery.node(survivor).get(0)));
     settings.optional("kubeconfig").ifPresent(signer::kubeconfig);
   }
 
@@ -39,8 +56,40 @@ final class OpenShift41Type implements PlatformType {
   public boolean runsOn(RemoteHost host) {
     return HostTest.holds(
         host,
-        "ls /etc/kubernetes/manifests/etcd-member.yaml /usr/local/bin/etcd-snapshot-restore.sh"
-            + " > /dev/null 2>&1");
+        "[ -e /usr/local/bin/etcd-snapshot-restore.sh ] && ls /etc/kubernetes/manifests/etcd-member.yaml"
+            + " /home/core/assets/manifests-stopped/etcd-member.yaml 2> /dev/null | grep -q .");
+  }
+
+  /**
+   * These are the files of the API server's {@code storageConfig} (defaultconfig.yaml in
+   * github.com/openshift/cluster-kube-apiserver-operator, release-4.1). Like the release's scripts,
+   * this goes by the folders: a restore moves the manifest away, and revisions change.
+   */
+  @Override
+  public Optional<ClientCertificate> certificate(RemoteHost master) {
+    return runScript(
+            master,
+            "looking for etcd's client certificate",
+            REVISION,
+            "/etc/kubernetes/static-pod-resources",
+            CA,
+            CERTIFICATE,
+            KEY)
+        .text()
+        .lines()
+        .findFirst()
+        .map(folder -> new ClientCertificate(folder + CA, folder + CERTIFICATE, folder + KEY));
+  }
+
+  @Override
+  public List<String> describe(RemoteHost host) {
+    return HostCommands.hasFiles(host, List.of(kubeconfig()))
+        ? List.of(
+            "  # To add new masters, 'oc' on the survivor uses this kubeconfig.",
+            "  kubeconfig: " + kubeconfig())
+        : List.of(
+            "  # To add new masters, 'oc' on the survivor needs a cluster-admin's kubeconfig in",
+            "  # .kube/config of root or core, such as the installer's auth/kubeconfig.");
   }
 
   @Override

@@ -96,7 +96,10 @@ public interface PlatformType {
     return false;
   }
 
-  /** {@return whether kubeadm has made the certificates, so that it can renew them} */
+  /**
+   * {@return whether kubeadm has made all certificates, also etcd's} If not, a renewal asks the
+   * hosts.
+   */
   default boolean hasKubeadmCertificates() {
     return false;
   }

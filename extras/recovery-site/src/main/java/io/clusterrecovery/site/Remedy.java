@@ -52,7 +52,8 @@ public final class Remedy {
    * expired.
    *
    * @param names the hosts, or on OpenShift any Nodes; without any, all of them
-   * @throws RefusedException on other platforms, and on OpenShift if no API server is ready
+   * @throws RefusedException if kubeadm has not set the API servers up, and on OpenShift if no API
+   *     server is ready
    */
   public static Remedy renewing(ClusterDescription cluster, String... names) {
     if (cluster.platform() instanceof OperatedPlatform) {
@@ -67,22 +68,14 @@ public final class Remedy {
           cluster.connect(renewal.through().name()),
           Optional.empty());
     }
-    if (!cluster.platform().hasKubeadmCertificates()) {
-      throw refused(
-          Code.PLATFORM_UNSUPPORTED,
-          "The SDK renews only certificates that kubeadm has made, and those of the kubelets of OpenShift 4.12 and later.",
-          "Renew them in the way that they were made, and restart the programs that use them.");
-    }
-    List<ClusterHost> hosts =
-        names.length == 0
-            ? cluster.hosts()
-            : Stream.of(names).distinct().map(cluster::host).toList();
+    boolean withEtcd = cluster.platform().hasKubeadmCertificates();
+    List<ClusterHost> hosts = findKubeadmHosts(cluster, names);
     Map<String, RecoveryStep<Boolean>> steps = new LinkedHashMap<>();
     List<KubeadmCertificates> renewals = new ArrayList<>();
     for (ClusterHost each : hosts) {
       RemoteHost host = cluster.connect(each.name());
       KubeadmCertificates renewal =
-          each.runs(ClusterHost.Role.ETCD)
+          withEtcd && each.runs(ClusterHost.Role.ETCD)
               ? KubeadmCertificates.on(host, cluster.etcd(each.name()))
               : KubeadmCertificates.on(host);
       renewals.add(renewal);
@@ -90,7 +83,9 @@ public final class Remedy {
     }
     steps.put(
         "renew certificates: " + hosts.get(0).name(),
-        cluster.masterNames().addTo(firstStep(renewals, cluster, hosts)));
+        cluster
+            .masterNames()
+            .addTo(withEtcd ? firstStep(renewals, cluster, hosts) : withoutEtcd(renewals.get(0))));
     return new Remedy(
         "renew certificates",
         name -> {
@@ -100,6 +95,51 @@ public final class Remedy {
         },
         cluster.connect(hosts.get(0).name()),
         Optional.empty());
+  }
+
+  /** Where another installer runs etcd, as kubespray does, the hosts are asked. */
+  private static List<ClusterHost> findKubeadmHosts(ClusterDescription cluster, String... names) {
+    List<ClusterHost> wanted =
+        names.length == 0
+            ? cluster.hosts()
+            : Stream.of(names).distinct().map(cluster::host).toList();
+    if (cluster.platform().hasKubeadmCertificates()) {
+      return wanted;
+    }
+    List<ClusterHost> found =
+        wanted.stream()
+            .filter(
+                host ->
+                    host.runs(ClusterHost.Role.API)
+                        && KubeadmCertificates.areUsedOn(cluster.connect(host.name())))
+            .toList();
+    if (found.isEmpty() || (names.length > 0 && !found.equals(wanted))) {
+      throw refused(
+          Code.PLATFORM_UNSUPPORTED,
+          "The SDK renews only certificates that kubeadm has made, and those of the kubelets of OpenShift 4.12 and later. It finds no API server of kubeadm on %s."
+              .formatted(
+                  String.join(
+                      ", ",
+                      wanted.stream()
+                          .filter(host -> !found.contains(host))
+                          .map(ClusterHost::name)
+                          .toList())),
+          "Renew them in the way that they were made, and restart the programs that use them.");
+    }
+    return found;
+  }
+
+  private static RecoveryStep<Boolean> withoutEtcd(KubeadmCertificates renewal) {
+    return new ForwardingStep<>(
+        renewal,
+        run -> {
+          Prepared<Boolean> own = renewal.prepare(run);
+          Plan.Builder plan =
+              Plan.of(own.plan().operation(), own.plan().target()).addAll(own.plan());
+          plan.warn(
+              "kubeadm has not set etcd up, so this renewal neither checks nor renews etcd's own certificates, and does not restart etcd.");
+          return new Prepared<>(plan.build(), own.act());
+        });
   }
 
   /**

@@ -75,15 +75,13 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     }
     if (!settings.masters().any()
         && settings.lost().size() > (layout().first().isPresent() ? 1 : 0)) {
-      String task =
-          "Add new masters in place of %s, such as with 'recover add'."
-              .formatted(
-                  names(settings.lost().stream().filter(old -> !isFirstMaster(old)).toList()));
       recovery.check(
           new PlanCheck(
               "look for new masters",
               "",
-              plan -> OpenTasks.plan(plan, Task.about(TaskSubject.MISSING_MASTERS.name(), task))));
+              plan ->
+                  OpenTasks.plan(
+                      plan, Task.about(TaskSubject.MISSING_MASTERS.name(), growthTask()))));
     }
 
     return withNewMasters(recovery, true);
@@ -195,7 +193,11 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         ? recovery
         : recovery
             .after(
-                RecoveryPart.BACKUP, ENDPOINT, found -> endpoint(found.masters(), found.masters()))
+                RecoveryPart.BACKUP,
+                ENDPOINT,
+                found ->
+                    new BalancerTask(site, settings, found.masters())
+                        .addTo(endpoint(found.masters(), found.masters())))
             .describe(
                 ENDPOINT, "check that the masters reach the API at the address that kubelets use");
   }
@@ -253,6 +255,9 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (settings.masters().any() && layout().stacked() && layout().first().isEmpty()) {
       settings.platform().checkAdmission(site).forEach(plan::refuse);
     }
+    if (settings.masters().any() && isOfClusterApi()) {
+      plan.warn(ClusterApi.joinWarning(settings.masters().names()));
+    }
     probeTunnels(plan);
     masterNames().addTo(plan);
     if (layout().stacked()) {
@@ -291,6 +296,19 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     return settings.masters().names().contains(old.name())
         ? "Take the old host of %s at %s out of service.".formatted(old.name(), old.address())
         : "Drain and delete the node %s, and take its host out of service.".formatted(old.name());
+  }
+
+  private String growthTask() {
+    String lost = names(settings.lost().stream().filter(old -> !isFirstMaster(old)).toList());
+    return isOfClusterApi()
+        ? ClusterApi.growthTask(lost)
+        : "Add new masters in place of %s, such as with 'recover add'.".formatted(lost);
+  }
+
+  private boolean isOfClusterApi() {
+    return layout().stacked()
+        && layout().first().isEmpty()
+        && ClusterApi.owns(site.host(settings.survivor()), settings.platform().restoreMethod(site));
   }
 
   private boolean isFirstMaster(Master lost) {

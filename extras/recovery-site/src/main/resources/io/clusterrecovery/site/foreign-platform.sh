@@ -8,6 +8,8 @@ elif [ -d /var/lib/k0s/pki ]; then
   echo k0s
 elif [ -d /var/snap/microk8s/current ]; then
   echo MicroK8s
-elif [ -e /etc/kubernetes/ssl/kube-node.pem ] && [ -d /var/lib/etcd ]; then
+elif [ -d /etc/kubernetes/pki/etcd-manager-main ]; then
+  echo kOps
+elif [ -e /etc/kubernetes/ssl/kube-node.pem ] && { [ -d /var/lib/etcd ] || [ -e /etc/kubernetes/ssl/kube-apiserver.pem ]; }; then
   echo RKE
 fi

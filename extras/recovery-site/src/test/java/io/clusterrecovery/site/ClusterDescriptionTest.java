@@ -70,16 +70,6 @@ class ClusterDescriptionTest {
   }
 
   @Test
-  void renewing_withoutKubeadm_isRefused() throws IOException {
-    try (ClusterDescription cluster = read("platform: systemd\nmasters: {a: 10.0.0.1}")) {
-      assertThatThrownBy(() -> Remedy.renewing(cluster))
-          .isInstanceOfSatisfying(
-              RefusedException.class,
-              e -> assertThat(e.code()).isEqualTo(Code.PLATFORM_UNSUPPORTED));
-    }
-  }
-
-  @Test
   void change_thatDoesNotFitThePlatform_isRefusedBeforeAnyHostIsReached() throws IOException {
     String masters = "\nmasters: {a: 192.0.2.1, b: 192.0.2.2, c: 192.0.2.3}";
     try (ClusterDescription openShift = read("platform: openshift4" + masters);

@@ -53,7 +53,7 @@ public record ProxyUrl(String setting, URI uri) {
 
   public Optional<PasswordAuthentication> login() {
     return Optional.ofNullable(uri.getRawUserInfo())
-        .map(user -> (user + ":").split(":", -1))
+        .map(user -> (user.contains(":") ? user : user + ":").split(":", 2))
         .map(
             parts ->
                 new PasswordAuthentication(decoded(parts[0]), decoded(parts[1]).toCharArray()));

@@ -32,6 +32,8 @@ public enum TaskSubject {
   OVN_DATABASES,
   /** A growth has ended at two voters. Closed when a growth finds another number. */
   TWO_VOTERS,
+  /** The load balancers that the SDK does not manage. */
+  OTHER_BALANCERS,
   OPTIONAL_STEP("The optional step '(.+?)' is not done\\. ");
 
   /** The beginnings of such tasks in journals that have no subjects. A group is the name. */

@@ -16,7 +16,7 @@ public final class KubeadmOutages {
   private static final String MANIFESTS = "/etc/kubernetes/manifests";
 
   /** The same certificates, which ended yesterday. */
-  private static final String EXPIRE =
+  static final String EXPIRE =
       """
       set -e
       cd /etc/kubernetes/pki
@@ -25,6 +25,7 @@ public final class KubeadmOutages {
           openssl x509 -req -copy_extensions copy -CA "$3.crt" -CAkey "$3.key" -days -1 -out /tmp/old
       }
       for name in etcd/server etcd/peer apiserver-etcd-client; do
+        [ -e $name.crt ] || continue
         expire $name.crt $name.key etcd/ca && cat /tmp/old > $name.crt
       done
       expire apiserver.crt apiserver.key ca && cat /tmp/old > apiserver.crt
@@ -81,7 +82,7 @@ public final class KubeadmOutages {
       "kubeadm: {join: {skipPhases: [preflight], nodeRegistration: {kubeletExtraArgs: [{name: node-ip, value: \\\"{address}\\\"}]}}}";
 
   /** The lab's authorities last a week. */
-  private static final List<String> RENEWAL_TASKS =
+  static final List<String> RENEWAL_TASKS =
       List.of(
           "The authority /etc/kubernetes/pki/etcd/ca.crt",
           "The authority /etc/kubernetes/pki/ca.crt",

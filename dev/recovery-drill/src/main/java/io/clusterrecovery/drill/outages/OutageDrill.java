@@ -158,7 +158,7 @@ public final class OutageDrill {
    * {@return the commands of the first advice that has any} If the first advice is to wait, there
    * are none.
    */
-  static List<String> firstCommands(String screen) {
+  public static List<String> firstCommands(String screen) {
     return screen.replace('\n', ' ').matches(".*Give (it|them) a minute.*")
         ? List.of()
         : Stream.of(screen.split("\n\n", -1))
@@ -210,12 +210,16 @@ public final class OutageDrill {
     lab.kubectl(host, "wait", "--for=condition=Ready", "--timeout=20s", "node/" + host);
   }
 
-  /** {@return the names of the members that an etcd lists, sorted} */
+  /** {@return the hosts of the members that an etcd lists, sorted} */
   static List<String> voters(OutageLab lab, Tool etcdctl) {
     return ask(lab, etcdctl, "member", "list")
         .lines()
         .map(line -> line.split(", ", -1))
-        .map(row -> row[1].equals("started") && row[5].equals("false") ? row[2] : "no voter")
+        .map(
+            row ->
+                row[1].equals("started") && row[5].equals("false")
+                    ? OutageLab.hostOf(row[2])
+                    : "no voter")
         .sorted()
         .toList();
   }

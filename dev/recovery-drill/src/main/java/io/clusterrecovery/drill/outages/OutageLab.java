@@ -153,6 +153,11 @@ public final class OutageLab implements AutoCloseable {
     return members.stream().mapToInt(name -> name.charAt(name.length() - 1) - '0').toArray();
   }
 
+  /** {@return the host of a member} An installer can call the members etcd1, etcd2 and so on. */
+  static String hostOf(String member) {
+    return member.matches("etcd\\d") ? master(member.charAt(4) - '1') : member;
+  }
+
   static String master(int number) {
     return "master-" + number;
   }

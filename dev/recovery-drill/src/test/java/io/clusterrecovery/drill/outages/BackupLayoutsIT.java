@@ -2,10 +2,24 @@ package io.clusterrecovery.drill.outages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.Master;
+import io.clusterrecovery.backup.internal.archive.MasterFile;
+import io.clusterrecovery.backup.internal.archive.Places;
+import io.clusterrecovery.backup.internal.collect.MasterFiles;
+import io.clusterrecovery.drill.LabTools;
+import io.clusterrecovery.etcd.KubeadmStaticPods;
+import io.clusterrecovery.site.ClusterHost;
+import io.clusterrecovery.ssh.SshHost;
+import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
 import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +51,42 @@ class BackupLayoutsIT {
       echo ETCD_LOG_LEVEL=info > /srv/later/env
       printf '[Service]\\nEnvironmentFile=/srv/later/env\\n' > /etc/systemd/system/etcd.service.d/unloaded.conf
       """;
+
+  @Test
+  void read_haproxyRunsAsAUnit_holdsItsSettingsAndNeedsNoSuchUnit() {
+    try (Lab lab = Lab.builder().hosts("m").start();
+        SshHost ssh = new LabTools(lab).ssh(lab.host("m"))) {
+      ClusterHost master =
+          new ClusterHost(
+              new Master("m", lab.host("m").address()),
+              "m",
+              Set.of(ClusterHost.Role.API),
+              "m",
+              Optional.empty(),
+              Optional.empty());
+      Supplier<MasterFiles> read =
+          () ->
+              MasterFiles.read(
+                  master, ssh, KubeadmStaticPods.ofHost(), Places.of(List.of(), List.of()), 1);
+      assertThat(read.get().files()).isEmpty();
+
+      lab.host("m")
+          .script(
+              """
+        printf 'listen api\\n  bind 127.0.0.1:8443\\n' > /srv/api.cfg
+        echo 'EXTRAOPTS="-f /srv/api.cfg"' > /etc/default/haproxy
+        systemctl unmask haproxy && systemctl start haproxy
+        """)
+          .orThrow();
+
+      MasterFiles running = read.get();
+      assertThat(running.files())
+          .map(MasterFile::path)
+          .contains("/etc/haproxy/haproxy.cfg", "/etc/default/haproxy", "/srv/api.cfg");
+      assertThat(running.host().units()).isEmpty();
+      assertThat(running.gaps()).isEmpty();
+    }
+  }
 
   @ParameterizedTest
   @CsvSource({

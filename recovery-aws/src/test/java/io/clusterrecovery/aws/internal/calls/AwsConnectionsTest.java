@@ -74,6 +74,17 @@ class AwsConnectionsTest {
     assertThat(ProxyUrl.forServer(server, Map.of("HTTP_PROXY", "p"))).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"me:a:b, a:b", "me:a%3Ab, a:b", "me, ''"})
+  void login_passwordOfAProxy_isAllBehindTheFirstColon(String login, String password) {
+    assertThat(
+            ProxyUrl.parse("HTTPS_PROXY", "http://" + login + "@p")
+                .login()
+                .orElseThrow()
+                .getPassword())
+        .isEqualTo(password.toCharArray());
+  }
+
   @Test
   void open_unusableSetting_isNamedWithoutItsSecret() {
     assertThatThrownBy(() -> open("https://aws.test", "HTTPS_PROXY", "http://me:hush @p"))

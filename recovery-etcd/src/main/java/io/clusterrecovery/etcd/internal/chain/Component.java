@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** The programs of a control plane. Ports are the defaults in their references. */
 enum Component {
-  RUNTIME(Part.RUNTIME, "containerd|crio|cri-docker", 60, 0),
+  RUNTIME(Part.RUNTIME, "containerd|crio|cri-docker|cri-dockerd", 60, 0),
   KUBELET(Part.KUBELET, "kubelet", 60, 10250),
   ETCD(Part.ETCD, "etcd", 60, 2379),
   API_SERVER(Part.API_SERVER, "kube-apiserver", 120, 6443),

@@ -7,6 +7,8 @@ import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
+import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
+import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
 import io.clusterrecovery.internal.shared.LogQuotes;
 import java.time.Instant;
 import java.util.Comparator;
@@ -22,12 +24,14 @@ public final class HostSurvey {
   /** Linux gives times of processes in USER_HZ, which is 100 (proc_stat(5)). */
   private static final int MILLIS_PER_TICK = 10;
 
+  private final RemoteHost host;
   private final HostInventory inventory;
   private final Optional<String> etcdUnit;
   private final List<Definition.Pod> pods;
   private final Map<Component, Installation> found = new EnumMap<>(Component.class);
 
-  private HostSurvey(HostInventory inventory, Optional<String> etcdUnit) {
+  private HostSurvey(RemoteHost host, HostInventory inventory, Optional<String> etcdUnit) {
+    this.host = host;
     this.inventory = inventory;
     this.etcdUnit = etcdUnit.map(name -> name.replaceFirst("\\.service$", ""));
     this.pods =
@@ -48,6 +52,7 @@ public final class HostSurvey {
     List<String> names =
         Stream.of(Component.values()).flatMap(one -> one.names().stream()).toList();
     return new HostSurvey(
+        host,
         HostInventory.read(
             host,
             // First, because the processes' times count from the start of the script.
@@ -80,7 +85,7 @@ public final class HostSurvey {
   }
 
   private Installation find(Component component) {
-    Definition definition = definition(component);
+    Definition definition = component == Component.RUNTIME ? runtime() : definition(component);
     Optional<HostProcess> process =
         inventory.processes().stream()
             .filter(one -> one.inHostNetwork() && component.isRunBy(Invocation.of(one)))
@@ -94,6 +99,28 @@ public final class HostSurvey {
             && unit.isActive();
     return new Installation(
         component, definition, process, serves ? Optional.of(Instant.EPOCH) : started);
+  }
+
+  /**
+   * Docker brings a containerd of its own, so among several runtimes the kubelet's socket decides.
+   */
+  private Definition runtime() {
+    long installed =
+        inventory.units().stream()
+            .filter(unit -> unit.exists() && Component.RUNTIME.names().contains(unit.name()))
+            .count();
+    return definition(Component.KUBELET)
+        .start()
+        .filter(any -> installed > 1)
+        .flatMap(kubelet -> ProgramSettings.read(host, kubelet).find("container-runtime-endpoint"))
+        .flatMap(
+            socket -> unit(one -> Component.RUNTIME.isRunBy(one) && isSocketOf(socket, one.name())))
+        .orElseGet(() -> definition(Component.RUNTIME));
+  }
+
+  /** {@return whether a kubelet's setting names the usual socket of a runtime's unit} */
+  static boolean isSocketOf(ProgramSetting socket, String runtime) {
+    return socket.value().contains("/run/" + runtime);
   }
 
   private Definition definition(Component component) {

@@ -134,7 +134,7 @@ public final class HostWalk {
     return trial
         .settingsOf(Component.KUBELET)
         .flatMap(settings -> settings.find("container-runtime-endpoint"))
-        .filter(socket -> !socket.value().contains("/run/" + runtime.name()))
+        .filter(socket -> !HostSurvey.isSocketOf(socket, runtime.name()))
         .isPresent();
   }
 

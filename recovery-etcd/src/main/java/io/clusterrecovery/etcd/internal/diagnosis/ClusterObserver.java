@@ -99,12 +99,25 @@ public record ClusterObserver(
         Stream.concat(reports.causes().stream(), split.stream()).toList(),
         off,
         snapshot.map(InspectedSnapshot::snapshot),
-        service.renewsCertificates(),
+        renewsExpired(looks, reports),
         service.operator(),
         BackupPosition.NONE,
         reports
             .locks()
             .withRollbacksOn(reports.all().stream().map(one -> one.host().host()).toList()));
+  }
+
+  /** Only the hosts with an expired certificate are asked. */
+  private boolean renewsExpired(List<MemberLook> looks, HostReports reports) {
+    List<String> expired =
+        Stream.concat(
+                looks.stream().flatMap(look -> look.causes().stream()), reports.causes().stream())
+            .filter(cause -> cause.kind() == Cause.Kind.CERTIFICATE_EXPIRED)
+            .map(Cause::host)
+            .toList();
+    return hosts.stream()
+        .filter(each -> expired.contains(each.name()))
+        .allMatch(each -> service.renewsCertificates(each.host()));
   }
 
   private Visit visit(HostToObserve each, MemberObserver observer) {

@@ -38,14 +38,25 @@ import java.util.stream.Stream;
 public final class DiagnosisRules {
   private final ClusterLook seen;
   private final Roster roster;
+  private final boolean onlySnapshots;
 
-  private DiagnosisRules(ClusterLook seen) {
+  private DiagnosisRules(ClusterLook seen, boolean onlySnapshots) {
+    this.onlySnapshots = onlySnapshots;
     this.seen = seen;
     this.roster = Roster.of(seen.members());
   }
 
   public static EtcdDiagnosis decide(ClusterLook seen) {
-    return new DiagnosisRules(seen).decide();
+    return decide(seen, false);
+  }
+
+  /**
+   * Likewise; {@code onlySnapshots} says that the restore of a snapshot is the platform's only
+   * remedy.
+   */
+  public static EtcdDiagnosis decide(ClusterLook seen, boolean onlySnapshots) {
+    EtcdDiagnosis found = new DiagnosisRules(seen, onlySnapshots).decide();
+    return onlySnapshots ? SnapshotOnlyRules.adapt(found) : found;
   }
 
   private EtcdDiagnosis decide() {
@@ -191,7 +202,7 @@ public final class DiagnosisRules {
                       serving == 1
                           ? "its only member serves"
                           : "all %s members serve".formatted(serving))
-              + (serving == 2
+              + (serving == 2 && !onlySnapshots
                   ? " Two members survive no loss: add a third with 'recover add'."
                   : "")
               + (causes.stream()
@@ -388,7 +399,7 @@ public final class DiagnosisRules {
     List<MemberLook> listed = silent.stream().filter(roster::isListed).toList();
     List<Advice> advice = new ArrayList<>(Advices.switchOn(roster, listed, seen.off()));
     boolean vouched = seen.off().containsAll(Roster.names(silent));
-    advice.addAll(new RestoreAdviceRules(seen, roster, vouched).advice());
+    advice.addAll(new RestoreAdviceRules(seen, roster, vouched, onlySnapshots).advice());
     return advice;
   }
 }

@@ -32,8 +32,9 @@ import java.util.stream.Stream;
  * of another kind follows.
  *
  * @param vouched whether the caller has called all silent hosts lost
+ * @param onlySnapshots whether the platform restores nothing else, and fences no host
  */
-record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
+record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, boolean onlySnapshots) {
 
   List<Advice> advice() {
     List<MemberLook> usable =
@@ -131,6 +132,9 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
 
   /** {@return the restore of a host's data, if the platform has one} */
   private Optional<Advice> fromHost(MemberLook on, DataSource source) {
+    if (onlySnapshots) {
+      return Optional.empty();
+    }
     if (source.kind() == DataSource.Kind.OWN_DATA) {
       return whyNotOwnData(on).isPresent() ? Optional.empty() : Optional.of(fromSound(on));
     }
@@ -221,8 +225,11 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
         .flatMap(operator -> operator.whyNotOwnData(look.service(), look.process().answers()));
   }
 
-  /** {@return what a platform with an operator adds to the advice to restore a snapshot} */
+  /** {@return what a platform adds to the advice to restore a snapshot} */
   private String backupNotes() {
+    if (onlySnapshots) {
+      return SnapshotOnlyRules.adviseSaving(bestFirst(roster.soundVoters()));
+    }
     Optional<String> unused =
         roster.those(roster::isSound).stream()
             .flatMap(look -> whyNotOwnData(look).stream())
@@ -374,6 +381,9 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched) {
   private String rejoining(List<MemberLook> joining) {
     if (joining.isEmpty()) {
       return "";
+    }
+    if (onlySnapshots) {
+      return " First stop etcd on %s, and keep it from starting.".formatted(words(joining));
     }
     return seen.operator().isPresent()
         ? " This stops etcd on %s. The next diagnosis tells how to go on there."

@@ -60,8 +60,8 @@ public interface EtcdService {
     return Optional.empty();
   }
 
-  /** {@return whether the SDK can renew the platform's certificates} */
-  default boolean renewsCertificates() {
+  /** {@return whether the SDK can renew expired certificates of a host} */
+  default boolean renewsCertificates(RemoteHost host) {
     return false;
   }
 
@@ -84,6 +84,11 @@ public interface EtcdService {
    */
   default boolean startsFencedSurvivor() {
     return true;
+  }
+
+  /** {@return whether the restore of a snapshot is the SDK's only remedy there} */
+  default boolean restoresOnlySnapshots() {
+    return false;
   }
 
   /** {@return the operator that adds members, if the platform has one} */

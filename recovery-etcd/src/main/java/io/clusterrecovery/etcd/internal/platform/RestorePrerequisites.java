@@ -33,7 +33,7 @@ public final class RestorePrerequisites {
   /** For a host that is to restore with what it has itself. */
   public static List<Refusal> toolRefusals(String host, HostFacts facts) {
     String next =
-        "Give an etcdutl of the same version as etcd with %s, and the SDK uploads it."
+        "Give an etcdutl of the same version as etcd with %s, and the SDK uploads it. The archives at github.com/etcd-io/etcd/releases have it."
             .formatted(Setting.TOOLS);
     return facts.tool().path().isEmpty()
         ? List.of(facts.obstacles().withoutTool(host, next))

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * @param containers empty for a unit, and for a manifest that is not valid
  */
 public record Startup(String name, String file, Optional<Unit> unit, List<PodManifest> containers) {
+  /** These can serve the cluster's endpoint on the masters (kubeadm, ha-considerations.md). */
+  private static final List<String> BALANCERS = List.of("haproxy", "keepalived");
+
   /**
    * The facts of a unit.
    *
@@ -50,7 +53,7 @@ public record Startup(String name, String file, Optional<Unit> unit, List<PodMan
                     units.stream().map(HostInventory.Part::unit),
                     Stream.of(
                         HostInventory.Part.PROCESSES,
-                        HostInventory.Part.SERVICES,
+                        HostInventory.Part.servicesWith(BALANCERS),
                         HostInventory.Part.PODS))
                 .toArray(HostInventory.Part[]::new));
     Map<String, Startup> found = new LinkedHashMap<>();
@@ -58,7 +61,9 @@ public record Startup(String name, String file, Optional<Unit> unit, List<PodMan
       Invocation start = Invocation.of(inventory, unit);
       if (unit.exists()
           && (units.contains(unit.name())
-              || (unit.running() && CachingProgram.of(start.command()).isPresent()))) {
+              || (unit.running()
+                  && (CachingProgram.of(start.command()).isPresent()
+                      || BALANCERS.contains(unit.name()))))) {
         found.putIfAbsent(unit.name(), ofUnit(inventory, unit, start));
       }
     }

@@ -192,10 +192,27 @@ print_unit_files() {
   loaded=$(printf '%s\n' "$shown" | sed -n 's/^FragmentPath=//p')
   own=/etc/systemd/system/$1
   [ -z "$loaded" ] || [ ! -s "$own" ] || [ "$own" -ef "$loaded" ] || echo overridden=yes
+  files=$(printf '%s\n' "$shown" | sed -n 's/^FragmentPath=//p; /^DropInPaths=/{s///; s| /|\n/|g; p;}')
   for base in /etc /run /usr/local/lib /usr/lib /lib; do
     for file in "$base/systemd/system/$1.d"/*.conf; do
       [ ! -s "$file" ] || printf 'drop-in=%s\n' "${file##*/}"
     done
+    for file in "$base/systemd/system/$1" "$base/systemd/system/$1.d"/*.conf "$base"/systemd/system/service.d/*.conf; do
+      [ ! -e "$file" ] || files=$files$IFS$file
+    done
+  done
+  case $shown in *NeedDaemonReload=yes*) print_reload_of_all ;; esac
+}
+
+# Prints "all-outdated" if even a unit without files needs a reload, and then those of $files that have
+# changed or gone since the last one. systemd dates a file by it (manager_ready, src/core/manager.c).
+print_reload_of_all() {
+  [ "$(systemctl show init.scope --property=NeedDaemonReload)" = NeedDaemonReload=yes ] || return 0
+  echo all-outdated=yes
+  set -- -cnewer /run/systemd/systemd-units-load
+  [ -e "$2" ] || set -- -newermt "@$(sed -n 's/^btime //p' /proc/stat)"
+  for file in $files; do
+    [ -n "$(find -L "$file" -maxdepth 0 ! "$@" 2> /dev/null)" ] || printf 'changed=%s\n' "$file"
   done
 }
 

@@ -239,6 +239,22 @@ class HostWalkTest {
     assertFirst(part, state, evidence);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "cri-docker, cri-dockerd.sock",
+    "cri-dockerd, cri-dockerd.sock",
+    "crio, crio/crio.sock"
+  })
+  void walk_runtimeOnTheKubeletsSocketIsStoppedBesideAnother_namesIt(String unit, String socket) {
+    master.unit(unit, "inactive", "");
+    master.units.compute(
+        "kubelet", (name, shown) -> shown.replace("--pod-manifest-path", "--config"));
+    master.host.file("/pods", "containerRuntimeEndpoint: unix:///var/run/" + socket);
+
+    assertThat(assertFirst(Part.RUNTIME, State.NOT_STARTED, "is stopped").command())
+        .containsExactly("systemctl", "start", unit);
+  }
+
   @Test
   void walk_runtimeWaitsForAnotherUnit_namesThatUnit_andAdvisesNoStart() {
     master.units.remove("containerd");

@@ -293,6 +293,27 @@ class DiagnosisRulesTest {
         .isEqualTo(first);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "slow silent silent, RESTORE_SNAPSHOT, recover save",
+    "badlog damaged silent, RESTORE_SNAPSHOT, First stop etcd on b",
+    "serves serves damaged, CURE, To replace c",
+    "serves serves silent, CURE, To replace c"
+  })
+  void decide_platformRestoresOnlySnapshots_advisesNoOtherRemedy(
+      String states, Advice.Action action, String words) {
+    List<MemberLook> looks =
+        NAMES.stream().map(name -> look(name, states.split(" ", -1)[NAMES.indexOf(name)])).toList();
+    ClusterLook seen =
+        new ClusterLook(looks, List.of(), Set.of(), Optional.empty(), false, Optional.empty());
+
+    assertThat(DiagnosisRules.decide(seen, true).advice())
+        .filteredOn(advice -> advice.action() != Advice.Action.SWITCH_ON)
+        .singleElement()
+        .satisfies(advice -> assertThat(advice.action()).isEqualTo(action))
+        .satisfies(advice -> assertThat(advice.text()).contains(words));
+  }
+
   private static EtcdDiagnosis decide(MemberLook... looks) {
     return DiagnosisRules.decide(
         new ClusterLook(

@@ -88,6 +88,30 @@ class HostInventoryIT {
     }
   }
 
+  /** Since systemd 255, that enabling sets NeedDaemonReload of all units. */
+  @Test
+  void unitFiles_anotherUnitWasEnabledWithoutAReload_refusesOnlyAfterAnEdit() {
+    for (String edit :
+        List.of("touch kept.service", "touch kept.service.d/a.conf", "rm kept.service.d/a.conf")) {
+      host.script(
+              """
+        set -e; cd /etc/systemd/system; mkdir -p kept.service.d; echo '[Unit]' > kept.service.d/a.conf
+        printf '[Service]\\nExecStart=/bin/sleep infinity\\n[Install]\\nWantedBy=rescue.target\\n' | tee kept.service > other.service
+        systemctl disable other; systemctl start kept; systemctl enable --no-reload other
+        """)
+          .orThrow();
+      SystemdRuntime runtime =
+          new SystemdRuntime(ssh, EtcdUnit.of(ssh, "kept"), List.of(), "/unused");
+      assertThat(runtime.startRefusals(true)).isEmpty();
+
+      host.script("cd /etc/systemd/system && " + edit).orThrow();
+      assertThat(runtime.startRefusals(true))
+          .singleElement()
+          .asString()
+          .contains("changed on disk");
+    }
+  }
+
   @Test
   void of_hostWithoutApiServer_saysSo() {
     assertThat(HostEncryptionLook.of(ssh)).isEqualTo(new HostEncryption.NoApiServer());

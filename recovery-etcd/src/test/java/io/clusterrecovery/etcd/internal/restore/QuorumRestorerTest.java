@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class QuorumRestorerTest {
@@ -168,6 +169,16 @@ class QuorumRestorerTest {
     assertThat(restorer("127.0.0.1").lost("m1", "m2").build().plan().refusals())
         .extracting(Refusal::code)
         .containsExactly(Code.ETCD_UNREACHABLE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 0", "changed=/etc/systemd/system/etcd.service, 1"})
+  void plan_allUnitsNeedAReload_refusesOnlyIfEtcdsFilesHaveChanged(String line, int refusals) {
+    host.prints(
+        "systemctl show",
+        unit("inactive") + "NeedDaemonReload=yes\nall-outdated=yes\n" + line + "\n");
+
+    assertThat(restorer("127.0.0.1").lost("m1", "m2").build().plan().refusals()).hasSize(refusals);
   }
 
   @Test

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface AccessSource {
 
   /** {@return a client in that context, or in the current one} */
-  ApiClient client(Optional<String> context);
+  ApiClient client(Optional<String> context, boolean proxied);
 
   static AccessSource standard(Map<String, String> environment) {
     List<Path> named =
@@ -51,13 +51,13 @@ public sealed interface AccessSource {
     }
 
     @Override
-    public ApiClient client(Optional<String> context) {
+    public ApiClient client(Optional<String> context, boolean proxied) {
       List<Path> there = files.stream().filter(Files::exists).toList();
       if (there.isEmpty()) {
         String found = "No kubeconfig was found at " + this + ".";
         throw unreadable(found, "Use the path of an existing kubeconfig, or set KUBECONFIG.", null);
       }
-      return made(Kubeconfigs.joined(there), context, toString(), environment);
+      return made(Kubeconfigs.joined(there), context, toString(), environment, proxied);
     }
 
     @Override
@@ -75,7 +75,7 @@ public sealed interface AccessSource {
     }
 
     @Override
-    public ApiClient client(Optional<String> context) {
+    public ApiClient client(Optional<String> context, boolean proxied) {
       byte[] content =
           host.read(path)
               .orElseThrow(
@@ -86,7 +86,7 @@ public sealed interface AccessSource {
                           null));
       KubeConfig config = Kubeconfigs.embedded(content, toString());
       tokenFile.ifPresent(file -> replaceLogins(config, file));
-      return made(config, context, toString(), environment);
+      return made(config, context, toString(), environment, proxied);
     }
 
     private void replaceLogins(KubeConfig config, String file) {
@@ -120,7 +120,7 @@ public sealed interface AccessSource {
     }
 
     @Override
-    public ApiClient client(Optional<String> context) {
+    public ApiClient client(Optional<String> context, boolean proxied) {
       try {
         if (!environment.containsKey(Config.ENV_SERVICE_HOST)) {
           throw new IOException(Config.ENV_SERVICE_HOST + " is not set");
@@ -141,13 +141,17 @@ public sealed interface AccessSource {
   }
 
   private static ApiClient made(
-      KubeConfig config, Optional<String> context, String name, Map<String, String> environment) {
+      KubeConfig config,
+      Optional<String> context,
+      String name,
+      Map<String, String> environment,
+      boolean proxied) {
     Contexts.choose(config, context, name);
     try {
       SecurityProviders.keep();
       KubeFields cluster = Contexts.chosen(config, "cluster", config.getClusters());
       KubeFields user = Contexts.chosen(config, "user", config.getUsers());
-      return new KubeconfigClient(config, cluster, user).build(environment);
+      return new KubeconfigClient(config, cluster, user).build(environment, proxied);
     } catch (IOException | RuntimeException e) {
       // What is wrong in a file shows as all kinds of unchecked exceptions.
       String found = "The kubeconfig %s cannot be used: %s.".formatted(name, FailureText.of(e));

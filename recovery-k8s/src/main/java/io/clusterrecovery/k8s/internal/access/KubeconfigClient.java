@@ -46,7 +46,7 @@ final class KubeconfigClient {
    *
    * @throws IOException if a field cannot be used; the message names the field
    */
-  ApiClient build(Map<String, String> environment) throws IOException {
+  ApiClient build(Map<String, String> environment, boolean proxied) throws IOException {
     List<Interceptor> impersonation = Impersonation.of(user);
     if (!cluster.has("server")) {
       throw new IOException(
@@ -72,7 +72,9 @@ final class KubeconfigClient {
       http.addInterceptor(new BearerToken(tokens));
     }
     impersonation.forEach(http::addInterceptor);
-    ApiProxy.set(http, cluster.text("proxy-url"), URI.create(client.getBasePath()), environment);
+    if (proxied) {
+      ApiProxy.set(http, cluster.text("proxy-url"), URI.create(client.getBasePath()), environment);
+    }
     return client.setHttpClient(http.build());
   }
 

@@ -12,6 +12,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.ControlPlane;
+import io.clusterrecovery.k8s.KubeAccess;
 import io.clusterrecovery.k8s.LocalServer;
 import io.kubernetes.client.openapi.ApiClient;
 import java.io.IOException;
@@ -206,6 +207,22 @@ class KubeconfigClientTest {
     assertThat(refused.getMessage()).doesNotContain("secret");
   }
 
+  @Test
+  void clientForTunnel_proxyThatCannotBeUsed_isIgnored() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("tunnelled"),
+            """
+      current-context: c
+      contexts: [{name: c, context: {cluster: c, user: u}}]
+      clusters: [{name: c, cluster: {server: '%s', proxy-url: 'https://proxy.invalid'}}]
+      users: [{name: u, user: {}}]
+      """
+                .formatted(server.url()));
+
+    assertThat(call(KubeAccess.kubeconfig(file).clientForTunnel())).isEqualTo(200);
+  }
+
   private String plugin(String script) throws IOException {
     Path file = Files.writeString(folder.resolve("plugin"), "cd " + folder + "\n" + script);
     return """
@@ -234,7 +251,7 @@ class KubeconfigClientTest {
         """
             .formatted(cluster, user.strip());
     Path file = Files.writeString(folder.resolve("config"), text);
-    return new AccessSource.Kubeconfig(List.of(file), environment).client(Optional.empty());
+    return new AccessSource.Kubeconfig(List.of(file), environment).client(Optional.empty(), true);
   }
 
   private static int call(ApiClient client) throws IOException {

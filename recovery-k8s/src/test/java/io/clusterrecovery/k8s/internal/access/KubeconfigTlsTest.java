@@ -185,7 +185,7 @@ class KubeconfigTlsTest {
     Path config =
         config("https://127.0.0.1", NAME, "{client-certificate: ca.pem, client-key: key.pem}");
     ApiClient client =
-        new AccessSource.Kubeconfig(List.of(config), Map.of()).client(Optional.empty());
+        new AccessSource.Kubeconfig(List.of(config), Map.of()).client(Optional.empty(), true);
 
     assertThat(KubeApi.of(client).readServerNames()).contains("127.0.0.1", NAME);
   }
@@ -193,7 +193,8 @@ class KubeconfigTlsTest {
   /** {@return the status of the answer to a call by a kubeconfig} */
   private int call(String address, String name, String user) throws Exception {
     Path config = config(address, name, user);
-    ApiClient api = new AccessSource.Kubeconfig(List.of(config), Map.of()).client(Optional.empty());
+    ApiClient api =
+        new AccessSource.Kubeconfig(List.of(config), Map.of()).client(Optional.empty(), true);
     Request request = new Request.Builder().url(api.getBasePath() + "/version").build();
     try (Response response = api.getHttpClient().newCall(request).execute()) {
       return response.code();

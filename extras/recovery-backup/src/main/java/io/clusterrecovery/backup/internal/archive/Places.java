@@ -29,6 +29,10 @@ public record Places(List<String> paths, List<String> units, List<String> creden
           "/var/lib/kubelet/kubeconfig",
           "/var/lib/kubelet/kubelet-config.yaml",
           "/var/lib/kubelet/pki");
+
+  /** The units that can serve the cluster's endpoint. Their places count where they run. */
+  public static final List<String> BALANCERS = List.of("haproxy", "keepalived");
+
   private static final List<String> KUBERNETES =
       List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet");
 
@@ -68,15 +72,7 @@ public record Places(List<String> paths, List<String> units, List<String> creden
             .map(unit -> unit.replaceFirst("\\.service$", ""))
             .distinct()
             .toList();
-    Stream<String> ofUnits =
-        units.stream()
-            .flatMap(
-                unit ->
-                    Stream.of(
-                        "/etc/systemd/system/" + unit + ".service",
-                        "/etc/systemd/system/" + unit + ".service.d",
-                        "/etc/default/" + unit,
-                        "/etc/sysconfig/" + unit));
+    Stream<String> ofUnits = units.stream().flatMap(Places::ofUnit);
     return new Places(
         Stream.of(USUAL.stream(), ofUnits, further.stream().map(Places::checked))
             .flatMap(some -> some)
@@ -84,6 +80,21 @@ public record Places(List<String> paths, List<String> units, List<String> creden
             .toList(),
         units,
         List.of());
+  }
+
+  private static Stream<String> ofUnit(String unit) {
+    return Stream.of(
+        "/etc/systemd/system/" + unit + ".service",
+        "/etc/systemd/system/" + unit + ".service.d",
+        "/etc/default/" + unit,
+        "/etc/sysconfig/" + unit);
+  }
+
+  /** {@return these places, with the settings of some of the {@link #BALANCERS}} */
+  public Places withBalancers(List<String> balancers) {
+    Stream<String> more =
+        balancers.stream().flatMap(unit -> Stream.concat(Stream.of("/etc/" + unit), ofUnit(unit)));
+    return new Places(Stream.concat(paths.stream(), more).distinct().toList(), units, credentials);
   }
 
   public Places withCredentials(List<String> files) {
@@ -124,7 +135,8 @@ public record Places(List<String> paths, List<String> units, List<String> creden
 
   /** {@return whether a file is in one of the places} */
   public boolean contain(String path) {
-    return isPlain(path) && paths.stream().anyMatch(place -> isIn(path, place));
+    return isPlain(path)
+        && withBalancers(BALANCERS).paths.stream().anyMatch(place -> isIn(path, place));
   }
 
   /** {@return whether a path is that place, or below it} */

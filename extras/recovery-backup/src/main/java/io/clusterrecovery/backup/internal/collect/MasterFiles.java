@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -36,12 +37,21 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
       ClusterHost master, RemoteHost host, RestoreMethod method, Places places, int masters) {
 
     CompletableFuture<EtcdSetup> reading = Concurrently.start(() -> EtcdSetup.on(host, method));
-    List<HostComponent> components = EtcdSetup.componentsOn(host, places.units());
+    List<HostComponent> all = EtcdSetup.componentsOn(host, places.units());
+    List<HostComponent> balancers =
+        all.stream().filter(one -> one.isUnit() && Places.BALANCERS.contains(one.name())).toList();
+    // A recovery needs and starts each unit in the manifest; a balancer only if the site names it.
+    List<HostComponent> components =
+        all.stream()
+            .filter(one -> !balancers.contains(one) || places.units().contains(one.name()))
+            .toList();
+    Places searched = places.withBalancers(balancers.stream().map(HostComponent::name).toList());
     EtcdSetup setup = Concurrently.join(reading);
     Set<String> used =
         Stream.of(
                 components.stream().flatMap(one -> one.paths().stream()),
                 setup.tls().stream(),
+                balancers.stream().flatMap(MasterFiles::configurationsOf),
                 places.credentials().stream())
             .flatMap(some -> some)
             .filter(Places::isWanted)
@@ -50,7 +60,7 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
     List<Listing.Entry> fitting;
     List<MasterFile> files;
     do {
-      listing = Listing.read(host, used, places);
+      listing = Listing.read(host, used, searched);
       fitting = listing.within(MasterFile.LARGEST_SUM / masters, MasterFile.MOST / masters);
       files = fetch(master.name(), host, fitting);
     } while (used.addAll(namedOnlyOnDisk(components, files, used, host)));
@@ -82,6 +92,14 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
             lacking,
             layout);
     return new MasterFiles(described, files, gaps(described, components, tooLarge));
+  }
+
+  /** Both balancers take {@code -f FILE}, and haproxy takes it several times. */
+  private static Stream<String> configurationsOf(HostComponent balancer) {
+    List<String> words = balancer.command();
+    return IntStream.range(1, words.size())
+        .filter(i -> words.get(i - 1).equals("-f"))
+        .mapToObj(words::get);
   }
 
   private static List<MasterFile> fetch(

@@ -43,14 +43,7 @@ record PodRules(
         seen.text("release"),
         kubelet.restarts(),
         kubelet.log(),
-        new ServiceState.Controls(
-            List.of(command("systemctl", "restart", "kubelet")),
-            Stream.concat(
-                    Stream.of(command("systemctl", "stop", "kubelet")),
-                    process.stream().map(id -> command("kill", "-KILL", id.toString())))
-                .toList(),
-            "in /var/log/pods/openshift-etcd_etcd-*",
-            process.map(id -> "/proc/" + id + "/root/usr/bin/etcdctl").orElse("etcdctl")),
+        kubelet.controls(process, "in /var/log/pods/openshift-etcd_etcd-*", "/usr/bin/etcdctl"),
         causes);
   }
 

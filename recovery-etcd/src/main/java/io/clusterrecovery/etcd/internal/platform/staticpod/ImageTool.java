@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The restore tool in etcd's own image: kubeadm installs none on the host. containerd gives it from
- * its store; with another runtime, etcd's container must run.
+ * The restore tool in etcd's own image: kubeadm installs none on the host. It comes from etcd's
+ * running container, or from the runtime's store: by ctr, by podman for CRI-O, or by docker.
  *
  * @param pid the process of etcd's container; empty if none runs
  */

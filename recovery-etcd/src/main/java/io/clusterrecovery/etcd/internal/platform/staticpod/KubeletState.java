@@ -3,10 +3,15 @@ package io.clusterrecovery.etcd.internal.platform.staticpod;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The kubelet of a host, and the log of its static pod of etcd.
@@ -38,6 +43,24 @@ public record KubeletState(String host, HostAnswers seen) {
         .filter(count -> count.matches("\\d{1,9}"))
         .mapToInt(Integer::parseInt)
         .reduce(0, (older, newer) -> newer);
+  }
+
+  /**
+   * {@return the commands for a person} A kubelet that has not reached an API server does not end a
+   * pod whose manifest is gone, so they kill etcd's process.
+   *
+   * @param etcdctl its path in etcd's container
+   */
+  public ServiceState.Controls controls(Optional<Long> process, String log, String etcdctl) {
+    return new ServiceState.Controls(
+        List.of(new HostCommand(host, List.of("systemctl", "restart", "kubelet"))),
+        Stream.concat(
+                Stream.of(List.of("systemctl", "stop", "kubelet")),
+                process.stream().map(id -> List.of("kill", "-KILL", id.toString())))
+            .map(words -> new HostCommand(host, words))
+            .toList(),
+        log,
+        process.map(id -> "/proc/" + id + "/root" + etcdctl).orElse("etcdctl"));
   }
 
   public EtcdLog log() {

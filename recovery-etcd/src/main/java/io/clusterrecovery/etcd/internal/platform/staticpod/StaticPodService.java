@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** etcd as a static pod that kubeadm has set up. */
 public record StaticPodService() implements EtcdService {
@@ -69,7 +67,7 @@ public record StaticPodService() implements EtcdService {
   }
 
   @Override
-  public boolean renewsCertificates() {
+  public boolean renewsCertificates(RemoteHost host) {
     return true;
   }
 
@@ -102,17 +100,7 @@ public record StaticPodService() implements EtcdService {
             .orElse(""),
         kubelet.restarts(),
         kubelet.log(),
-        new ServiceState.Controls(
-            List.of(new HostCommand(host.name(), List.of("systemctl", "restart", "kubelet"))),
-            // A kubelet that has not reached an API server does not end a pod whose manifest is
-            // gone.
-            Stream.concat(
-                    Stream.of(List.of("systemctl", "stop", "kubelet")),
-                    pid.stream().map(id -> List.of("kill", "-KILL", id.toString())))
-                .map(words -> new HostCommand(host.name(), words))
-                .toList(),
-            "in /var/log/pods/kube-system_etcd-*",
-            pid.map(id -> "/proc/" + id + "/root/usr/local/bin/etcdctl").orElse("etcdctl")),
+        kubelet.controls(pid, "in /var/log/pods/kube-system_etcd-*", "/usr/local/bin/etcdctl"),
         causes);
   }
 }

@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.health.EtcdLog;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.KubernetesCertificates;
 import io.clusterrecovery.etcd.internal.health.ServiceLook;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
@@ -48,6 +49,11 @@ public record SystemdService(String unit) implements EtcdService {
         () -> seen.get().dataDirectory(),
         () -> settings(seen.get()),
         Concurrently.supply(() -> state(host, seen)));
+  }
+
+  @Override
+  public boolean renewsCertificates(RemoteHost host) {
+    return KubernetesCertificates.haveExpiredOfKubeadm(host);
   }
 
   @Override

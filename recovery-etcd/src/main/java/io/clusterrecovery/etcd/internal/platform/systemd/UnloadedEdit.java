@@ -33,11 +33,14 @@ final class UnloadedEdit {
   /**
    * {@code NeedDaemonReload} misses a new file that overrides the unit, and up to systemd 252 at
    * least a drop-in in a new folder ({@code unit_need_daemon_reload} in {@code src/core/unit.c}).
+   * Since 255 it is true for all units after any of them was enabled without a reload, as snapd
+   * does it. Then the files' times decide.
    */
   private static boolean isEdited(RemoteHost host, EtcdUnit unit) {
     HostInventory.Part part = new HostInventory.Part("unit-files", UnitFence.service(unit.name()));
     HostAnswers files = HostInventory.read(host, part).answers(part);
-    return files.is("NeedDaemonReload")
+    return (files.is("NeedDaemonReload") && !files.is("all-outdated"))
+        || !files.all("changed").isEmpty()
         || files.is("overridden")
         || files.all("drop-in").stream()
             .anyMatch(name -> !files.text("DropInPaths").contains("/" + name));

@@ -22,6 +22,11 @@ if ctr --namespace k8s.io images list --quiet 2> /dev/null | grep -qxF -- "$imag
   way=containerd
 elif [ -n "$pid" ] && [ -d "/proc/$pid/root/usr/local/bin" ]; then
   way=process
+elif timeout 20 podman image exists -- "$image" 2> /dev/null; then
+  # CRI-O and root's podman share their images (containers-storage.conf(5)).
+  way=podman
+elif timeout 20 docker image inspect -- "$image" > /dev/null 2>&1; then
+  way=docker
 else
   exit 1
 fi
@@ -33,7 +38,29 @@ if [ "$way" = process ]; then
   copy_from "/proc/$pid/root"
   exit
 fi
+if [ "$way" = podman ]; then
+  root=$(podman image mount -- "$image")
+  trap 'podman image unmount -- "$image" > /dev/null' EXIT
+  copy_from "${root:?}"
+  exit
+fi
 root=$tool.image
+if [ "$way" = docker ]; then
+  # Docker shows an image's files only in a container. This one never starts.
+  container=cluster-recovery-tool
+  remove() {
+    docker rm --volumes $container > /dev/null 2>&1 || true
+    rm -rf -- "$root"
+  }
+  remove
+  trap remove EXIT
+  mkdir -p "$root/usr/local/bin"
+  docker create --name $container --network none -- "$image" unused > /dev/null
+  docker cp $container:/usr/local/bin/etcdutl "$root/usr/local/bin/" ||
+    docker cp $container:/usr/local/bin/etcdctl "$root/usr/local/bin/"
+  copy_from "$root"
+  exit
+fi
 unmount() {
   ctr --namespace k8s.io images unmount --rm "$root" > /dev/null 2>&1 || true
   rmdir -- "$root" 2> /dev/null || true

@@ -11,7 +11,8 @@ for file in /etc/kubernetes/etcd.y* /etc/kubernetes/*/etcd.yaml /root/etcd.y* /r
   [ ! -f "$file" ] || [ "$(stat -c %u -- "$file")" != 0 ] || echo "moved=$file"
 done
 [ ! -e /etc/kubernetes/pki/etcd/server.crt ] || echo joined=yes
-logs=$(stat -c '%Y %n' /var/log/pods/"$1"_etcd-*/etcd/*.log 2> /dev/null | sort -n | tail -n 2 | cut -d ' ' -f 2)
+logs=$(stat -c '%Y %n' /var/log/pods/"$1"_etcd-*/etcd/*.log /var/log/pods/*/etcd-member/*.log 2> /dev/null |
+  sort -n | tail -n 2 | cut -d ' ' -f 2)
 for log in $logs; do
   echo "restarts=$(basename "$log" .log)"
 done

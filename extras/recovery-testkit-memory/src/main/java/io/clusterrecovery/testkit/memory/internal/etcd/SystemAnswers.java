@@ -17,6 +17,7 @@ final class SystemAnswers {
     shell.answer("test", SystemAnswers::testPath);
     shell.print("missing-programs.sh", call -> "");
     shell.print("api-servers.sh", call -> "");
+    shell.print("old-addresses.sh", call -> "");
     shell.print(
         "getent", call -> call.world().at(call.argument(2)).map(Machine::address).orElse(""));
     shell.print("peer-ports.sh", call -> openPorts(call.world(), call.machine(), call.arguments()));

@@ -1,0 +1,82 @@
+package io.clusterrecovery.drill.outages;
+
+import io.clusterrecovery.drill.Check;
+import io.clusterrecovery.drill.LeftTasks;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The outages of a control plane in kubespray's layout: etcd is a unit, and kubeadm has made the
+ * rest.
+ */
+public final class KubeadmByKubespray {
+  private static final String CONVERT = HostScripts.load(KubeadmByKubespray.class, "kubespray.sh");
+  private static final String END_PODS =
+      "systemctl stop kubelet; pkill -KILL -x 'kube-apiserver|kube-controller|kube-scheduler'\n";
+  private static final Outage.Kind THREE_MASTERS =
+      new Outage.Kind(
+          3, lab -> lab.kubeadm(true), true, true, KubeadmByKubespray::convertAndSave, List.of());
+
+  private KubeadmByKubespray() {}
+
+  /** {@return the outages, in the order in which they run} */
+  public static List<Outage> all() {
+    return List.of(
+        Outage.of("kubespray-expired", THREE_MASTERS, "recover renew", KubeadmByKubespray::expire)
+            .leavingAfterRenewal(
+                KubeadmOutages.RENEWAL_TASKS.stream()
+                    .filter(task -> !task.contains("/etcd/"))
+                    .map(task -> task.replace("/pki/", "/ssl/"))
+                    .toList()),
+        Outage.of(
+                "kubespray-hosts-lost",
+                THREE_MASTERS,
+                "--own-data --lost master-1,master-2",
+                KubeadmByKubespray::loseTwo)
+            .verifiedBy(KubeadmByKubespray::verifyTasks));
+  }
+
+  /** The first outage of a lab converts it. */
+  private static String convertAndSave(OutageLab lab) {
+    if (lab.lab().host("master-0").script("ls /etc/etcd.env").out().isBlank()) {
+      String addresses =
+          lab.members().stream()
+              .map(name -> lab.lab().host(name).address())
+              .collect(Collectors.joining(" "));
+      lab.whileStopped("set -- " + addresses + "\n" + CONVERT, lab.memberNumbers());
+      for (String master : lab.members()) {
+        lab.await("the API server of " + master, () -> lab.kubectl(master, "get", "--raw=/readyz"));
+      }
+    }
+    return lab.saveSnapshot();
+  }
+
+  private static void expire(OutageLab lab) {
+    lab.on(END_PODS + KubeadmOutages.EXPIRE, lab.memberNumbers());
+    lab.start(lab.memberNumbers());
+  }
+
+  private static void loseTwo(OutageLab lab) {
+    Outages.powerOffTwo(lab);
+    lab.members().subList(1, 3).clear();
+  }
+
+  private static void verifyTasks(OutageLab lab) {
+    String balancers =
+        "Update each load balancer that lists the masters, also a proxy on the workers: remove %s, %s. The SDK manages none here. master-0 still has an old address in /etc/hosts, /etc/kubernetes/manifests/kube-apiserver.yaml."
+            .formatted(lab.lab().host("master-1").address(), lab.lab().host("master-2").address());
+    Check tasks =
+        LeftTasks.check(
+            List.of(
+                LeftTasks.wiping(List.of("etcd2", "etcd3")),
+                "Add new masters in place of master-1, master-2",
+                LeftTasks.RESTART_WATCHERS,
+                LeftTasks.LOST_ETCD_SERVERS,
+                balancers),
+            lab.takeTasks().values().stream().flatMap(List::stream).toList());
+    if (!tasks.ok()) {
+      throw new IllegalStateException("wrong tasks: " + tasks.found());
+    }
+  }
+}

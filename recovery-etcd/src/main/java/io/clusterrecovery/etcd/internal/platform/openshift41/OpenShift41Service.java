@@ -1,0 +1,99 @@
+package io.clusterrecovery.etcd.internal.platform.openshift41;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.host.HostProcess;
+import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletState;
+import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
+import io.clusterrecovery.etcd.internal.setup.Invocation;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * etcd as the static pod of OpenShift 4.1. Paths and ports are those of
+ * etc-kubernetes-manifests-etcd-member.yaml in github.com/openshift/machine-config-operator,
+ * release-4.1.
+ */
+public record OpenShift41Service() implements EtcdService {
+  private static final String IDENTITY =
+      HostScripts.load(OpenShift41Service.class, "member-identity.sh");
+  private static final String CERTIFICATE_FOLDER =
+      "/etc/kubernetes/static-pod-resources/etcd-member/";
+
+  /** A host whose pod has not found itself in DNS since the boot has no settings. */
+  @Override
+  public Map<String, String> settings(RemoteHost host) {
+    HostAnswers seen = readIdentity(host);
+    String dns = seen.text("ETCD_DNS_NAME");
+    if (dns.isEmpty() || seen.text("pod").isEmpty()) {
+      return Map.of();
+    }
+    String server = CERTIFICATE_FOLDER + "system:etcd-server:" + dns;
+    String peer = CERTIFICATE_FOLDER + "system:etcd-peer:" + dns;
+    return Map.of(
+        "name", seen.text("pod"),
+        "initial-advertise-peer-urls", "https://" + dns + ":2380",
+        "advertise-client-urls", "https://" + seen.text("ETCD_IPV4_ADDRESS") + ":2379",
+        "trusted-ca-file", CERTIFICATE_FOLDER + "ca.crt",
+        "cert-file", server + ".crt",
+        "key-file", server + ".key",
+        "peer-trusted-ca-file", CERTIFICATE_FOLDER + "ca.crt",
+        "peer-cert-file", peer + ".crt",
+        "peer-key-file", peer + ".key");
+  }
+
+  @Override
+  public ServiceState state(RemoteHost host) {
+    KubeletState kubelet = KubeletState.of(host, "openshift-etcd");
+    Optional<Long> process =
+        HostProcess.on(host).stream()
+            .filter(one -> one.inHostNetwork() && EtcdInstance.isEtcd(Invocation.of(one)))
+            .map(HostProcess::pid)
+            .findFirst();
+    boolean defined = readIdentity(host).is("manifest");
+    return new ServiceState(
+        defined ? kubelet.supervision() : ServiceState.Supervision.STOPPED,
+        "",
+        kubelet.restarts(),
+        kubelet.log(),
+        kubelet.controls(process, "in /var/log/containers/etcd-member-*", "/usr/bin/etcdctl"),
+        defined ? List.of() : List.of(missingManifest(host)));
+  }
+
+  private static Cause missingManifest(RemoteHost host) {
+    return new Cause(
+        Cause.Kind.LEFTOVER,
+        host.name(),
+        "%s/%s is missing.".formatted(OpenShift41Facts.MANIFESTS, OpenShift41Facts.ETCD_MANIFEST),
+        "If a restore has stopped halfway, run it again. Otherwise put the manifest back: the recovery scripts move it to %s/manifests-stopped."
+            .formatted(OpenShift41Facts.ASSETS),
+        List.of());
+  }
+
+  private static HostAnswers readIdentity(RemoteHost host) {
+    return new HostAnswers(runScript(host, "reading the identity of etcd's pod", IDENTITY).out());
+  }
+
+  /** The SDK fences no host of this platform. */
+  @Override
+  public Optional<String> fencedBy(RemoteHost host) {
+    return Optional.empty();
+  }
+
+  @Override
+  public List<String> kubernetesCertificates(RemoteHost host) {
+    return List.of();
+  }
+
+  @Override
+  public boolean restoresOnlySnapshots() {
+    return true;
+  }
+}
