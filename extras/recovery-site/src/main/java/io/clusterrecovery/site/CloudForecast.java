@@ -7,7 +7,6 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.TargetPool;
-import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
 import java.util.ArrayList;
@@ -96,9 +95,7 @@ record CloudForecast(ClusterDescription cluster, SiteCloud cloud, CheckFindings 
     String found =
         "The %s has no record with a master's address that the SDK may change."
             .formatted(later.target());
-    if (cluster.etcdHosts().stream()
-        .flatMap(host -> host.peerUrl().stream())
-        .allMatch(url -> IpAddresses.parseHost(url.getHost()).isPresent())) {
+    if (!cluster.hasPeerNames()) {
       findings.warn(found);
       return List.of();
     }

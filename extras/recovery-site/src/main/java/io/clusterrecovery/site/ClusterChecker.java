@@ -90,7 +90,15 @@ public final class ClusterChecker {
                         file -> restorer.fromSnapshot(file).acceptSnapshotAge(maxAge),
                         restorer::fromOwnData));
     Concurrently.join(others);
-    diagnosis.get().ifPresent(health::judge);
+    // On small hosts, the check's own load can make a probe fail. Such a fault must show twice.
+    diagnosis
+        .get()
+        .flatMap(
+            first ->
+                first.isHealthy() || findings.hasObstacle()
+                    ? Optional.of(first)
+                    : health.diagnose())
+        .ifPresent(health::judge);
     MasterNames names = cluster.masterNames();
     return new RecoveryReadiness(
         now,
@@ -116,7 +124,7 @@ public final class ClusterChecker {
                     new Refusal(
                         failed.why().code(), failed.about(host.name()), failed.why().next());
                 reasons.add(why);
-                findings.refuse(why, HealthForecast.needing(host, cluster));
+                findings.refuse(why, Scenario.needing(host, cluster));
               },
               () -> answering.add(host));
     }

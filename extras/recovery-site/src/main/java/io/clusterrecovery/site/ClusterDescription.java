@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterNames;
 import java.nio.file.Path;
 import java.util.List;
@@ -147,6 +148,13 @@ public final class ClusterDescription implements AutoCloseable {
         .filter(host -> host.member().equals(name))
         .findFirst()
         .orElseGet(() -> host(name));
+  }
+
+  /** {@return whether members reach each other by names, and so need DNS} */
+  boolean hasPeerNames() {
+    return etcdHosts().stream()
+        .flatMap(host -> host.peerUrl().stream())
+        .anyMatch(url -> url.getHost() == null || IpAddresses.parseHost(url.getHost()).isEmpty());
   }
 
   List<ClusterHost> etcdHosts() {

@@ -28,14 +28,9 @@ record HealthForecast(
   private static final String DIAGNOSE = "Run 'recover diagnose', and follow its advice.";
 
   /**
-   * {@return the scenarios that a fault of this host spoils} Each restore restarts the API servers
-   * on hosts without etcd.
+   * If there are problems, a look at each host alone tells whose they are. The rest, such as clocks
+   * that differ, count for all.
    */
-  static Set<Scenario> needing(ClusterHost host, ClusterDescription cluster) {
-    return Scenario.about(host.runs(ClusterHost.Role.ETCD) ? List.of(host) : cluster.etcdHosts());
-  }
-
-  /** A problem is told from one of all hosts, such as their clocks, by a look at its host alone. */
   void checkHosts() {
     cluster.warnings().forEach(findings::warn);
     cluster.site().snapshotFolderWarning().ifPresent(findings::warn);
@@ -43,7 +38,14 @@ record HealthForecast(
         Scenario.about(cluster.etcdHosts()),
         () -> {
           PreflightReport all = preflight(answering);
-          all.warnings().forEach(findings::warn);
+          all.hosts()
+              .forEach(
+                  (name, host) ->
+                      host.unread()
+                          .forEach(
+                              file ->
+                                  findings.warn(
+                                      "%s: certificates not checked: %s.".formatted(name, file))));
           findEndingCertificates(
                   all.hosts().values(),
                   cluster.platform() instanceof OperatedPlatform,
@@ -52,7 +54,7 @@ record HealthForecast(
           List<Refusal> common = new ArrayList<>(all.problems());
           for (ClusterHost host : all.isClear() ? List.<ClusterHost>of() : answering) {
             List<Refusal> own = preflight(List.of(host)).problems();
-            own.forEach(why -> findings.refuse(why, needing(host, cluster)));
+            own.forEach(why -> findings.refuse(why, Scenario.needing(host, cluster)));
             common.removeAll(own);
           }
           return common;
@@ -126,7 +128,7 @@ record HealthForecast(
               Code.HOST_LOCKED,
               "A run has locked %s.".formatted(host.name()),
               "Finish the run that %s names there, or roll it back.".formatted(LockEntry.FILE)),
-          needing(host, cluster));
+          Scenario.needing(host, cluster));
     }
   }
 

@@ -50,23 +50,14 @@ record MasterForecasts(
         masters,
         host ->
             findings
-                .attempt(Scenario.about(List.of(host)), () -> connect(host, source))
+                .attempt(Scenario.needing(host, cluster), () -> connect(host, source))
                 .map(site -> sites.put(host, site)));
     List<ClusterHost> usable = masters.stream().filter(sites::containsKey).toList();
     boolean replaces = tellMissingRemedies();
     List<Runnable> looks = new ArrayList<>();
     for (ClusterHost host : usable) {
       RecoverySite site = requireNonNull(sites.get(host));
-      // A change of masters works through the first one that stays.
-      List<ClusterHost> replaced =
-          usable.stream()
-              .filter(
-                  lost ->
-                      usable.stream()
-                          .filter(other -> !other.equals(lost))
-                          .limit(1)
-                          .anyMatch(host::equals))
-              .toList();
+      List<ClusterHost> replaced = Scenario.replacedThrough(host, usable);
       looks.add(() -> checkRestore(host, site));
       looks.add(() -> checkKubernetes(host, site, replaced));
       replaced.stream()
@@ -93,6 +84,21 @@ record MasterForecasts(
           look.run();
           return true;
         });
+    tellUnprovable();
+  }
+
+  private void tellUnprovable() {
+    if (cluster.hasPeerNames()
+        && !cluster.connections().isDiscovered()
+        && !cluster.settings().section("aws").keys().contains("zone")) {
+      findings.add(
+          Answer.NOT_PROVEN,
+          new Refusal(
+              Code.NAME_RESOLUTION,
+              "That the members' names can get new addresses.",
+              "Give their 'zone' in the section 'aws', or try a change in your DNS."),
+          Set.of());
+    }
     findings.add(
         Answer.NOT_PROVEN,
         new Refusal(

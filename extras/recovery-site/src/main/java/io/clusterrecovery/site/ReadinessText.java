@@ -28,9 +28,7 @@ record ReadinessText(RecoveryReadiness result, UnaryOperator<String> words) {
         Stream.of(blocks(Answer.NOT_READY), blocks(Answer.NOT_PROVEN), blocks(Answer.NO_REMEDY))
             .flatMap(List::stream)
             .collect(Collectors.toCollection(ArrayList::new));
-    blocks.addAll(
-        blocks(Answer.NOT_READY).size(),
-        result.warnings().stream().map(one -> paragraph("Warning: ", one)).toList());
+    result.warnings().forEach(warning -> blocks.add(paragraph("Warning: ", warning)));
     lines.add("");
     for (int i = 0; i < blocks.size(); i++) {
       List<String> block = blocks.get(i).lines().toList();

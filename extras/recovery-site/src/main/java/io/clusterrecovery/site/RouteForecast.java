@@ -44,7 +44,7 @@ record RouteForecast(ClusterDescription cluster, CheckFindings findings) {
               Code.JUMP_HOST_UNREACHABLE,
               "SSH goes through %s, which needs a Kubernetes API.".formatted(program.group(1)),
               "If that is this cluster's, use a jump host outside the cluster."),
-          HealthForecast.needing(host, cluster));
+          Scenario.needing(host, cluster));
       return;
     }
     List<String> hops = findHops(proxy.get());

@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,5 +32,32 @@ record Scenario(Disaster disaster, String master) {
   static Set<Scenario> about(List<ClusterHost> masters) {
     return of(
         masters, Disaster.MASTER_LOST, Disaster.QUORUM_LOST_OWN_DATA, Disaster.QUORUM_LOST_BACKUP);
+  }
+
+  /**
+   * {@return those of these masters that are replaced through this one} That is the first one that
+   * stays.
+   */
+  static List<ClusterHost> replacedThrough(ClusterHost host, List<ClusterHost> masters) {
+    return masters.stream()
+        .filter(
+            lost ->
+                masters.stream()
+                    .filter(other -> !other.equals(lost))
+                    .limit(1)
+                    .anyMatch(host::equals))
+        .toList();
+  }
+
+  /**
+   * {@return those that a fault of this host spoils} Each restore restarts the API servers on hosts
+   * without etcd.
+   */
+  static Set<Scenario> needing(ClusterHost host, ClusterDescription cluster) {
+    Set<Scenario> spoiled =
+        new HashSet<>(
+            about(host.runs(ClusterHost.Role.ETCD) ? List.of(host) : cluster.etcdHosts()));
+    spoiled.addAll(of(replacedThrough(host, cluster.etcdHosts()), Disaster.MASTER_LOST));
+    return spoiled;
   }
 }

@@ -59,6 +59,7 @@ class CheckInMemoryTest {
         c            ready      ready            ready
         all masters  no remedy
       """);
+    assertThat(found.warnings()).isEmpty();
     assertThat(cluster.voters()).containsExactlyInAnyOrder("a", "b", "c");
     assertThat(cluster.keys()).containsExactly("kept");
     assertThat(cluster.host("a").read(LockEntry.FILE)).isEmpty();
