@@ -196,6 +196,11 @@ final class CheckedLab {
   void loseQuorum() {
     LOST.stream().map(lab.lab()::host).forEach(LabHost::powerOff);
     NEW.forEach(lab.lab()::create);
+    if (kind.hasPods()) {
+      // Without quorum, its probes end a pod's etcd sooner or later.
+      lab.stop(0);
+      return;
+    }
     lab.await(
         "the survivor forgets its leader",
         () -> {

@@ -34,6 +34,7 @@ public final class LatentDrill {
   private final List<String> chosen;
   private final long seed;
   private final Map<String, Optional<RecoveryReadiness>> checks = new LinkedHashMap<>();
+  private final List<Check> healthy = new ArrayList<>();
   private final List<LatentVerdict> verdicts = new ArrayList<>();
 
   /**
@@ -72,6 +73,11 @@ public final class LatentDrill {
             Files.write(
                 folder.resolve("catalog.txt"), catalog.stream().map(LatentFault::id).toList());
             checkEach(lab, catalog, screens);
+            healthy.forEach(
+                one ->
+                    out.printf(
+                        "%-9s  healthy    %s: %s%n",
+                        one.ok() ? "held" : "FAILED", one.id(), one.found()));
           }
           recoverEach(lab, catalog, screens, out);
         }
@@ -86,7 +92,7 @@ public final class LatentDrill {
             .map(one -> Collections.frequency(verdicts, one) + " " + one)
             .collect(Collectors.joining(", ")),
         folder);
-    return LatentVerdict.meetsGoal(verdicts);
+    return healthy.stream().allMatch(Check::ok) && LatentVerdict.meetsGoal(verdicts);
   }
 
   private void checkEach(CheckedLab lab, List<LatentFault> catalog, PrintStream screens) {
@@ -94,11 +100,7 @@ public final class LatentDrill {
     List<LatentFault> faults =
         (drawn ? LatentFaults.draw(catalog, Integer.parseInt(chosen.get(0)), seed) : chosen)
             .stream().map(id -> require(id, catalog)).toList();
-    List<Check> healthy = lab.checkHealthy();
-    healthy.forEach(screens::println);
-    if (!healthy.stream().allMatch(Check::ok)) {
-      throw new IllegalStateException("the check of the healthy lab has failed: " + healthy);
-    }
+    healthy.addAll(lab.checkHealthy());
     for (LatentFault fault : faults) {
       screens.println("== check with " + fault.id());
       lab.inject(fault);
