@@ -32,6 +32,21 @@ import org.jspecify.annotations.Nullable;
  * <p>Each operation makes this check on the hosts that it was given. Use this class where several
  * operations form one change, as {@code MasterChange} in {@code recovery-site} does. Immutable and
  * thread-safe.
+ *
+ * <p>The check asks each running etcd, and reads the files of the others. Each of these signs shows
+ * two clusters:
+ *
+ * <ul>
+ *   <li>The cluster ids differ, or the UIDs of the namespace {@code kube-system}.
+ *   <li>A cluster does not list a member that has quorum itself, or has a higher revision.
+ *   <li>A cluster has dropped a majority of voters that do not know of their removal. If only one
+ *       of them answers, the caller must confirm before that one is emptied.
+ *   <li>The database of a cluster's only voter has never known the other member.
+ *   <li>A stopped member has a higher revision than a cluster with quorum.
+ *   <li>Two machines have data with the same member id, and each serves or is its cluster's only
+ *       voter. That happens if one snapshot is restored on each host without the cluster's flags.
+ *       One host with two names does not count, nor does a load balancer.
+ * </ul>
  */
 public final class HistoryCheck implements RecoveryStep<List<String>> {
   private final HistoryGuard guard;

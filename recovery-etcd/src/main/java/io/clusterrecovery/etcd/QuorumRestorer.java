@@ -48,6 +48,12 @@ import java.util.stream.Stream;
  *
  * <p>Immutable and thread-safe. Idempotent: if the host was restored from the same snapshot before
  * and that cluster still answers, nothing is changed and the first result is returned.
+ *
+ * <p>A restore waits for silent members twice: for the plan, and at the gate. After you accept the
+ * plan, the SDK asks all members again, and refuses before the first change if anything differs.
+ * That check gives a silent member only one second. If a member needs longer, the gate finds it. A
+ * rewind, a restore that an earlier attempt has begun, OpenShift 4.1 and a {@code RestoreMethod} of
+ * your own wait in full each time.
  */
 public final class QuorumRestorer implements PausableRestore<RestoreResult> {
   private final RestoreSettings settings;

@@ -66,11 +66,11 @@ class ManualProgramsIT {
 
       etcdctl(lab, "put last kept");
       loseTwo(lab);
-      assertThat(run(lab, "outage.md", "FollowAdvice", "no\n")).contains("Type yes");
+      assertThat(run(lab, "java.md", "FollowAdvice", "no\n")).contains("Type yes");
       assertThat(run(lab, "java.md", "ReportHealth", ""))
           .contains("etcd=QUORUM_LOST", "RESTORE_OWN_DATA needs WORD_THAT_OFF [recover run");
 
-      run(lab, "outage.md", "FollowAdvice", "yes\n");
+      run(lab, "java.md", "FollowAdvice", "yes\n");
 
       assertThat(members(lab)).hasSize(1);
       assertThat(etcdctl(lab, "get last")).contains("kept");

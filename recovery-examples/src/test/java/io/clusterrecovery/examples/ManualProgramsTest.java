@@ -107,7 +107,7 @@ class ManualProgramsTest {
     "java.md, FiveOperations",
     "java.md, ReplaceMaster",
     "java.md, ReportHealth",
-    "outage.md, FollowAdvice",
+    "java.md, FollowAdvice",
     "platforms/own.md, ServiceEtcd"
   })
   void page_program_compiles(String file, String name, @TempDir Path folder) throws IOException {

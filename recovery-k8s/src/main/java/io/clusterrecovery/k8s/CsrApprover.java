@@ -74,6 +74,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable and thread-safe. Safe to run again. Kubernetes deletes issued requests after an
  * hour; then a node counts as done if its kubelet has reported from an expected address since
  * {@link Builder#createdAfter}, and is not that of a lost host.
+ *
+ * <p>A Node from before {@code createdAfter} counts as done only if it is also Ready. A new kubelet
+ * can take an old Node over, as after {@code kubeadm reset}. If somebody else approves its client
+ * request, the wait ends when the kubelet reports from an expected address.
  */
 public final class CsrApprover implements RecoveryStep<CsrReport> {
 
@@ -259,6 +263,21 @@ public final class CsrApprover implements RecoveryStep<CsrReport> {
      * <p>Masters come first. The approval ends when the nodes are Ready. A worker that does not
      * come back is no failure: it becomes a task of the run, and {@link CsrReport#nodes()} lacks
      * it.
+     *
+     * <p>One approver takes either new or existing nodes. A report names these further rules:
+     *
+     * <ul>
+     *   <li>{@code stale-lease}: for a client request, the Node's lease is over a minute old, in
+     *       the plan and at the approval. The host's clock may be wrong, so the Node must also be
+     *       {@code Unknown}, or the lease must stay the same for 25 s, or the host must confirm the
+     *       key. For a serving request, the kubelet must report.
+     *   <li>{@code names-of-node} and {@code foreign-names}: the request has only the addresses
+     *       described above.
+     *   <li>{@code key-on-host}: with a host, the client key was made there. The SDK makes one only
+     *       if the certificate is missing, or is this node's and has expired.
+     *   <li>{@code still-awaited}: the request is younger than 15 minutes, after which a kubelet
+     *       asks again. Kubelets' pending requests of over 30 minutes are not read or reported.
+     * </ul>
      *
      * @throws IllegalArgumentException if the name cannot be a node's name
      * @throws IllegalStateException if that node was already added

@@ -40,6 +40,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * one. The host needs a POSIX shell and GNU coreutils. The login shell can be any shell that can
  * start sh. Thread-safe: up to 5 commands run at the same time over the connection, and further
  * commands wait.
+ *
+ * <p>Commands that only read share root shells, which close after 20 seconds without work. The log
+ * warns if sudo takes over 4 seconds to start a command. Transfers are compressed on a slow line.
  */
 public final class SshHost extends ShellHost {
   /** The default limit for opening a connection, in seconds: {@value}. */

@@ -103,7 +103,18 @@ public final class ObjectExtractor {
     return this;
   }
 
-  /** Selects only the objects that are new or changed against an older snapshot or backup. */
+  /**
+   * Selects only the objects that are new or changed against an older snapshot or backup.
+   *
+   * <p>An object is left out if it differs only in omitted fields, such as {@code status}. An
+   * object that went back to the cluster's default is written. A deleted object that still waits
+   * for its finalizers counts as changed in a diff of the snapshots.
+   *
+   * <p>The result has a problem if the snapshots are of different clusters, or if this one is the
+   * newer and no restore lies between them. Swapped safety snapshots look like a request for the
+   * changes after a restore: they give a note, or a problem if no object is found. A restore that
+   * could not raise the revision can hide a swap.
+   */
   public ObjectExtractor since(Path older) {
     this.older = SetOnce.value("since", this.older, older);
     return this;
@@ -134,6 +145,40 @@ public final class ObjectExtractor {
   /**
    * Keeps the objects and fields that the cluster makes itself. Such a file is for reading. Secrets
    * still need {@link #includeSecrets()}.
+   *
+   * <p>Without this setting, these objects are left out:
+   *
+   * <ul>
+   *   <li>ReplicaSets, ReplicationControllers, Jobs, Pods, ControllerRevisions, EndpointSlices,
+   *       Routes and a Pod's claims, if a built-in controller makes them from their owner. They are
+   *       written if the owner is missing or unreadable.
+   *   <li>Static Pods; OpenShift's generated pull Secrets with their tokens, serving certificates,
+   *       and the Pods and ConfigMaps of builds and rollouts.
+   *   <li>Generated Endpoints, {@code kube-root-ca.crt}, an unchanged ServiceAccount {@code
+   *       default}, and the API server's default roles and flow control.
+   *   <li>Events, Leases, Nodes, CSINodes, CSIStorageCapacities, VolumeAttachments, IPAddresses and
+   *       certificate requests.
+   * </ul>
+   *
+   * <p>So are these fields. Empty values always stay, because some of them matter.
+   *
+   * <ul>
+   *   <li>All objects: {@code status}, {@code uid}, {@code resourceVersion}, {@code generation},
+   *       time stamps, {@code managedFields} and {@code ownerReferences}. A custom resource without
+   *       a status subresource keeps its status.
+   *   <li>Objects that need {@link #includeSecrets()}, volumes and their snapshots: kubectl's last
+   *       applied configuration.
+   *   <li>ServiceAccount and Pod: the names of OpenShift's generated Secrets.
+   *   <li>Service: the cluster IP, unless a client chose it or an operator owns the Service. Node
+   *       ports stay.
+   *   <li>Job: the generated selector and its labels.
+   *   <li>Deployment: the revision.
+   *   <li>Pod: the scheduler's choice of a node, {@code priority}, ephemeral containers, the
+   *       addresses from OVN and Multus, and the expressions generated from {@code matchLabelKeys}
+   *       and {@code mismatchLabelKeys}.
+   *   <li>Claim and volume: the marks of a finished binding. Both keep each other's name.
+   *   <li>A ServiceAccount's Secret: the token and the account's UID.
+   * </ul>
    */
   public ObjectExtractor keepEverything() {
     return choose(Purpose.READ);

@@ -7,7 +7,6 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdSigner;
 import io.clusterrecovery.etcd.OpenShift41;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.etcd.internal.client.ClientCertificate;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;

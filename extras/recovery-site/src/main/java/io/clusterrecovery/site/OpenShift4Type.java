@@ -9,7 +9,6 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.OpenShift4;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.etcd.internal.client.ClientCertificate;
 import io.clusterrecovery.k8s.OvnAction;
 import io.kubernetes.client.openapi.ApiClient;
 import java.net.URI;
