@@ -37,7 +37,6 @@
     <dependency>
       <groupId>io.clusterrecovery</groupId>
       <artifactId>recovery-backup</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

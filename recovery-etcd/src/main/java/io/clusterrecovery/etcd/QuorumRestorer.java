@@ -11,7 +11,6 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.etcd.internal.chain.RestartTrial;
 import io.clusterrecovery.etcd.internal.hold.ControllerReleases;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.OutageForecast;
@@ -197,12 +196,9 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
   }
 
   private List<Refusal> tryRestart() {
-    return settings.service().stream()
-        .flatMap(
-            service ->
-                Stream.concat(Stream.of(settings.survivor()), settings.apiHosts().stream())
-                    .distinct()
-                    .flatMap(host -> RestartTrial.findObstacles(host, service.unitName()).stream()))
+    return Stream.concat(Stream.of(settings.survivor()), settings.apiHosts().stream())
+        .distinct()
+        .flatMap(host -> RestoreForecast.findRestartObstacles(host, settings.method()).stream())
         .toList();
   }
 

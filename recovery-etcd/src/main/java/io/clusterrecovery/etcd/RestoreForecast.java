@@ -1,6 +1,8 @@
 package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.chain.RestartTrial;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,6 +33,16 @@ public final class RestoreForecast {
    */
   public List<Refusal> fromSnapshot() {
     return fromSnapshot;
+  }
+
+  /**
+   * {@return why a component that runs on a host would not start again} Each forecast includes
+   * these. They need no connection to etcd.
+   */
+  public static List<Refusal> findRestartObstacles(RemoteHost host, RestoreMethod method) {
+    return SupervisedEtcd.serviceOf(method)
+        .map(service -> RestartTrial.findObstacles(host, service.unitName()))
+        .orElse(List.of());
   }
 
   @Override

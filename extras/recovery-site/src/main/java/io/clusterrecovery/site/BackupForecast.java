@@ -5,6 +5,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
@@ -38,6 +39,12 @@ record BackupForecast(
 
   Source check(RunContext run) {
     Optional<BackupFinder> finder = ServiceLoader.load(BackupFinder.class).findFirst();
+    if (finder.isEmpty() && cluster.settings().section("backup").keys().contains("store")) {
+      throw Refusals.refused(
+          Code.TOOL_MISSING,
+          "The site has backups, and this program cannot read them.",
+          "Add the module recovery-backup to its dependencies.");
+    }
     if (finder.filter(one -> one.restoresOnEmptyHosts(cluster)).isEmpty()) {
       findings.add(
           Answer.NO_REMEDY,

@@ -5,6 +5,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
@@ -53,6 +54,13 @@ final class CheckFindings {
   <T> Optional<T> attempt(Set<Scenario> scenarios, Supplier<T> look) {
     try {
       return Optional.of(look.get());
+    } catch (TimedOutException e) {
+      refuse(
+          new Refusal(
+              e.code(),
+              "The SDK has waited in vain for %s: %s".formatted(e.waitingFor(), e.found()),
+              e.next()),
+          scenarios);
     } catch (RecoveryException e) {
       Refusals.reasons(e).forEach(why -> refuse(why, scenarios));
     } catch (IllegalArgumentException e) {

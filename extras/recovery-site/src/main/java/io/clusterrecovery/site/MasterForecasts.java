@@ -6,6 +6,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
@@ -15,6 +16,7 @@ import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.etcd.RestoreForecast;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.HostPrograms;
@@ -109,11 +111,28 @@ record MasterForecasts(
   }
 
   private RecoverySite connect(ClusterHost host, Consumer<QuorumRestorerBuilder> source) {
-    HostPrograms.refusal(cluster.connect(host.name()))
+    RemoteHost remote = cluster.connect(host.name());
+    HostPrograms.refusal(remote)
         .ifPresent(
             why -> {
               throw new RefusedException(why, null);
             });
+    try {
+      return describe(host, source);
+    } catch (RecoveryException | InvalidSiteException e) {
+      // A file of etcd that is gone also breaks the SDK's connection, whose advice would mislead.
+      List<Refusal> cause =
+          RestoreForecast.findRestartObstacles(
+              remote, cluster.platform().method(cluster.site().platformSettings()));
+      throw cause.isEmpty() ? e : new RefusedException(cause);
+    }
+  }
+
+  /**
+   * {@return the site with this survivor} Compares its masters with the members that this one
+   * lists.
+   */
+  private RecoverySite describe(ClusterHost host, Consumer<QuorumRestorerBuilder> source) {
     RecoverySite site = ClusterRestore.of(cluster).survivor(host.name()).restoring(source).site();
     List<String> described =
         cluster.etcdHosts().stream()

@@ -24,7 +24,7 @@ public record MasterNames(Map<String, String> byHost) {
 
   /** So it does at the start of a sentence, before these. */
   private static final String AFTER =
-      ": | (?:has|does|cannot|runs|answers|is locked|is not locked)\\b";
+      ": | (?:has|lacks|does|cannot|runs|answers|is locked|is not locked)\\b";
 
   /** {@return these pairs of host and master, without those in which either has two partners} */
   public static MasterNames of(Stream<Map.Entry<String, String>> pairs) {

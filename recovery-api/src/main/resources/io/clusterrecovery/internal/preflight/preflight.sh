@@ -6,7 +6,7 @@ echo "clock=$(date +%s.%N)"
 echo "selinux=$(cat /sys/fs/selinux/enforce 2>/dev/null)"
 while [ "$paths" -gt 0 ]; do
   near=$1
-  while [ ! -e "$near" ]; do near=$(dirname "$near"); done
+  while [ ! -e "$near" ]; do near=$(dirname "$near") || break; done
   free=$(df -Pk "$near" | tail -n 1 | { read -r _ _ _ free _; echo "$free"; })
   mode=ro; [ -w "$near" ] && mode=rw
   echo "room=$free $mode $1"
