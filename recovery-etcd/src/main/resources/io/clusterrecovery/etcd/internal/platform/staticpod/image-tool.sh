@@ -23,9 +23,11 @@ if ctr --namespace k8s.io images list --quiet 2> /dev/null | grep -qxF -- "$imag
 elif [ -n "$pid" ] && [ -d "/proc/$pid/root/usr/local/bin" ]; then
   way=process
 elif timeout 20 podman image exists -- "$image" 2> /dev/null; then
-  # CRI-O and root's podman share their images (containers-storage.conf(5)).
+  # CRI-O and root's podman share their images (transfer.md in github.com/cri-o/cri-o).
   way=podman
-elif timeout 20 docker image inspect -- "$image" > /dev/null 2>&1; then
+elif [ "$(systemctl show docker --property=ActiveState)" != ActiveState=inactive ] &&
+  timeout 20 docker image inspect -- "$image" > /dev/null 2>&1; then
+  # A call would start a stopped Docker through its socket.
   way=docker
 else
   exit 1

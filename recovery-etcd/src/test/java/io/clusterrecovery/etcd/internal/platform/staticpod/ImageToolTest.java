@@ -33,7 +33,7 @@ class ImageToolTest {
 
   @BeforeEach
   void installRuntimes() throws IOException {
-    for (String name : List.of("ctr", "podman", "docker")) {
+    for (String name : List.of("systemctl", "ctr", "podman", "docker")) {
       assertThat(Files.writeString(folder.resolve(name), RUNTIME).toFile().setExecutable(true))
           .isTrue();
     }
