@@ -4,14 +4,17 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.site.ClusterHost.Role;
+import java.io.File;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The text of a site file, from what one master shows. */
 final class NewSiteFile {
@@ -191,8 +194,24 @@ final class NewSiteFile {
       lines.add("  kubeconfigOnMaster: " + look.get("kubeconfig").get());
       return;
     }
-    Path own = Path.of(System.getProperty("user.home"), ".kube", "config");
+    Optional<Path> own =
+        findOwnKubeconfig(
+            System.getenv().getOrDefault("KUBECONFIG", ""),
+            Path.of(System.getProperty("user.home")));
     lines.add("  # The master has no kubeconfig. This one has to be for this cluster.");
-    lines.add("  kubeconfig: " + (Files.exists(own) ? own : "''"));
+    lines.add("  kubeconfig: " + plain(own.map(Path::toString).orElse("")));
+  }
+
+  /**
+   * {@return the first file of {@code KUBECONFIG}, or else the usual one} The masters of OpenShift
+   * 4.1 have none.
+   */
+  static Optional<Path> findOwnKubeconfig(String variable, Path home) {
+    return Stream.concat(
+            Stream.of(variable.split(File.pathSeparator, -1)).map(Path::of),
+            Stream.of(home.resolve(".kube/config")))
+        .filter(Files::isRegularFile)
+        .map(Path::toAbsolutePath)
+        .findFirst();
   }
 }

@@ -173,6 +173,17 @@ class InstallersTest {
         .containsExactly(successor);
   }
 
+  @Test
+  void findOwnKubeconfig_variableNamesTheInstallersFile_prefersIt() throws IOException {
+    assertThat(NewSiteFile.findOwnKubeconfig("", root)).isEmpty();
+    write("/.kube/config", "x");
+    write("/auth/kubeconfig", "x");
+
+    assertThat(NewSiteFile.findOwnKubeconfig("", root)).contains(root.resolve(".kube/config"));
+    assertThat(NewSiteFile.findOwnKubeconfig(root + "/auth/kubeconfig", root))
+        .contains(root.resolve("auth/kubeconfig"));
+  }
+
   private static Optional<String> taskOf(RecoverySiteBuilder description, Master fresh) {
     try (RecoverySite site = description.masters(fresh).build()) {
       return new BalancerTask(site, site.parts().settings(), List.of(fresh)).find();

@@ -14,32 +14,36 @@ public final class KubeadmByKubespray {
   private static final String CONVERT = HostScripts.load(KubeadmByKubespray.class, "kubespray.sh");
   private static final String END_PODS =
       "systemctl stop kubelet; pkill -KILL -x 'kube-apiserver|kube-controller|kube-scheduler'\n";
-  private static final Outage.Kind THREE_MASTERS =
+  private static final Outage.Kind TWO_MASTERS =
       new Outage.Kind(
-          3, lab -> lab.kubeadm(true), true, true, KubeadmByKubespray::convertAndSave, List.of());
+          2, lab -> lab.kubeadm(true), true, true, KubeadmByKubespray::convertAndSave, List.of());
 
   private KubeadmByKubespray() {}
 
   /** {@return the outages, in the order in which they run} */
   public static List<Outage> all() {
     return List.of(
-        Outage.of("kubespray-expired", THREE_MASTERS, "recover renew", KubeadmByKubespray::expire)
+        Outage.of("kubespray-expired", TWO_MASTERS, "recover renew", KubeadmByKubespray::expire)
             .leavingAfterRenewal(
                 KubeadmOutages.RENEWAL_TASKS.stream()
                     .filter(task -> !task.contains("/etcd/"))
                     .map(task -> task.replace("/pki/", "/ssl/"))
                     .toList()),
         Outage.of(
-                "kubespray-hosts-lost",
-                THREE_MASTERS,
-                "--own-data --lost master-1,master-2",
-                KubeadmByKubespray::loseTwo)
+                "kubespray-quorum-lost",
+                TWO_MASTERS,
+                "--own-data --lost master-1",
+                KubeadmByKubespray::loseOne)
             .verifiedBy(KubeadmByKubespray::verifyTasks));
   }
 
   /** The first outage of a lab converts it. */
   private static String convertAndSave(OutageLab lab) {
-    if (lab.lab().host("master-0").script("ls /etc/etcd.env").out().isBlank()) {
+    if (lab.lab()
+        .host("master-0")
+        .script("find /etc -maxdepth 1 -name etcd.env")
+        .orThrow()
+        .isBlank()) {
       String addresses =
           lab.members().stream()
               .map(name -> lab.lab().host(name).address())
@@ -57,24 +61,28 @@ public final class KubeadmByKubespray {
     lab.start(lab.memberNumbers());
   }
 
-  private static void loseTwo(OutageLab lab) {
-    Outages.powerOffTwo(lab);
-    lab.members().subList(1, 3).clear();
+  private static void loseOne(OutageLab lab) {
+    lab.lab().host("master-1").powerOff();
+    lab.members().remove("master-1");
   }
 
   private static void verifyTasks(OutageLab lab) {
     String balancers =
-        "Update each load balancer that lists the masters, also a proxy on the workers: remove %s, %s. The SDK manages none here. master-0 still has an old address in /etc/hosts, /etc/kubernetes/manifests/kube-apiserver.yaml."
-            .formatted(lab.lab().host("master-1").address(), lab.lab().host("master-2").address());
+        "Update each load balancer that lists the masters, also a proxy on the workers: remove %s. The SDK manages none here. master-0 still has an old address in /etc/hosts, /etc/kubernetes/manifests/kube-apiserver.yaml."
+            .formatted(lab.lab().host("master-1").address());
     Check tasks =
         LeftTasks.check(
             List.of(
-                LeftTasks.wiping(List.of("etcd2", "etcd3")),
-                "Add new masters in place of master-1, master-2",
+                LeftTasks.wiping(List.of("etcd2")),
+                "Add new masters in place of master-1",
                 LeftTasks.RESTART_WATCHERS,
                 LeftTasks.LOST_ETCD_SERVERS,
                 balancers),
-            lab.takeTasks().values().stream().flatMap(List::stream).toList());
+            lab.takeTasks().values().stream()
+                .flatMap(List::stream)
+                // The lost API server's lease may outlast a quick recovery.
+                .filter(task -> !task.contains("'api-endpoints'"))
+                .toList());
     if (!tasks.ok()) {
       throw new IllegalStateException("wrong tasks: " + tasks.found());
     }

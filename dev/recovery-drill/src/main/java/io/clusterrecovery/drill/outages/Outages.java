@@ -147,7 +147,7 @@ final class Outages {
     lab.on("iptables -A INPUT -p tcp --dport 2380 -j REJECT --reject-with tcp-reset", 0, 1, 2);
   }
 
-  static void powerOffTwo(OutageLab lab) {
+  private static void powerOffTwo(OutageLab lab) {
     List.of("master-1", "master-2").forEach(name -> lab.lab().host(name).powerOff());
   }
 
