@@ -143,7 +143,11 @@ public final class HostWalk {
     Optional<State> withoutApi = lacking(Part.API_SERVER);
     proof(Part.ENDPOINT).map(Verdict::of).ifPresent(this::add);
     for (Component component : List.of(Component.CONTROLLER_MANAGER, Component.SCHEDULER)) {
-      Link lease = proof(component.part).orElse(link(component.part, State.UNKNOWN));
+      // The clients of a stale cache renew their leases, and see no work.
+      Link lease =
+          proof(component.part)
+              .filter(any -> !StaleCaches.isStale(api))
+              .orElse(link(component.part, State.UNKNOWN));
       boolean missed =
           lease.state() == State.NOT_READY
               || lease.renewed().isPresent()

@@ -134,6 +134,14 @@ class HostWalkTest {
   }
 
   @Test
+  void walk_staleCache_provesNoClientByItsLease() {
+    master.proof(Part.API_SERVER, State.STALLED);
+
+    assertThat(master.walk().stream().skip(4).map(verdict -> verdict.link().state()))
+        .containsExactly(State.STALLED, State.WAITING, State.WAITING, State.WAITING);
+  }
+
+  @Test
   void staleCaches_twoMasters_restartsAllApiServersBeforeAnyClient() {
     HostSurvey survey = HostSurvey.read(master.host, Optional.empty());
     List<Link> stale =
