@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KubeAccessTest {
   private static final String TWO =
@@ -112,6 +113,30 @@ class KubeAccessTest {
     assertThat(refused.next()).contains("kubectl config view --raw --flatten");
     assertThat(refused(KubeAccess.onHost(host, "/none")))
         .hasMessageContaining("No kubeconfig was found at /none on master-0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "exec: {apiVersion: client.authentication.k8s.io/v1, command: 'true'}",
+        "auth-provider: {name: oidc, config: {}}"
+      })
+  void onHost_chosenUserHasAPlugin_isRefused(String login) {
+    FakeHost host = FakeHost.named("master-0");
+    host.file(
+        "/config",
+        """
+        current-context: plugin
+        clusters: [{name: c, cluster: {server: 'https://one:6443'}}]
+        contexts: [{name: plugin, context: {cluster: c, user: p}}, {name: plain, context: {cluster: c, user: t}}]
+        users: [{name: p, user: {%s}}, {name: t, user: {token: abc}}]
+        """
+            .formatted(login));
+
+    assertThat(refused(KubeAccess.onHost(host, "/config")))
+        .hasMessageContaining("runs no command on this machine");
+    assertThat(KubeAccess.onHost(host, "/config").context("plain").client().getBasePath())
+        .isEqualTo("https://one:6443");
   }
 
   @Test

@@ -86,6 +86,8 @@ public sealed interface AccessSource {
                           null));
       KubeConfig config = Kubeconfigs.embedded(content, toString());
       tokenFile.ifPresent(file -> replaceLogins(config, file));
+      Contexts.choose(config, context, toString());
+      Kubeconfigs.refusePlugin(config, toString());
       return made(config, context, toString(), environment, proxied);
     }
 

@@ -71,6 +71,20 @@ final class Kubeconfigs {
     return config;
   }
 
+  /**
+   * Refuses the chosen user of another machine's kubeconfig if its login would run a command here.
+   */
+  static void refusePlugin(KubeConfig config, String name) {
+    KubeFields user = Contexts.chosen(config, "user", config.getUsers());
+    if (user.has("exec") || user.has("auth-provider")) {
+      throw AccessSource.unreadable(
+          "The kubeconfig %s logs in by a plugin. The SDK runs no command on this machine that a host names."
+              .formatted(name),
+          "Use a kubeconfig with a client certificate. If you trust the plugin, copy the file to this machine, and name that copy.",
+          null);
+    }
+  }
+
   private static boolean namesFile(Map<?, ?> entry) {
     return entry.entrySet().stream()
         .filter(part -> part.getValue() instanceof Map<?, ?>)
