@@ -252,6 +252,10 @@ record StageRules(
         && proof.part() != Part.ETCD) {
       return withOldCredentials(evidence);
     }
+    // An API server denies its users until it has read their roles.
+    if (proof.part() == Part.API_SERVER && installed.hasStartedAfter(now.minus(STEADY))) {
+      return starting(evidence);
+    }
     if (proof.state() == State.UNKNOWN) {
       return new Verdict(link(State.UNKNOWN, evidence), Verdict.Basis.SYMPTOM, "", List.of());
     }

@@ -141,6 +141,15 @@ class HostWalkTest {
         .containsExactly(State.STALLED, State.WAITING, State.WAITING, State.WAITING);
   }
 
+  @ParameterizedTest
+  @CsvSource({"5, STARTING", "20, UNKNOWN"})
+  void walk_apiServerDeniesTheLogin_isStartingOnlyAtFirst(int age, State state) {
+    master.proof(Part.API_SERVER, State.UNKNOWN);
+    master.ages.put(API, age);
+
+    assertFirst(Part.API_SERVER, state, "");
+  }
+
   @Test
   void staleCaches_twoMasters_restartsAllApiServersBeforeAnyClient() {
     HostSurvey survey = HostSurvey.read(master.host, Optional.empty());
