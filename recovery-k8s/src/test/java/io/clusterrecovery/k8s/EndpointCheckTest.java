@@ -15,6 +15,7 @@ import io.clusterrecovery.k8s.internal.csr.Certificates;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
+import io.kubernetes.client.openapi.ApiClient;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
@@ -260,5 +262,21 @@ class EndpointCheckTest {
                     key.getPublic())
                 .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(addresses))
                 .build(new JcaContentSignerBuilder("SHA256withRSA").build(key.getPrivate())));
+  }
+
+  @Test
+  void findDependencies_kubeletTalksToOneOtherMaster_namesThatMaster() {
+    Master own = new Master("a", "192.0.2.1");
+    Master other = new Master("b", "192.0.2.2");
+    String config = "clusters: [{name: c, cluster: {server: 'https://%s:6443'}}]";
+    FakeHost files =
+        FakeHost.named("a")
+            .file("/etc/kubernetes/admin.conf", config.formatted(own.address()))
+            .file("/etc/kubernetes/kubelet.conf", config.formatted(other.address()));
+
+    assertThat(
+            EndpointCheck.on(new ApiClient(), own, List.of(files), List.of(other))
+                .findDependencies())
+        .isEqualTo(Map.of("192.0.2.2:6443", List.of(other)));
   }
 }

@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Asks the planners of DNS and load balancer for a check. Their plans only read. */
-record CloudForecast(ClusterDescription cluster, SiteCloud cloud, CheckFindings findings) {
+record CloudForecast(ClusterDescription cluster, CheckFindings findings) {
   /** Addresses for documentation (RFC 5737, RFC 3849) stand in for those of new masters. */
   private static final String NEW_IPV4 = "203.0.113.";
 
   private static final String NEW_IPV6 = "2001:db8:ffff::";
 
-  void check(RunContext run) {
+  void check(SiteCloud cloud, RunContext run) {
     Set<Scenario> all = Scenario.of(cluster.etcdHosts(), Disaster.values());
     List<String> writes = new ArrayList<>();
     findings
@@ -57,7 +57,7 @@ record CloudForecast(ClusterDescription cluster, SiteCloud cloud, CheckFindings 
     }
   }
 
-  private List<Refusal> planDns(DnsRecords zone, RunContext run) {
+  List<Refusal> planDns(DnsRecords zone, RunContext run) {
     List<ClusterHost> masters = cluster.etcdHosts();
     List<String> old = masters.stream().map(host -> host.master().address()).distinct().toList();
     UnaryOperator<String> successor =
@@ -115,7 +115,7 @@ record CloudForecast(ClusterDescription cluster, SiteCloud cloud, CheckFindings 
         .toList();
   }
 
-  private List<Refusal> planTargets(TargetPool pool, RunContext run) {
+  List<Refusal> planTargets(TargetPool pool, RunContext run) {
     List<String> servers =
         cluster.hosts().stream()
             .filter(host -> host.runs(ClusterHost.Role.API))

@@ -76,7 +76,7 @@ public final class ClusterChecker {
               cluster
                   .connections()
                   .cloud()
-                  .ifPresent(cloud -> new CloudForecast(cluster, cloud, findings).check(run));
+                  .ifPresent(cloud -> new CloudForecast(cluster, findings).check(cloud, run));
               health.checkHosts();
               return true;
             });

@@ -130,6 +130,23 @@ class RecoverySiteTest {
   }
 
   @Test
+  void plan_survivorCannotInviteWithKubeadm_isRefusedBeforeTheRestore() {
+    try (RecoverySite site =
+        described(KubeadmPlatform.joiningBySurvivor(member -> ""))
+            .masters(org.mockito.Mockito.mock(Provisioner.class), NEW.name())
+            .build()) {
+      ((FakeHost) site.host(SURVIVOR)).on("").prints("/etc/kubernetes/admin.conf\n");
+
+      assertThat(site.runbook("r").build().plan().refusals())
+          .anyMatch(
+              why ->
+                  why.found()
+                      .contains(
+                          "has no /etc/kubernetes/admin.conf, so it cannot let a new master join"));
+    }
+  }
+
+  @Test
   void build_mastersAndMachines_isRefused() {
     RecoverySiteBuilder description = described(SYSTEMD).masters(NEW).replacingMachines();
     assertThatThrownBy(description::build)

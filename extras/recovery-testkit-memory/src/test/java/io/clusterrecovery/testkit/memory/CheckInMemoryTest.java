@@ -19,6 +19,7 @@ import io.clusterrecovery.site.RecoveryReadiness.Disaster;
 import io.clusterrecovery.site.RecoveryReadiness.Finding;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class CheckInMemoryTest {
   @Test
   void check_healthyCluster_isReadyAndChangesNothing() {
     InMemoryCluster cluster = start("a", "b", "c");
+    Set<String> keys = cluster.keys();
 
     RecoveryReadiness found = check(cluster, cluster.saveSnapshot());
 
@@ -61,7 +63,7 @@ class CheckInMemoryTest {
       """);
     assertThat(found.warnings()).isEmpty();
     assertThat(cluster.voters()).containsExactlyInAnyOrder("a", "b", "c");
-    assertThat(cluster.keys()).containsExactly("kept");
+    assertThat(cluster.keys()).isEqualTo(keys);
     assertThat(cluster.host("a").read(LockEntry.FILE)).isEmpty();
   }
 
