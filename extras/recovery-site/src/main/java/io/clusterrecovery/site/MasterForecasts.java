@@ -281,11 +281,18 @@ record MasterForecasts(
               "Use a kubeconfig with a client certificate."),
           through);
     }
+    List<Refusal> denied;
     try {
-      return review.findMissing(cluster.platform().name()).stream().toList();
+      denied = review.findMissing(cluster.platform().name()).stream().toList();
     } catch (RefusedException e) {
-      return List.of(new Refusal(e.code(), FailedLook.about(master.name(), e.found()), e.next()));
+      denied = e.refusals();
     }
+    // Each master can have a kubeconfig of its own.
+    return denied.stream()
+        .map(
+            why ->
+                new Refusal(why.code(), FailedLook.about(master.name(), why.found()), why.next()))
+        .toList();
   }
 
   private void refuseEndpoint(ClusterHost survivor, String endpoint, List<Master> behind) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
 
+import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Provisioner;
 import io.clusterrecovery.RecoveryOrder;
@@ -13,12 +14,14 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.SystemdEtcd;
+import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.testkit.FakeDns;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.FakeTargets;
 import io.kubernetes.client.openapi.ApiClient;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -133,9 +136,19 @@ class RecoverySiteTest {
   void plan_survivorCannotInviteWithKubeadm_isRefusedBeforeTheRestore() {
     try (RecoverySite site =
         described(KubeadmPlatform.joiningBySurvivor(member -> ""))
-            .masters(org.mockito.Mockito.mock(Provisioner.class), NEW.name())
+            .masters(provisioner(), NEW.name())
             .build()) {
-      ((FakeHost) site.host(SURVIVOR)).on("").prints("/etc/kubernetes/admin.conf\n");
+      ((FakeHost) site.host(SURVIVOR))
+          .on("")
+          .does(
+              command ->
+                  new CommandResult(
+                      0,
+                      HostScripts.nameOf(command).equals("can-invite.sh")
+                          ? "/etc/kubernetes/admin.conf\n"
+                          : "#section pods\n#section end\nlooked\n",
+                      "",
+                      Duration.ZERO));
 
       assertThat(site.runbook("r").build().plan().refusals())
           .anyMatch(
