@@ -57,6 +57,7 @@
  *   <li>{@link RestoreRollback} puts the old data back.
  *   <li>{@link FenceUndo} starts what the run has stopped.
  *   <li>{@link RollbackRules} decides whether somebody would lose by that.
+ *   <li>{@link OutageForecast} asks the planner what it would refuse in an outage.
  * </ol>
  */
 @NullMarked
