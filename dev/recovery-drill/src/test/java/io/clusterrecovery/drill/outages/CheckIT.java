@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code recover check} in real labs. */
-// Takes about 120 s: three latent faults and one recovery, in a lab without Kubernetes.
+// Takes about 90 s: three latent faults, each checked and planned, in a lab without Kubernetes.
 class CheckIT {
   @TempDir Path reports;
 
