@@ -82,7 +82,7 @@ public final class AccessReview {
    * {@return the refusal of a client that lacks rights}
    *
    * @param platform as a site file names it; an unknown one needs the rights that all need
-   * @throws RefusedException if the API does not answer, or rejects the login
+   * @throws io.clusterrecovery.RefusedException if the API does not answer, or rejects the login
    */
   public Optional<Refusal> findMissing(String platform) {
     try {
