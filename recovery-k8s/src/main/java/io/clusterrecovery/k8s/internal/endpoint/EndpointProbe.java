@@ -45,6 +45,7 @@ public record EndpointProbe(OkHttpClient own) {
   enum Failure {
     TIME_OUT,
     CERTIFICATE,
+    UNREADY_SERVER,
     OTHER
   }
 
@@ -114,7 +115,10 @@ public record EndpointProbe(OkHttpClient own) {
     try (Response answer = client.newCall(new Request.Builder().url(url).build()).execute()) {
       return answer.code() < 500
           ? Optional.empty()
-          : Optional.of(new Problem("/readyz answers with " + answer.code(), Failure.OTHER));
+          : Optional.of(
+              new Problem(
+                  "/readyz answers with " + answer.code(),
+                  answer.code() == 500 ? Failure.UNREADY_SERVER : Failure.OTHER));
     } catch (IOException e) {
       return Optional.of(Problem.of(e));
     } finally {

@@ -111,6 +111,9 @@ public record EndpointRun(
           failed.withCure(
               "A server answers at %s, with a certificate that the host's kubeconfigs do not accept. Correct the address or the authority in them, or give each API server a certificate for that address."
                   .formatted(endpoint));
+      case UNREADY_SERVER ->
+          failed.withCure(
+              "The endpoint has led to an API server that was not ready. If all are ready now, look at their load and their logs. Otherwise the load balancer should check /readyz.");
       case OTHER -> failed;
     };
   }

@@ -11,6 +11,7 @@ class EndpointRunTest {
   @CsvSource({
     "TIME_OUT, UNKNOWN, not answered in time, host's load",
     "CERTIFICATE, NOT_READY, the reason, certificate",
+    "UNREADY_SERVER, NOT_READY, the reason, not ready",
     "OTHER, NOT_READY, the reason, no own cure"
   })
   void judge_failedTry_keepsItsReason(
