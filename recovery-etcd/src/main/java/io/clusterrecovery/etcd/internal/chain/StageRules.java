@@ -44,7 +44,7 @@ record StageRules(
 
   private static final Pattern REJECTED =
       Pattern.compile(
-          "Unauthorized|provide credentials|certificate has expired|expired certificate");
+          "Unauthorized|provide credentials|certificate has expired|expired certificate|can only access node lease");
   private static final Pattern WRONG_SETTING =
       Pattern.compile(
           "unknown (shorthand )?flag|flag provided but not|invalid (value|argument)|conflicting environment|failed to verify flags");

@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.MemberName;
@@ -365,6 +366,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
     return new Advice(
         action,
         text
+            + (action == Action.RESTORE_SNAPSHOT ? tellFormerVoter() : "")
             + rejoining(joining)
             + (isFenced(on)
                 ? " An earlier run has fenced %s: the plan says how to lift the fence."
@@ -376,6 +378,29 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
         former,
         List.of(),
         needs == Need.NOTHING && !vouched ? Need.WORD_THAT_OFF : needs);
+  }
+
+  /** If somebody has removed the wrong member, that one can have the only newer copy. */
+  private String tellFormerVoter() {
+    long saved =
+        Math.max(
+            seen.backup().revision(),
+            seen.snapshot().map(file -> file.contents().revision()).orElse(1L));
+    return roster
+        .those(
+            look ->
+                look.data() == MemberHealth.Data.SOUND
+                    && !roster.votes(look)
+                    && !isFenced(look)
+                    && look.revision() > saved)
+        .stream()
+        .filter(any -> roster.soundVoters().isEmpty())
+        .max(Comparator.comparingLong(MemberLook::revision))
+        .map(
+            look ->
+                " But %s, which is no voter, has data up to revision %s. To keep that instead, first stop its etcd, copy its file member/snap/db to this machine, and diagnose with that copy as the snapshot."
+                    .formatted(look.name(), look.revision()))
+        .orElse("");
   }
 
   private String rejoining(List<MemberLook> joining) {

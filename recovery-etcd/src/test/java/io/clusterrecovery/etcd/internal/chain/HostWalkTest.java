@@ -151,6 +151,20 @@ class HostWalkTest {
   }
 
   @Test
+  void walk_kubeletLogsInAsAnotherNode_quotesThatName() {
+    master.proof(Part.NODE, State.NOT_READY);
+    master.runs.put(
+        "kubelet",
+        journal(
+                "log",
+                9,
+                ERROR + "User system:node:m1 can only access node lease with the same name")
+            + journal("log", 5, ERROR + "node not found").repeat(3));
+
+    assertFirst(Part.NODE, State.NOT_READY, "system:node:m1");
+  }
+
+  @Test
   void staleCaches_twoMasters_restartsAllApiServersBeforeAnyClient() {
     HostSurvey survey = HostSurvey.read(master.host, Optional.empty());
     List<Link> stale =

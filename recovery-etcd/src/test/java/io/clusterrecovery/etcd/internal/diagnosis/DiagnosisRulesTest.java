@@ -616,6 +616,28 @@ class DiagnosisRulesTest {
   }
 
   @Test
+  void decide_onlyARemovedMemberHasData_saysHowToKeepIt() {
+    View removed =
+        new View(
+            new WalHead("b", "c1"),
+            MEMBERS.subList(0, 1),
+            Optional.of(Set.of("b")),
+            9,
+            false,
+            true,
+            1);
+
+    assertThat(
+            decide(
+                    look("a", "damaged"),
+                    answering("b", ProcessState.CRASHES, Data.SOUND, Optional.of(removed)))
+                .advice()
+                .get(0)
+                .text())
+        .contains("b, which is no voter, has data up to revision 9");
+  }
+
+  @Test
   void decide_oneHostIsNotSeen_stillAdvisesTheProvenCure() {
     assertThat(decide(look("a", "full"), look("b", "nologin"), look("c", "stopped")).advice())
         .extracting(Advice::hosts)
