@@ -31,6 +31,7 @@ record AdviceRemedies(
     List<String> lost,
     Optional<BackupFinder.Found> backup) {
   private static final Duration USUAL_AGE = Duration.ofHours(23);
+  private static final String KEPT_SITE = "all-masters.yaml";
 
   /** What a restore of the snapshot has to accept. */
   record Accepted(boolean memberList, boolean withoutChecksum, OptionalLong days) {}
@@ -152,12 +153,7 @@ record AdviceRemedies(
                   : List.of(hosts),
               List.of());
       case ADD ->
-          Stream.concat(
-                  advice.commands().stream().map(this::onHost),
-                  recover(
-                      "add", same.isEmpty() ? List.of() : List.of(String.join(",", same)), options)
-                      .stream())
-              .toList();
+          add(advice, same.isEmpty() ? List.of() : List.of(String.join(",", same)), options);
       case REPLACE -> recover("replace", List.of(hosts), options);
       case RESUME ->
           advice.commands().stream()
@@ -172,6 +168,17 @@ record AdviceRemedies(
       case CURE, START, WAIT, SWITCH_ON, DISCARD ->
           advice.commands().stream().map(this::onHost).toList();
     };
+  }
+
+  /** Once their data is aside, a discovery no longer finds the hosts. So a site file keeps them. */
+  private List<List<String>> add(Advice advice, List<String> hosts, List<String> options) {
+    boolean keep = !advice.commands().isEmpty() && cluster.connections().isDiscovered();
+    return Stream.of(
+            keep ? recover("init", List.of("-o", KEPT_SITE), List.of()) : List.<List<String>>of(),
+            advice.commands().stream().map(this::onHost).toList(),
+            recover("add", keep ? KEPT_SITE : cluster.source(), hosts, options))
+        .flatMap(List::stream)
+        .toList();
   }
 
   private List<String> fresh(Advice advice) {
@@ -222,9 +229,14 @@ record AdviceRemedies(
   }
 
   private List<List<String>> recover(String command, List<String> first, List<String> more) {
+    return recover(command, cluster.source(), first, more);
+  }
+
+  private List<List<String>> recover(
+      String command, String site, List<String> first, List<String> more) {
     List<String> config = cluster.connections().access().options();
     return List.of(
-        Stream.of(List.of("recover", command, cluster.source()), first, more, config)
+        Stream.of(List.of("recover", command, site), first, more, config)
             .flatMap(List::stream)
             .map(Quoting::ifNeeded)
             .toList());

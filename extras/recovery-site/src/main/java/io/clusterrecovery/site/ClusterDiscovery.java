@@ -284,7 +284,9 @@ final class ClusterDiscovery {
         new ArrayList<>(theirs.orElse(own.members().isEmpty() ? otherwise : own.members()));
     for (Reply<List<EtcdMember>> reply : replies) {
       EtcdMember asked = Objects.requireNonNull(others.get(reply.from()));
-      if (theirs.isEmpty() && reply.missed() && find(members, asked).isEmpty()) {
+      if (theirs.isEmpty()
+          && (reply.missed() || hasCopy(reply, own))
+          && find(members, asked).isEmpty()) {
         members.add(asked);
       }
     }
@@ -321,6 +323,14 @@ final class ClusterDiscovery {
                 member.name().equals(wanted.name())
                     || !Collections.disjoint(member.peerUrls(), wanted.peerUrls()))
         .findFirst();
+  }
+
+  /** A restore without flags gives the only member of each host's cluster the same id. */
+  private static boolean hasCopy(Reply<List<EtcdMember>> other, Told own) {
+    return other.answer().stream()
+        .flatMap(List::stream)
+        .anyMatch(
+            theirs -> own.members().stream().anyMatch(member -> member.id().equals(theirs.id())));
   }
 
   private static List<EtcdMember> membersOf(Path file) {

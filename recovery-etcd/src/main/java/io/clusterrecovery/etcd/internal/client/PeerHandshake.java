@@ -145,7 +145,8 @@ public final class PeerHandshake {
                       Verdict.WRONG_NAME,
                       "The peer certificate at %s is not valid for that host, only for %s."
                           .formatted(url, LogQuotes.clean(String.join(", ", names.names()))),
-                      "Give each member a peer certificate for the host in its own peer URL."));
+                      "This host's etcd cannot accept that. On %s, set --peer-cert-file to a certificate for that host."
+                          .formatted(Urls.host(url))));
     } catch (CertificateException unreadableNames) {
       return Optional.empty();
     }

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.history.Side;
+import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +34,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
                 .findFirst()
                 .map(this::empty)
                 .or(() -> clusters.stream().findFirst().flatMap(this::besideSilent))
+                .or(this::borrowedId)
                 .or(this::disagreement);
     return choice.map(this::unlessIncomplete);
   }
@@ -209,6 +211,40 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
         Need.CHOICE);
   }
 
+  /** etcdutl derives a member's id from the peer URL in its flags, whichever host it runs on. */
+  private Optional<Choice> borrowedId() {
+    for (MemberLook owner : roster.those(look -> look.id().isPresent() && isAtItsUrl(look))) {
+      List<MemberLook> others =
+          roster.those(
+              look ->
+                  look.id().equals(owner.id())
+                      && !isAtItsUrl(look)
+                      && look.process() != ProcessState.FENCED
+                      && roster.listed().stream()
+                          .anyMatch(entry -> entry.peerUrls().contains(look.peerUrl())));
+      if (!others.isEmpty()) {
+        return Optional.of(
+            new Choice(
+                Situation.MEMBERS_DISAGREE,
+                "The data on %s has the member id of %s, as after a copy or a restore with that host's flags."
+                    .formatted(words(others), owner.name()),
+                List.of(
+                    discard(
+                        "Stop etcd on %s and move that data aside. This loses the writes that only that data has."
+                            .formatted(words(others)),
+                        others))));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isAtItsUrl(MemberLook look) {
+    return roster
+        .entry(look)
+        .filter(entry -> entry.peerUrls().contains(look.peerUrl()))
+        .isPresent();
+  }
+
   private Optional<Choice> disagreement() {
     List<List<MemberLook>> contents = Contents.sides(roster.looks());
     List<String> alarms = Contents.corrupt(roster.looks());
@@ -238,7 +274,7 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
         advice.add(
             Advices.of(
                 Action.REPLACE,
-                "To keep the data of %s (%s), let %s join again with empty data."
+                "To keep the data of %s (%s), let %s join again with empty data. This loses the writes that only the other side has."
                     .formatted(words(kept), describe(kept), words(others)),
                 Roster.names(others),
                 Need.CHOICE));

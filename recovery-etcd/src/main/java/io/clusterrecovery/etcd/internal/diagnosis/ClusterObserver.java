@@ -77,11 +77,10 @@ public record ClusterObserver(
     Map<String, Refusal> mistaken = reached.mistaken(hosts);
     HostReports reports = reached.without(mistaken.keySet());
     KeyHashes hashes = KeyHashes.ask(reports.serving(), hashLarge);
-    boolean unhashed = !hashes.omitted().isEmpty();
-    if (unhashed) {
+    if (!hashes.omitted().isEmpty()) {
       remarks.unproven().accept("the members have the same keys (they were not compared)");
     }
-    Optional<Cause> split = MemberViews.compare(reports.seen(), unhashed, remarks.unproven());
+    Optional<Cause> split = MemberViews.compare(reports.seen(), remarks.unproven());
     List<MemberLook> looks =
         visits.stream()
             .filter(visit -> visit.host().member().isPresent())

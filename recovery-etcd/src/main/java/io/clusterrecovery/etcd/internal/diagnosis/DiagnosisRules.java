@@ -283,6 +283,19 @@ public final class DiagnosisRules {
                 Roster.names(slow),
                 Need.NOTHING));
       }
+      long served =
+          roster.those(MemberLook::quorum).stream().mapToLong(MemberLook::revision).max().orElse(0);
+      List<MemberLook> ahead = starting.stream().filter(look -> look.revision() > served).toList();
+      if (!ahead.isEmpty()) {
+        // The members were read at different moments, so only stopped data proves another history.
+        return List.of(
+            Advices.of(
+                Action.CURE,
+                "etcd on %s does not serve, and shows a newer revision than the members that do. If the others were restored by hand, it has writes that they lack. If this stays so, stop etcd there, so that the SDK can compare its data."
+                    .formatted(words(ahead)),
+                Roster.names(ahead),
+                Need.REPAIR));
+      }
       return List.of(
           waitUnlessOverdue(
               starting,

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.status.LiveAnswer;
 import io.clusterrecovery.internal.shared.ShortList;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -158,6 +159,12 @@ record HostCauses(String host, HostAnswers state, ServiceState service) {
     String configured = client.settings().getOrDefault("initial-advertise-peer-urls", "");
     return live.members().stream()
         .filter(entry -> entry.id().equals(live.status().memberId()))
+        .filter(
+            any ->
+                live.members().stream()
+                    .allMatch(
+                        other ->
+                            Collections.disjoint(other.peerUrls(), LocalClient.parse(configured))))
         .filter(
             entry ->
                 !entry.peerUrls().isEmpty()

@@ -35,13 +35,10 @@ final class MemberViews {
   }
 
   /**
-   * {@return the cause, if the members are not one cluster}
-   *
-   * @param unhashed whether their keys were not compared, so that only revisions can show different
-   *     data
+   * {@return the cause, if the members are not one cluster} Hashes end at the oldest revision, and
+   * miss later writes.
    */
-  static Optional<Cause> compare(
-      List<MemberObserver.Seen> all, boolean unhashed, Consumer<String> unproven) {
+  static Optional<Cause> compare(List<MemberObserver.Seen> all, Consumer<String> unproven) {
     List<MemberObserver.Seen> serving =
         all.stream().filter(one -> one.look().quorum() && !one.look().isIncomplete()).toList();
     List<View> first =
@@ -54,7 +51,7 @@ final class MemberViews {
                         one.look().members()))
             .toList();
     if (first.stream()
-            .map(view -> List.of(view.members(), view.leader(), unhashed ? view.revision() : 0))
+            .map(view -> List.of(view.members(), view.leader(), view.revision()))
             .distinct()
             .count()
         < 2) {

@@ -638,6 +638,30 @@ class DiagnosisRulesTest {
   }
 
   @Test
+  void decide_hostHasAnotherHostsMemberId_movesOnlyItsDataAside() {
+    EtcdDiagnosis found =
+        decide(
+            look("a", "mute"),
+            look("b", "mute"),
+            answering("c", ProcessState.RUNS, Data.SOUND, view("a", "c1", 9, 1)));
+
+    assertThat(found.summary()).startsWith("The data on c has the member id of a");
+    assertThat(found.advice()).extracting(Advice::hosts).containsExactly(List.of("c"));
+  }
+
+  @Test
+  void decide_runningMemberIsAheadOfTheQuorum_doesNotAdviseToEmptyIt() {
+    assertThat(
+            decide(
+                    look("a", "serves"),
+                    look("b", "serves"),
+                    answering("c", ProcessState.RUNS, Data.SOUND, view("c", "c1", 12, 1)))
+                .advice())
+        .extracting(Advice::action)
+        .containsExactly(Advice.Action.CURE);
+  }
+
+  @Test
   void decide_oneHostIsNotSeen_stillAdvisesTheProvenCure() {
     assertThat(decide(look("a", "full"), look("b", "nologin"), look("c", "stopped")).advice())
         .extracting(Advice::hosts)
