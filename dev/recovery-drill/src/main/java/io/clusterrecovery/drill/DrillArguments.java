@@ -1,6 +1,7 @@
 package io.clusterrecovery.drill;
 
 import io.clusterrecovery.drill.outages.LatentDrill;
+import io.clusterrecovery.drill.outages.LatentLab;
 import io.clusterrecovery.drill.outages.OutageDrill;
 import io.clusterrecovery.testkit.internal.machine.LabPaths;
 import java.nio.file.Files;
@@ -356,8 +357,16 @@ public final class DrillArguments {
       throw new IllegalArgumentException(
           "--latent takes only --seed, --platform, --report and --download");
     }
-    return Optional.of(
-        new LatentDrill(listedPlatform().toString(), latent, seed == null ? 1 : seed));
+    LatentLab lab =
+        listedPlatform()
+            .parts()
+            .latentLab()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "--latent needs --platform "
+                            + DrillPlatforms.names(parts -> parts.latentLab().isPresent())));
+    return Optional.of(new LatentDrill(lab, latent, seed == null ? 1 : seed));
   }
 
   private boolean asksForFaults() {

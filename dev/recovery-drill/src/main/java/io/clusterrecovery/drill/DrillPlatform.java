@@ -1,6 +1,7 @@
 package io.clusterrecovery.drill;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.drill.outages.LatentLab;
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.TotalLoss;
 import io.clusterrecovery.site.SitePlatform;
@@ -105,6 +106,11 @@ interface DrillPlatform {
 
   /** {@return its lab with so many masters for {@code --faults}} */
   default Optional<Outage.Kind> faultLab(int masters) {
+    return Optional.empty();
+  }
+
+  /** {@return its lab for {@code --latent}} */
+  default Optional<LatentLab> latentLab() {
     return Optional.empty();
   }
 

@@ -4,6 +4,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.drill.outages.KubeadmByKubespray;
 import io.clusterrecovery.drill.outages.KubeadmOutages;
 import io.clusterrecovery.drill.outages.KubeadmTotalLoss;
+import io.clusterrecovery.drill.outages.LatentLab;
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.TotalLoss;
 import io.clusterrecovery.site.KubeadmPlatform;
@@ -43,6 +44,11 @@ final class KubeadmDrill implements DrillPlatform {
   @Override
   public List<Outage> outages() {
     return Stream.concat(KubeadmOutages.all().stream(), KubeadmByKubespray.all().stream()).toList();
+  }
+
+  @Override
+  public Optional<LatentLab> latentLab() {
+    return Optional.of(KubeadmOutages.latentLab());
   }
 
   @Override

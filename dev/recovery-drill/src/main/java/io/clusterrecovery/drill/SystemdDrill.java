@@ -1,5 +1,6 @@
 package io.clusterrecovery.drill;
 
+import io.clusterrecovery.drill.outages.LatentLab;
 import io.clusterrecovery.drill.outages.Outage;
 import io.clusterrecovery.drill.outages.SystemdOutages;
 import io.clusterrecovery.drill.outages.SystemdTotalLoss;
@@ -43,6 +44,11 @@ final class SystemdDrill implements DrillPlatform {
   @Override
   public List<Outage> outages() {
     return SystemdOutages.all();
+  }
+
+  @Override
+  public Optional<LatentLab> latentLab() {
+    return Optional.of(SystemdOutages.latentLab());
   }
 
   @Override

@@ -76,11 +76,9 @@ final class CheckedLab {
             lab, "mkdir saved && cp -a %s saved && cd backups && ls *.age".formatted(OWN_FILES));
   }
 
-  List<LatentFault> deriveFaults() throws IOException {
+  List<LatentFault> deriveFaults(LatentLab platform) throws IOException {
     return LatentFaults.derive(
-        lab.lab().host(SURVIVOR),
-        Files.readString(lab.folder().resolve("site.yaml")),
-        kind.hasPods() ? "kubeadm" : "systemd");
+        lab.lab().host(SURVIVOR), Files.readString(lab.folder().resolve("site.yaml")), platform);
   }
 
   /**

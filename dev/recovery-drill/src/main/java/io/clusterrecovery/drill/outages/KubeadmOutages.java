@@ -210,4 +210,10 @@ public final class KubeadmOutages {
           }
         });
   }
+
+  /** {@return the lab for latent faults} */
+  public static LatentLab latentLab() {
+    return new LatentLab(
+        THREE_MASTERS, "kubeadm", JOIN.replace("\\", "") + "\n", List.of("kubeadm"));
+  }
 }

@@ -6,7 +6,6 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.Exit;
 import io.clusterrecovery.site.RecoveryReadiness;
-import io.clusterrecovery.testkit.LabBuilder;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -26,11 +25,7 @@ import java.util.stream.Stream;
  * leaves the lab for the next fault; any other end needs a new one.
  */
 public final class LatentDrill {
-  static final Outage.Kind ETCD =
-      new Outage.Kind(3, lab -> lab.etcd(LabBuilder.ETCD_VERSION).aws(true), false, false);
-  static final String JOIN = KubeadmOutages.JOIN.replace("\\", "") + "\n";
-
-  private final Outage.Kind kind;
+  private final LatentLab platform;
   private final List<String> chosen;
   private final long seed;
   private final Map<String, Optional<RecoveryReadiness>> checks = new LinkedHashMap<>();
@@ -41,16 +36,9 @@ public final class LatentDrill {
    * Boots nothing yet.
    *
    * @param chosen one number of faults to draw, or their ids
-   * @throws IllegalArgumentException if the platform has no such drill
    */
-  public LatentDrill(String platform, List<String> chosen, long seed) {
-    this.kind =
-        switch (platform) {
-          case "systemd" -> ETCD;
-          case "kubeadm" -> KubeadmOutages.THREE_MASTERS;
-          default ->
-              throw new IllegalArgumentException("--latent needs --platform systemd or kubeadm");
-        };
+  public LatentDrill(LatentLab platform, List<String> chosen, long seed) {
+    this.platform = platform;
     this.chosen = List.copyOf(chosen);
     this.seed = seed;
   }
@@ -66,9 +54,9 @@ public final class LatentDrill {
             true,
             UTF_8)) {
       do {
-        try (OutageLab booted = new OutageLab(kind, folder, screens)) {
-          CheckedLab lab = new CheckedLab(booted, kind, kind.hasPods() ? JOIN : "");
-          List<LatentFault> catalog = lab.deriveFaults();
+        try (OutageLab booted = new OutageLab(platform.kind(), folder, screens)) {
+          CheckedLab lab = new CheckedLab(booted, platform.kind(), platform.siteLines());
+          List<LatentFault> catalog = lab.deriveFaults(platform);
           if (checks.isEmpty()) {
             Files.write(
                 folder.resolve("catalog.txt"), catalog.stream().map(LatentFault::id).toList());

@@ -39,10 +39,10 @@ final class LatentFaults {
 
   private LatentFaults() {}
 
-  static List<LatentFault> derive(LabHost survivor, String site, String platform) {
+  static List<LatentFault> derive(LabHost survivor, String site, LatentLab platform) {
     return Stream.of(
             Stream.of(onOperator(NONE, "true")),
-            programs(survivor),
+            programs(survivor, platform),
             survivor
                 .script(NAMED_FILES)
                 .orThrow()
@@ -52,7 +52,7 @@ final class LatentFaults {
             routes(survivor),
             backups(),
             siteValues(site),
-            additions(platform))
+            additions(platform.section()))
         .flatMap(some -> some)
         .toList();
   }
@@ -77,9 +77,12 @@ final class LatentFaults {
         .toList();
   }
 
-  private static Stream<LatentFault> programs(LabHost host) {
+  private static Stream<LatentFault> programs(LabHost host, LatentLab platform) {
     List<String> tools =
-        List.of("etcd", "etcdutl", "etcdctl", "sudo", "systemctl", "kubeadm", "ctr");
+        Stream.concat(
+                Stream.of("etcd", "etcdutl", "etcdctl", "sudo", "systemctl", "ctr"),
+                platform.tools().stream())
+            .toList();
     return Stream.concat(
         find(host, HostPrograms.REQUIRED).map(path -> hidden("program", path)),
         find(host, tools).map(path -> hidden("tool", path)));
@@ -108,14 +111,14 @@ final class LatentFaults {
     return onSurvivor(id, "mv %s /root/latent".formatted(path), "mv /root/latent " + path);
   }
 
-  private static Stream<LatentFault> rights(String platform) {
+  private static Stream<LatentFault> rights(LatentLab platform) {
     String mount = "mkdir -p %1$s; mount -t tmpfs -o %%s none %1$s".formatted(FOLDER);
     return Stream.of(
         removed("right:sudo", "/etc/sudoers.d"),
         removed("right:login", "/home/core/.ssh"),
         onSurvivor("right:write", mount.formatted("ro"), "umount " + FOLDER),
         onSurvivor("right:space", mount.formatted("size=1m"), "umount " + FOLDER),
-        platform.equals("kubeadm")
+        platform.kind().hasKubernetes()
             ? onSurvivor(
                 "right:kubernetes",
                 "cd /etc/kubernetes; cp -p admin.conf /root/latent; cp scheduler.conf admin.conf",

@@ -3,6 +3,7 @@ package io.clusterrecovery.drill.outages;
 import static io.clusterrecovery.drill.outages.Outages.BAD_DATABASE;
 import static io.clusterrecovery.drill.outages.Outages.crash;
 
+import io.clusterrecovery.testkit.LabBuilder;
 import java.util.List;
 
 /** The outages of a control plane whose programs are units of systemd. */
@@ -28,5 +29,14 @@ public final class SystemdOutages {
         Outage.of("systemd-lost-objects", ONE_MASTER, "healthy", LostObjects::write)
             .mendedBy(LostObjects::rewindAndExtract)
             .losingChanges());
+  }
+
+  /** {@return the lab for latent faults, which has no Kubernetes} */
+  public static LatentLab latentLab() {
+    return new LatentLab(
+        new Outage.Kind(3, lab -> lab.etcd(LabBuilder.ETCD_VERSION).aws(true), false, false),
+        "systemd",
+        "",
+        List.of());
   }
 }

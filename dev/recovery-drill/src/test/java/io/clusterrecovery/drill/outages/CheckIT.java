@@ -33,7 +33,7 @@ class CheckIT {
 
     boolean held =
         new LatentDrill(
-                "systemd",
+                SystemdOutages.latentLab(),
                 List.of("tool:etcdutl", "site:aws.zone", "file:/etc/etcd/pki/peer.key"),
                 1)
             .run(reports, new PrintStream(out, true, UTF_8));

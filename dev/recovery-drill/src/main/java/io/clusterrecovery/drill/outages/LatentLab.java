@@ -1,0 +1,12 @@
+package io.clusterrecovery.drill.outages;
+
+import java.util.List;
+
+/**
+ * A platform's lab for {@code --latent}.
+ *
+ * @param section the platform's section in a site file
+ * @param siteLines the lines that its recovery needs in the site file
+ * @param tools the programs that only this platform needs
+ */
+public record LatentLab(Outage.Kind kind, String section, String siteLines, List<String> tools) {}
