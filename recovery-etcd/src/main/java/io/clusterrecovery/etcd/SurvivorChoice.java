@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  *       the newest file of its write-ahead log (normally 64 MB), which contains the commit index
  *       (etcd, {@code server/storage/wal}). Deletes its copy of that file afterwards.
  *   <li>Recommends the source that restores most: a voter's own data, a copy of a damaged voter's
- *       database, or the snapshot. Never recommends a learner, and recommends no survivor if the
- *       candidates belong to different clusters.
+ *       database, or the snapshot. Never recommends a learner or an arbiter, and recommends no
+ *       survivor if the candidates belong to different clusters.
  * </ol>
  *
  * <p>The data of the lost members is unknown, so the real loss may be larger than shown. The

@@ -9,10 +9,15 @@ import java.util.Optional;
  *
  * @param history empty if the state is unknown
  * @param damage why only a copy of its database can be restored; empty for sound data
+ * @param arbiter whether it only votes, so that nothing can be restored there
  */
 public record Candidate(
-    SurvivorState state, Optional<MemberHistory> history, Optional<String> damage) {
+    SurvivorState state,
+    Optional<MemberHistory> history,
+    Optional<String> damage,
+    boolean arbiter) {
   static Candidate unknown(String name, String why) {
-    return new Candidate(new SurvivorState.Unknown(name, why), Optional.empty(), Optional.empty());
+    return new Candidate(
+        new SurvivorState.Unknown(name, why), Optional.empty(), Optional.empty(), false);
   }
 }

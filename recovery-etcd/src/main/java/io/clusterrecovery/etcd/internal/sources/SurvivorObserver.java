@@ -30,7 +30,9 @@ public record SurvivorObserver(
   /** Never throws for what is wrong with the host. */
   public Candidate observe(StatusObserver observer) {
     try {
-      return candidate(observer.examine(host, etcd.map(cluster -> () -> cluster), List.of()));
+      return candidate(
+          observer.examine(host, etcd.map(cluster -> () -> cluster), List.of()),
+          observer.service().filter(service -> service.isArbiter(host)).isPresent());
     } catch (RecoveryException e) {
       return Candidate.unknown(name, "its data could not be read: " + e.found());
     }
@@ -40,13 +42,16 @@ public record SurvivorObserver(
   public Candidate locate(Candidate first, SharedIds shared) {
     try {
       return new Candidate(
-          first.state(), first.history().map(one -> shared.locate(one, host)), first.damage());
+          first.state(),
+          first.history().map(one -> shared.locate(one, host)),
+          first.damage(),
+          first.arbiter());
     } catch (RecoveryException e) {
       return Candidate.unknown(name, "its data could not be read: " + e.found());
     }
   }
 
-  private Candidate candidate(StatusObservation seen) {
+  private Candidate candidate(StatusObservation seen, boolean arbiter) {
     DataCheck files = seen.files();
     Optional<HostDatabase> database = seen.database().get();
     boolean live = seen.reply().listing().isPresent();
@@ -62,11 +67,12 @@ public record SurvivorObserver(
                   .orElse(""));
     }
     MemberHistory history = MemberHistory.of(name, seen, List::of).orElseThrow();
-    return known(database.filter(any -> live).map(history::correctedBy).orElse(history), seen);
+    return known(
+        database.filter(any -> live).map(history::correctedBy).orElse(history), seen, arbiter);
   }
 
   /** A host that was given as one member and is another is not compared. */
-  private Candidate known(MemberHistory history, StatusObservation seen) {
+  private Candidate known(MemberHistory history, StatusObservation seen, boolean arbiter) {
     DataCheck files = seen.files();
     Optional<String> damage =
         Optional.of(files.data().phrase() + "; " + files.evidence())
@@ -90,6 +96,7 @@ public record SurvivorObserver(
             seen.database().get().flatMap(HostDatabase::newest),
             seen.reply().listing().isPresent() ? Source.ETCD : Source.OWN_DATA),
         Optional.of(history),
-        damage);
+        damage,
+        arbiter);
   }
 }

@@ -92,9 +92,16 @@ public final class SurvivorRules {
     boolean comparable = reasons.isEmpty();
     Optional<Known> best = comparable ? voters().findFirst() : Optional.empty();
     if (comparable && best.isEmpty()) {
-      reasons.add("The SDK could not read the data of any voter.");
+      reasons.add("The SDK could not read the data of any %s.".formatted(rivals()));
     }
     best.ifPresent(b -> reasons.addAll(reasonsFor(b)));
+    known.stream()
+        .filter(this::isArbiter)
+        .forEach(
+            k ->
+                reasons.add(
+                    "%s is an arbiter. It runs no API server, so a restore needs a master."
+                        .formatted(k.name())));
     unknown.forEach(
         u ->
             reasons.add(
@@ -116,7 +123,16 @@ public final class SurvivorRules {
   }
 
   private Stream<Known> voters() {
-    return known.stream().filter(k -> k.role() == EtcdMember.Role.VOTER);
+    return known.stream().filter(k -> k.role() == EtcdMember.Role.VOTER && !isArbiter(k));
+  }
+
+  private boolean isArbiter(Known member) {
+    return candidates.stream().anyMatch(one -> one.arbiter() && one.state().equals(member));
+  }
+
+  /** {@return the word for those that can be recommended} An arbiter votes too. */
+  private String rivals() {
+    return known.stream().anyMatch(this::isArbiter) ? "master" : "voter";
   }
 
   private List<String> mixedClusters() {
@@ -165,14 +181,15 @@ public final class SurvivorRules {
         .ifPresent(
             file ->
                 reasons.add(
-                    "The snapshot is newer than the data of each voter. Restore the snapshot on %s."
-                        .formatted(best.name())));
+                    "The snapshot is newer than the data of each %s. Restore the snapshot on %s."
+                        .formatted(rivals(), best.name())));
     reasons.add(
         damage(best).isPresent()
-            ? "%s has the newest database of all voters.".formatted(best.name())
-            : "%s has the highest known commit index of all voters%s: %s."
+            ? "%s has the newest database of all %ss.".formatted(best.name(), rivals())
+            : "%s has the highest known commit index of all %ss%s: %s."
                 .formatted(
                     best.name(),
+                    rivals(),
                     voters().anyMatch(k -> damage(k).isPresent()) ? " with sound data" : "",
                     best.commitIndex()));
     known.forEach(

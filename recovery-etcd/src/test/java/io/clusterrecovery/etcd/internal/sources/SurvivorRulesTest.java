@@ -71,6 +71,23 @@ class SurvivorRulesTest {
   }
 
   @Test
+  void advice_arbiterWithMost_isNeverRecommended() {
+    Known ahead = voter("m1", 100, 88, 0);
+    Candidate arbiter = new Candidate(ahead, Optional.of(history(ahead)), Optional.empty(), true);
+
+    SurvivorAdvice advice =
+        SurvivorRules.advice(
+            List.of(arbiter, candidates(voter("m0", 90, 80, -5)).get(0)), Optional.empty());
+
+    assertThat(advice.recommended()).contains("m0");
+    assertThat(advice.toString())
+        .contains("of all masters: 90", "m1 is an arbiter.", "would lose 8 revisions");
+    assertThat(SurvivorRules.advice(List.of(arbiter), Optional.empty()).toString())
+        .startsWith(
+            "No survivor is recommended.\n  The SDK could not read the data of any master.");
+  }
+
+  @Test
   void advice_severalEtcdClusters_recommendsNobodyAndComparesNothing() {
     Known other =
         new Known("m1", "d", Optional.empty(), Role.VOTER, 99, 9, Optional.empty(), Source.ETCD);
@@ -195,12 +212,13 @@ class SurvivorRulesTest {
                 Optional.empty(),
                 false,
                 List.of())),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   private static Candidate damaged(long index, long revision) {
     Known member = voter("m1", index, revision, 0);
-    return new Candidate(member, Optional.of(history(member)), Optional.of("out of step"));
+    return new Candidate(member, Optional.of(history(member)), Optional.of("out of step"), false);
   }
 
   private static SurvivorAdvice advice(SurvivorState... states) {
@@ -214,7 +232,8 @@ class SurvivorRulesTest {
                 new Candidate(
                     state,
                     state instanceof Known known ? Optional.of(history(known)) : Optional.empty(),
-                    Optional.empty()))
+                    Optional.empty(),
+                    false))
         .toList();
   }
 
