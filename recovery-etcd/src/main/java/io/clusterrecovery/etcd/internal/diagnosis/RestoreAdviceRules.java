@@ -213,7 +213,18 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
             : "restore the newest backup on %s only if it is of the cluster that your clients have used last, and not of a restore that was given up. This loses all writes that the backup lacks."
                 .formatted(on.name());
     return restore(
-        Action.RESTORE_SNAPSHOT, on, text + alsoLists("backup", former), former, Need.SNAPSHOT);
+        Action.RESTORE_SNAPSHOT,
+        on,
+        text + tellMemberList("backup", on) + alsoLists("backup", former),
+        former,
+        Need.SNAPSHOT);
+  }
+
+  private static String tellMemberList(String source, MemberLook on) {
+    return on.members().isEmpty()
+        ? " The %s's member list counts, so make sure that no master has joined since."
+            .formatted(source)
+        : "";
   }
 
   private static String alsoLists(String source, List<String> former) {
@@ -326,6 +337,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
           on,
           "you can restore a snapshot on %s. This loses all changes after the snapshot.%s"
                   .formatted(on.name(), given)
+              + tellMemberList("snapshot", on)
               + backupNotes(),
           List.of(),
           Need.SNAPSHOT);
@@ -338,9 +350,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
     String text =
         "restore the snapshot on %s. This loses all changes after its revision %s."
                 .formatted(on.name(), snapshot.get().contents().revision())
-            + (on.members().isEmpty()
-                ? " The snapshot's member list counts, so make sure that no master has joined since."
-                : "")
+            + tellMemberList("snapshot", on)
             + alsoLists("snapshot", former)
             + tellRivalBackup(snapshot.get().contents().revision());
     return restore(
