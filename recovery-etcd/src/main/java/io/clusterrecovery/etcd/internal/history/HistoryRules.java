@@ -271,11 +271,16 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
     return hosts.stream().anyMatch(host -> host.part() == KnownHost.Part.STAYS);
   }
 
-  private Optional<Refusal> dropped(Side kept, MemberHistory through) {
+  /** {@return the members whose data a change gives up; none if this member does not serve} */
+  private Stream<MemberHistory> changedThrough(MemberHistory through) {
     return hosts.stream()
-        .filter(host -> readsRecords() && through.serves() && host.part() != KnownHost.Part.STAYS)
-        .flatMap(host -> host.history().stream())
-        .filter(kept::mayHaveDropped)
+        .filter(host -> through.serves() && host.part() != KnownHost.Part.STAYS)
+        .flatMap(host -> host.history().stream());
+  }
+
+  private Optional<Refusal> dropped(Side kept, MemberHistory through) {
+    return changedThrough(through)
+        .filter(one -> readsRecords() && kept.mayHaveDropped(one))
         .findFirst()
         .map(
             one ->
@@ -292,9 +297,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
    * were restored by hand can have their old ids, and then still list a member that was left out.
    */
   private Optional<Refusal> ahead(Side kept, MemberHistory through) {
-    return hosts.stream()
-        .filter(host -> through.serves() && host.part() != KnownHost.Part.STAYS)
-        .flatMap(host -> host.history().stream())
+    return changedThrough(through)
         .filter(one -> kept.members().contains(one) && through.lists(one))
         .filter(one -> !one.serves() && !one.isStopped() && one.revision() > through.revision())
         .findFirst()
