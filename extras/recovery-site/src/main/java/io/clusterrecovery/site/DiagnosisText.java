@@ -30,7 +30,6 @@ record DiagnosisText(
     List<String> unproven,
     Function<Advice, List<String>> commands,
     Presenter presenter) {
-  private static final int WIDTH = 80;
 
   String text() {
     List<String> blocks = new ArrayList<>();
@@ -56,7 +55,7 @@ record DiagnosisText(
   /** Hosts that do not fit side by side get several tables. */
   private List<String> chainTables(List<String> hosts) {
     String table = TextTable.of(chain.table(hosts)).indent(2).stripTrailing();
-    if (hosts.size() == 1 || table.lines().allMatch(line -> line.length() <= WIDTH)) {
+    if (hosts.size() == 1 || table.lines().allMatch(line -> line.length() <= Wrapped.WIDTH)) {
       return List.of(table);
     }
     int half = (hosts.size() + 1) / 2;
@@ -117,7 +116,7 @@ record DiagnosisText(
               words(member.etcd()),
               member.data().phrase() + revision));
     }
-    return TextTable.of(rows, WIDTH - 2).indent(2).stripTrailing();
+    return TextTable.of(rows, Wrapped.WIDTH - 2).indent(2).stripTrailing();
   }
 
   static String words(Enum<?> state) {
@@ -132,6 +131,6 @@ record DiagnosisText(
   }
 
   static String command(List<String> words) {
-    return String.join(" \\\n", Wrapped.lines("  ", words, "    ", WIDTH - 2));
+    return String.join(" \\\n", Wrapped.lines("  ", words, "    ", Wrapped.WIDTH - 2));
   }
 }

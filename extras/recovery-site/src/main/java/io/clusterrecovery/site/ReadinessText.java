@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A check on a screen of 80 columns. */
 record ReadinessText(RecoveryReadiness result, UnaryOperator<String> words) {
   static final int SCREEN = 30;
-  private static final int WIDTH = 80;
   private static final List<Disaster> COLUMNS =
       List.of(Disaster.MASTER_LOST, Disaster.QUORUM_LOST_OWN_DATA, Disaster.QUORUM_LOST_BACKUP);
 
@@ -49,17 +49,10 @@ record ReadinessText(RecoveryReadiness result, UnaryOperator<String> words) {
         new ArrayList<>(List.of(List.of("master", "is lost", "alone, own data", "alone, backup")));
     for (String master : result.masters()) {
       rows.add(
-          Stream.concat(
-                  Stream.of(master),
-                  COLUMNS.stream().map(disaster -> label(result.answer(disaster, master))))
+          Stream.concat(Stream.of(master), COLUMNS.stream().map(disaster -> cell(disaster, master)))
               .toList());
     }
-    rows.add(
-        List.of(
-            "all masters",
-            label(result.answer(Disaster.ALL_LOST, result.masters().get(0))),
-            "",
-            ""));
+    rows.add(List.of("all masters", cell(Disaster.ALL_LOST, result.masters().get(0)), "", ""));
     return headline()
         + result
             .backupLoss()
@@ -69,7 +62,7 @@ record ReadinessText(RecoveryReadiness result, UnaryOperator<String> words) {
                         .formatted(Ages.words(age)))
             .orElse("")
         + "\n\n"
-        + TextTable.of(rows, WIDTH - 2).indent(2);
+        + TextTable.of(rows, Wrapped.WIDTH - 2).indent(2);
   }
 
   private String headline() {
@@ -87,14 +80,24 @@ record ReadinessText(RecoveryReadiness result, UnaryOperator<String> words) {
         : "Ready: the check has found no obstacle to a recovery.";
   }
 
-  /** The same fault on several masters has one cure. */
   private List<String> blocks(Answer answer) {
-    String label =
-        switch (answer) {
-          case NOT_READY -> "Not ready: ";
-          case NO_REMEDY -> "No remedy: ";
-          case NOT_PROVEN, READY -> "Not proven: ";
-        };
+    List<List<Finding>> groups = groups(answer);
+    return IntStream.range(0, groups.size())
+        .mapToObj(
+            i ->
+                block(
+                    switch (answer) {
+                      case NOT_READY ->
+                          groups.size() == 1 ? "Not ready: " : "Not ready (%s): ".formatted(i + 1);
+                      case NO_REMEDY -> "No remedy: ";
+                      case NOT_PROVEN, READY -> "Not proven: ";
+                    },
+                    groups.get(i)))
+        .toList();
+  }
+
+  /** The same fault on several masters has one cure. */
+  private List<List<Finding>> groups(Answer answer) {
     Map<List<String>, List<Finding>> alike =
         result.findings(answer).stream()
             .collect(
@@ -102,7 +105,7 @@ record ReadinessText(RecoveryReadiness result, UnaryOperator<String> words) {
                     one -> List.of(withoutMasters(one.found()), one.next()),
                     LinkedHashMap::new,
                     Collectors.toList()));
-    return alike.values().stream().map(same -> block(label, same)).toList();
+    return List.copyOf(alike.values());
   }
 
   private String block(String label, List<Finding> same) {
@@ -121,7 +124,22 @@ record ReadinessText(RecoveryReadiness result, UnaryOperator<String> words) {
     return Wrapped.hanging(label, words.apply(text), "  ");
   }
 
-  private static String label(Answer answer) {
-    return answer == Answer.NOT_READY ? "NOT READY" : DiagnosisText.words(answer);
+  /** Where there are several obstacles, a cell has the numbers of its own. */
+  private String cell(Disaster disaster, String master) {
+    Answer answer = result.answer(disaster, master);
+    if (answer != Answer.NOT_READY) {
+      return DiagnosisText.words(answer);
+    }
+    List<List<Finding>> obstacles = groups(answer);
+    if (obstacles.size() == 1) {
+      return "NOT READY";
+    }
+    List<String> numbers =
+        IntStream.range(0, obstacles.size())
+            .filter(i -> obstacles.get(i).stream().anyMatch(one -> one.affects(disaster, master)))
+            .mapToObj(i -> String.valueOf(i + 1))
+            .toList();
+    return "NOT READY (%s)"
+        .formatted(numbers.size() > 2 ? numbers.get(0) + ",..." : String.join(",", numbers));
   }
 }

@@ -128,6 +128,22 @@ class ClusterCheckerTest {
   }
 
   @Test
+  void toString_severalObstacles_numbersThemInTheirCells() {
+    Scenario lost = new Scenario(Disaster.MASTER_LOST, "b");
+    findings.refuse(
+        new Refusal(Code.TOOL_MISSING, "No tool.", "Get one."),
+        Set.of(lost, new Scenario(Disaster.QUORUM_LOST_BACKUP, "c")));
+    assertThat(result().toString()).contains("Not ready: No tool.").doesNotContain("(1)");
+
+    findings.refuse(new Refusal(Code.DISK_FULL, "No room.", "Free some."), Set.of(lost));
+
+    assertThat(result().toString())
+        .containsPattern("b +NOT READY \\(1,2\\) +ready +ready\n")
+        .containsPattern("c +ready +ready +NOT READY \\(1\\)\n")
+        .contains("Not ready (1): No tool.", "Not ready (2): No room.");
+  }
+
+  @Test
   void isReady_obstacleOnlyToAMissingRemedy_holds() {
     Set<Scenario> all = Set.of(new Scenario(Disaster.ALL_LOST, "a"));
     findings.refuse(new Refusal(Code.BACKUP_MISSING, "No store.", "Add one."), all);

@@ -12,7 +12,8 @@ public final class Wrapped {
    */
   public static final String COMMAND = " with this command: ";
 
-  private static final int WIDTH = 80;
+  /** The columns of a screen. */
+  public static final int WIDTH = 80;
 
   private Wrapped() {}
 
