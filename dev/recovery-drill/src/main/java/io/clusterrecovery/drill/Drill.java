@@ -197,7 +197,10 @@ public final class Drill {
     writeEnv(drill, objects);
     DrillReport drillReport =
         new DrillReport(
-            lab.id(), versions(lab), report, checks(drill, site, writer, traces, planned, report));
+            lab.id(),
+            versions(lab),
+            report,
+            checks(drill, site, writer, traces, planned, report, typing));
     drillReport.write(folder.resolve("report.json"));
     drillReport.writePage(folder.resolve("report.html"));
     showEnd(drillReport, typing, folder);
@@ -254,14 +257,15 @@ public final class Drill {
       SteadyWriter writer,
       HostTraces traces,
       PlannedRestore planned,
-      Report report) {
+      Report report,
+      boolean typed) {
     if (Exit.of(report.outcome()) != Exit.HELD) {
       return List.of();
     }
     screen.mention("checking by other means");
     try (DrillRecovery again =
         new DrillRecovery(site, options.platform().parts(), options.source())) {
-      return new DrillChecks(drill, options, planned)
+      return new DrillChecks(drill, options, planned, typed)
           .all(traces, writer, again::planRestore, report.remaining());
     }
   }

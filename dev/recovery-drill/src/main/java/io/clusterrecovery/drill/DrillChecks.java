@@ -13,9 +13,11 @@ final class DrillChecks {
   private final DrillLab drill;
   private final DrillOptions options;
   private final PlannedRestore planned;
+  private final boolean typed;
   private final LabTools tools;
 
-  DrillChecks(DrillLab drill, DrillOptions options, PlannedRestore planned) {
+  DrillChecks(DrillLab drill, DrillOptions options, PlannedRestore planned, boolean typed) {
+    this.typed = typed;
     this.options = options;
     this.planned = planned;
     this.drill = drill;
@@ -52,6 +54,9 @@ final class DrillChecks {
       left.add(LeftTasks.RESTART_WATCHERS);
     }
     left.add(LeftTasks.wiping(DrillLab.LOST.stream().map(platform::memberName).toList()));
+    if (typed) {
+      left.add(LeftTasks.SITE_FILE);
+    }
     if (options.begunBy() != null && !EarlierJars.haveTaskSubjects(options.begunBy())) {
       // Without its subjects, this task stays even if new members have taken the lost ones' URLs.
       left.add(LeftTasks.LOST_ETCD_SERVERS);

@@ -13,6 +13,9 @@ public final class LeftTasks {
   public static final String DEAD_WORKER = "The node worker-0 is down.";
   public static final String OLD_MACHINES = "The nodes of these Machines are gone";
 
+  /** Left by a command that changes the masters. */
+  public static final String SITE_FILE = "Correct 'masters' in your site file";
+
   public static final String LOST_ETCD_SERVERS = "Remove https://";
 
   private LeftTasks() {}

@@ -4,13 +4,12 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.Prepared;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,19 +26,8 @@ import java.util.stream.Stream;
 record BalancerTask(RecoverySite site, SiteSettings settings, List<Master> fresh) {
   private static final String SEARCH = HostScripts.load(BalancerTask.class, "old-addresses.sh");
 
-  /** {@return a step that first records the task, so that a failure leaves it too} */
   <R> RecoveryStep<R> addTo(RecoveryStep<R> step) {
-    return new ForwardingStep<>(
-        step,
-        run -> {
-          Prepared<R> own = step.prepare(run);
-          return new Prepared<>(
-              own.plan(),
-              acting -> {
-                acting.remainsFor(TaskSubject.OTHER_BALANCERS.name(), find().stream().toList());
-                return own.act().apply(acting);
-              });
-        });
+    return OpenTasks.leaving(step, TaskSubject.OTHER_BALANCERS.name(), this::find);
   }
 
   /**

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -124,7 +125,7 @@ record OperatorChange(
       StepRef<List<Master>> made = steps.add(REPLACE, this::machines);
 
       book.step(AWAIT, results -> nodes(results.get(made), steps.failedAt(results)));
-      book.step(GROW, results -> growth(results.get(made), steps.failedAt(results)));
+      book.step(GROW, results -> lastStep(results.get(made), steps.failedAt(results)));
       book.describe(
               REPLACE,
               "delete the Machine of %s, get a new one, and approve its certificate requests"
@@ -139,7 +140,7 @@ record OperatorChange(
       book.describe(APPROVE, "approve the requests of %s, and no others".formatted(joined(fresh)))
           .describe(AWAIT, "wait until %s is Ready".formatted(joined(fresh)));
     }
-    steps.add(GROW, at -> growth(fresh, at));
+    steps.add(GROW, at -> lastStep(fresh, at));
     book.describe(GROW, GROWTH_INTENT.formatted(fresh.isEmpty() ? "each master" : joined(fresh)));
   }
 
@@ -197,6 +198,10 @@ record OperatorChange(
         .nodes(names(masters))
         .heartbeatAfter(at)
         .build();
+  }
+
+  private RecoveryStep<Boolean> lastStep(List<Master> joining, Instant at) {
+    return SiteFileTask.addTo(growth(joining, at), !Set.copyOf(joining).equals(Set.copyOf(failed)));
   }
 
   private RecoveryStep<Boolean> growth(List<Master> joining, Instant at) {

@@ -116,7 +116,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   /** {@return the recovery that begins with another step, while etcd has quorum} */
   LostMastersRecoveryBuilder<RestoreResult> startingWith(RecoveryStep<RestoreResult> first) {
     LostMastersRecoveryBuilder<RestoreResult> recovery =
-        etcdParts(LostMastersRecovery.startingWith(first), false);
+        etcdParts(
+            LostMastersRecovery.startingWith(
+                SiteFileTask.addTo(first, SiteFileTask.onlyShrinks(settings))),
+            false);
     if (layout().hasKubernetes() && (settings.masters().any() || !settings.lost().isEmpty())) {
       recovery
           .optionallyAfter(
@@ -197,7 +200,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                 ENDPOINT,
                 found ->
                     new BalancerTask(site, settings, found.masters())
-                        .addTo(endpoint(found.masters(), found.masters())))
+                        .addTo(withSiteFileTask(endpoint(found.masters(), found.masters()), found)))
             .describe(
                 ENDPOINT, "check that the masters reach the API at the address that kubelets use");
   }
@@ -212,16 +215,23 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
       settings.platform().addGrowth(recovery, site);
     } else {
       recovery
-          .after(
-              RecoveryPart.GROWTH,
-              GROWTH,
-              found ->
-                  SettlingStep.joining(
-                      site.expander(found.masters()).starter(newStarter().orElseThrow()).build(),
-                      found.masters()))
+          .after(RecoveryPart.GROWTH, GROWTH, this::growth)
           .describe(
               GROWTH, "add %s to etcd".formatted(String.join(", ", settings.masters().names())));
     }
+  }
+
+  /** Without Kubernetes, no later step is sure to run. */
+  private RecoveryStep<?> growth(Recovered<RestoreResult> found) {
+    RecoveryStep<?> growth =
+        SettlingStep.joining(
+            site.expander(found.masters()).starter(newStarter().orElseThrow()).build(),
+            found.masters());
+    return layout().hasKubernetes() ? growth : withSiteFileTask(growth, found);
+  }
+
+  private RecoveryStep<?> withSiteFileTask(RecoveryStep<?> step, Recovered<RestoreResult> found) {
+    return SiteFileTask.addTo(step, SiteFileTask.lacksAny(layout(), found.masters()));
   }
 
   /** A host without an API server cannot join by kubeadm; its etcd has to be set up already. */

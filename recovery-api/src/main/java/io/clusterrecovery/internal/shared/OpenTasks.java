@@ -2,9 +2,13 @@ package io.clusterrecovery.internal.shared;
 
 import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -68,6 +72,25 @@ public final class OpenTasks {
                     .map(rest -> PlanNotes.TASK.of(rest.stored())))
             .toList();
     return Plans.with(plan, facts, notes);
+  }
+
+  /**
+   * {@return a step that first records a task, so that a failure leaves it too} The step's plan and
+   * fingerprint stay as they are.
+   */
+  public static <R> RecoveryStep<R> leaving(
+      RecoveryStep<R> step, String subject, Supplier<Optional<String>> task) {
+    return new ForwardingStep<>(
+        step,
+        run -> {
+          Prepared<R> own = step.prepare(run);
+          return new Prepared<>(
+              own.plan(),
+              acting -> {
+                acting.remainsFor(subject, task.get().stream().toList());
+                return own.act().apply(acting);
+              });
+        });
   }
 
   /** Closes the tasks about a subject. */

@@ -34,6 +34,8 @@ public enum TaskSubject {
   TWO_VOTERS,
   /** The load balancers that the SDK does not manage. */
   OTHER_BALANCERS,
+  /** A site file that describes former masters. */
+  SITE_FILE,
   OPTIONAL_STEP("The optional step '(.+?)' is not done\\. ");
 
   /** The beginnings of such tasks in journals that have no subjects. A group is the name. */

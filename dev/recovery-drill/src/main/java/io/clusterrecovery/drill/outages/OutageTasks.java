@@ -11,6 +11,10 @@ import java.util.regex.Pattern;
 final class OutageTasks {
   private static final Pattern LOST = Pattern.compile("--lost[\\s\\\\]+(\\S+)");
 
+  /** A lab begins with the masters 0 to 2. */
+  private static final Pattern OTHER_MASTERS =
+      Pattern.compile("--new[\\s\\\\]+master-[3-9]|--replace-machines|^recover remove");
+
   private OutageTasks() {}
 
   /** {@return whether a command has ended with the tasks that are left} */
@@ -22,7 +26,7 @@ final class OutageTasks {
         printed.stream().filter(counts).toList());
   }
 
-  /** {@return their beginnings} An added master and a replaced member leave none. */
+  /** {@return their beginnings} A member that joins again on its host leaves none. */
   private static List<String> after(Outage outage, String command) {
     List<String> left = new ArrayList<>();
     LOST.matcher(command)
@@ -35,6 +39,9 @@ final class OutageTasks {
                 left.add("Add new masters in place of " + String.join(", ", lost));
               }
             });
+    if (OTHER_MASTERS.matcher(command).find()) {
+      left.add(LeftTasks.SITE_FILE);
+    }
     if (command.startsWith("recover rewind") && !command.contains("--plan")) {
       left.add("Keep the snapshot from before the rewind");
     }
