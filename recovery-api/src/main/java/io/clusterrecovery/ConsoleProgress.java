@@ -37,6 +37,7 @@ public final class ConsoleProgress implements EventListener {
   private boolean detailed;
   private boolean skipped;
   private boolean knowsOfQuestions;
+  private boolean muted;
 
   /** The runbook's step that is going on; "" outside of one. */
   private String step = "";
@@ -123,8 +124,20 @@ public final class ConsoleProgress implements EventListener {
     };
   }
 
+  /**
+   * Erases the live line, and prints nothing more. For a shutdown hook, beside which the run goes
+   * on.
+   */
+  public synchronized void mute() {
+    muted = true;
+    live.hide();
+  }
+
   @Override
   public synchronized void on(Event event) {
+    if (muted) {
+      return;
+    }
     if (start.equals(Instant.EPOCH)) {
       start = event.at();
     }

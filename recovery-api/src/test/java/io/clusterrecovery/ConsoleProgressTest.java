@@ -76,6 +76,17 @@ class ConsoleProgressTest {
   }
 
   @Test
+  void mute_whileTheRunGoesOn_erasesTheLiveLineAndPrintsNoMore() {
+    ConsoleProgress console = ConsoleProgress.terminal(out);
+    console.on(new Event.StepStarted(START, "restore quorum", LIMIT));
+
+    console.mute();
+    restore(console, Outcome.DONE);
+
+    assertThat(printed()).endsWith("0 s  restore quorum\r\u001b[K").doesNotContain("DONE");
+  }
+
+  @Test
   void to_longWait_printsEachLastingReasonOnce() {
     ManualClock clock = new ManualClock();
     RunContext run = RunContext.builder().clock(clock).listener(ConsoleProgress.to(out)).build();

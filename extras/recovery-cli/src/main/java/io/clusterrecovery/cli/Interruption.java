@@ -34,6 +34,17 @@ final class Interruption {
     }
   }
 
+  /** Does some work. Until it ends, a signal runs this action before the words around it. */
+  static <T> T doingFirst(Runnable action, Supplier<T> work) {
+    Runnable outer = requireNonNull(WORDS.get());
+    return telling(
+        () -> {
+          action.run();
+          outer.run();
+        },
+        work);
+  }
+
   /**
    * Does some work that cleans up after itself. A signal interrupts the work, waits a moment for
    * its end, and then says the words.

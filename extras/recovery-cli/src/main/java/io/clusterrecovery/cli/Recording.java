@@ -235,6 +235,7 @@ final class Recording {
   }
 
   private void tellInterrupted(StoredRun run, Part part) {
+    progress.mute();
     PrintWriter screen = screen();
     screen.println();
     screen.println("INTERRUPTED. To continue: " + part.again(run));

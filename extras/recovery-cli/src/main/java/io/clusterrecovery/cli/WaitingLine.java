@@ -59,7 +59,7 @@ final class WaitingLine {
         });
     Runnable stop = start(terminal ? 3 : 20, this::show);
     try {
-      return work.get();
+      return Interruption.doingFirst(this::end, work);
     } finally {
       stop.run();
     }
