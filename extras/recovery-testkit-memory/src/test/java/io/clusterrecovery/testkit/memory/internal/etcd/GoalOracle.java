@@ -24,6 +24,7 @@ final class GoalOracle {
   private static final String LEFT_OUT = "When host-%s answers again, repeat this rollback";
   private static final String LEFT_STOPPED = "Let %s join again;";
   private static final String WATCHERS = "Restart the programs that watch this etcd.";
+  private static final String SITE_FILE = "Correct 'masters' in your site file";
   private static final Pattern GONE =
       Pattern.compile(
           "Add new masters in place of (.*), such as |Keep the old hosts of (.*?) off ");
@@ -68,6 +69,13 @@ final class GoalOracle {
       requireKeysOfSnapshot(now);
     }
     tasks.forEach(task -> world.require(isTrue(task, now), "a task is not true: " + task));
+    world.require(
+        !outdatesSiteFile() || tasks.stream().anyMatch(task -> task.startsWith(SITE_FILE)),
+        "no task says that the site file is outdated");
+  }
+
+  private boolean outdatesSiteFile() {
+    return step.is("remove") || !step.hosts("new").isEmpty();
   }
 
   private void requirePlaces(Data now) {
@@ -108,6 +116,9 @@ final class GoalOracle {
       return gone.group(1) == null
           ? areLostMembers(names)
           : names.equals(Set.copyOf(step.hosts("lost"))) && step.hosts("new").isEmpty();
+    }
+    if (task.startsWith(SITE_FILE)) {
+      return outdatesSiteFile();
     }
     if (task.startsWith("Check that each member reaches the peer ports")) {
       return world.failingReads.hasFailed();
