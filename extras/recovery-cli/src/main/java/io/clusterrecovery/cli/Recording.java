@@ -238,13 +238,17 @@ final class Recording {
     progress.mute();
     PrintWriter screen = screen();
     screen.println();
-    screen.println("INTERRUPTED. To continue: " + part.again(run));
+    String next = part == Part.ROLLBACK || run.hasBegun() ? part.again(run) : "";
+    screen.println(
+        next.isEmpty()
+            ? "INTERRUPTED before the run began. To start it, repeat the command."
+            : "INTERRUPTED. To continue: " + next);
     screen.flush();
     List<String> tasks = RunHistory.read(part.journal(run)).remaining();
     tell(tasks);
     screen.flush();
     if (output.json) {
-      output.printJson(RunJson.interrupted(run, part.again(run), tasks));
+      output.printJson(RunJson.interrupted(run, next, tasks));
     }
   }
 }

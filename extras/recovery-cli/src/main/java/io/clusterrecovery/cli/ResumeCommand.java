@@ -60,6 +60,13 @@ final class ResumeCommand implements Callable<Integer> {
           "If it still locks or fences a host, repeat 'recover rollback %s'. For a new recovery, use 'recover run'. It shows a new plan and asks."
               .formatted(run.name()));
     }
+    if (!run.hasBegun()) {
+      throw refused(
+          Code.JOURNAL_UNUSABLE,
+          "Run %s has not begun, and has changed nothing.".formatted(run.name()),
+          "Repeat the command that started it. The file asked.properties in %s has its arguments."
+              .formatted(run.folder()));
+    }
     boolean withPlan = acceptance.fingerprint != null || !fresh.isEmpty() || keep.master != null;
     Recording recording =
         new Recording(

@@ -161,6 +161,12 @@ record StoredRun(Path folder) {
     return folder.resolve("journal");
   }
 
+  /** {@return false if its process ended while the run checked its plan} */
+  boolean hasBegun() {
+    return RunHistory.read(journal()).run().isPresent()
+        || Files.exists(folder.resolve(Recording.Part.RECOVERY.files + ".json"));
+  }
+
   /** {@return the journal of the rollback} */
   Path undoing() {
     return folder.resolve("rollback-journal");

@@ -56,6 +56,14 @@ class StoredRunCommandsTest {
     }
   }
 
+  @Test
+  void resume_interruptedBeforeItsJournal_saysToRepeatTheCommand() throws Exception {
+    assertThat(recover("resume", stored("10.0.0.4").toString())).isEqualTo(4);
+
+    assertThat(screen.toString().replaceAll("\\s+", " "))
+        .contains("has not begun, and has changed nothing.", "Repeat the command");
+  }
+
   /** The rollback leaves no mark in the run's journal here, as in the release before. */
   @Test
   void runThatWasRolledBack_showsAsSuch_andIsNotResumed() throws Exception {
@@ -137,6 +145,7 @@ class StoredRunCommandsTest {
   @Test
   void runWithAWrongAddress_canBeCorrectedOrRolledBack() throws Exception {
     StoredRun run = stored("10.0.0.313");
+    assertThatThrownBy(recovery(run, StoredRunCommandsTest::die)::run).hasMessage("killed");
 
     assertThat(recover("resume", run.toString())).isEqualTo(2);
     assertThat(screen.toString()).contains("'10.0.0.313'", "--new");
@@ -153,6 +162,7 @@ class StoredRunCommandsTest {
   @Test
   void resume_namesTheClusterToKeep_givesThatToTheRemedy() throws Exception {
     StoredRun run = stored("10.0.0.4");
+    assertThatThrownBy(recovery(run, StoredRunCommandsTest::die)::run).hasMessage("killed");
 
     assertThat(recover("resume", run.toString(), "--keep-cluster-of=typed")).isEqualTo(2);
     assertThat(screen.toString()).contains("'typed'").doesNotContain("--new");
