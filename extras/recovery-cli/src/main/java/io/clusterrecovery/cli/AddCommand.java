@@ -37,7 +37,14 @@ final class AddCommand extends RemedyCommand {
   @Override
   Remedy remedy(ClusterDescription cluster) {
     MasterChange change = keep.applyTo(MasterChange.of(cluster));
-    names.forEach(change::add);
+    for (String name : names) {
+      if (cluster.hosts().stream().noneMatch(host -> host.name().equals(name))) {
+        throw new IllegalArgumentException(
+            "the site has no master '%s'. Add any other host with --new %<s=ADDRESS"
+                .formatted(name));
+      }
+      change.add(name);
+    }
     RemedyArguments.masters(fresh).forEach(change::add);
     return change.build();
   }

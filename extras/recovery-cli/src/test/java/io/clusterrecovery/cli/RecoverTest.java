@@ -167,6 +167,7 @@ class RecoverTest {
   void plan_wrongUse_saysWhatIsMissingOrValid() {
     assertUsage("these masters are left: a, b, c", "plan", "site.yaml", "--snapshot=s");
     assertUsage("--snapshot", "plan", "site.yaml", "--lost=b,c");
+    assertUsage("Add any other host with --new x=ADDRESS", "add", "site.yaml", "x");
     assertUsage("no master 'x'. Its masters: a, b, c", of("--lost=x"));
     assertUsage("these masters are left: a, b. Choose one with --survivor", of("--lost=c"));
     assertUsage("a cannot be lost and the survivor", of("--lost=a,b", "--survivor=a"));

@@ -140,6 +140,9 @@ record ReadinessText(RecoveryReadiness result, UnaryOperator<String> words) {
             .mapToObj(i -> String.valueOf(i + 1))
             .toList();
     return "NOT READY (%s)"
-        .formatted(numbers.size() > 2 ? numbers.get(0) + ",..." : String.join(",", numbers));
+        .formatted(
+            numbers.size() > 3
+                ? String.join(",", numbers.subList(0, 2)) + ",..."
+                : String.join(",", numbers));
   }
 }

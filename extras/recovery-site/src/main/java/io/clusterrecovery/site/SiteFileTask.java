@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 final class SiteFileTask {
   private static final String TEXT =
-      "Correct 'masters' in your site file, if you keep one: backups need that list. 'recover init HOST' shows today's masters.";
+      "Correct 'masters' in your site file, if you keep one: backups need that list. 'recover init HOST' reads it from a working master.";
 
   private SiteFileTask() {}
 
