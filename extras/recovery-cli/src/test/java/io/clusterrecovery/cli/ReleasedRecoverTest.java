@@ -80,6 +80,7 @@ class ReleasedRecoverTest {
           "backup prune site.yaml --keep-within 30d",
           "extract snapshot.db -o objects.yaml",
           "extract snapshot.db --output objects.yaml",
+          "check site.yaml",
           "generate-completion",
           "help",
           "help run");

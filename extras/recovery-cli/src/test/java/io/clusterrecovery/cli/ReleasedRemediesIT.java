@@ -3,6 +3,7 @@ package io.clusterrecovery.cli;
 import static io.clusterrecovery.cli.TypedCommands.answering;
 import static io.clusterrecovery.cli.TypedCommands.with;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -111,6 +112,15 @@ class ReleasedRemediesIT {
   })
   void json_releasedField_isStillThere(int status, String line) throws Exception {
     released.assertFieldsAreKept(status, typed, (line + " --json").split(" ", -1));
+  }
+
+  /** A backup that is too old gives a finding, whose fields count too. */
+  @Test
+  void check_releasedField_isStillThere() throws Exception {
+    assumeTrue(release.compareTo(Release.FIFTH) >= 0, "earlier releases have no check");
+
+    released.assertFieldsAreKept(
+        1, typed, "check", "site.yaml", "--age-key=key.txt", "--max-age=1s", "--json");
   }
 
   @Test

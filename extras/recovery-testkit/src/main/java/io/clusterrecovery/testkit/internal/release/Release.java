@@ -14,7 +14,8 @@ public enum Release {
   FIRST("309d744"),
   SECOND("f5fb106d"),
   THIRD("cc16eef2"),
-  FOURTH("fb3dfa33");
+  FOURTH("fb3dfa33"),
+  FIFTH("cf75667a");
 
   private static final Path SCRIPT = Checkout.file("bin/released-jars");
 
