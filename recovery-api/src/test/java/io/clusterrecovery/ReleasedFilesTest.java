@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Journals, plans and reports that releases wrote. The files are never made anew. */
 @ParameterizedClass
-@ValueSource(strings = {"f5fb106d", "cc16eef2", "fb3dfa33"})
+@ValueSource(strings = {"f5fb106d", "cc16eef2", "fb3dfa33", "cf75667a"})
 class ReleasedFilesTest {
   private static final Pattern FIELD = Pattern.compile("\"(\\w+)\" ?:");
 
@@ -115,10 +116,28 @@ class ReleasedFilesTest {
   void toJson_report_hasEveryLineThatItHad() throws IOException {
     String stored = text("failed-report.json");
 
-    Report report = Json.read(stored, Report.class);
+    Report report = readReport(stored);
 
     assertThat(report.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(lines(report.toJson())).containsSubsequence(lines(stored));
+  }
+
+  /** Of its failure, the JSON of a report has only the reasons, and none before cf75667a. */
+  private record Reasons(@Nullable List<Refusal> refusals) {}
+
+  private static Report readReport(String json) {
+    Report read = Json.read(json, Report.class);
+    List<Refusal> reasons = Json.read(json, Reasons.class).refusals();
+    return new Report(
+        read.runbook(),
+        read.run(),
+        read.outcome(),
+        read.steps(),
+        read.waits(),
+        read.forced(),
+        read.timeline(),
+        read.journal(),
+        reasons == null || reasons.isEmpty() ? null : new RefusedException(reasons));
   }
 
   private Runbook.Builder book(String... keysOfSecondStep) {

@@ -6,6 +6,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.AgeKey;
 import io.clusterrecovery.backup.BackupVerdict;
 import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.backup.SiteBackupFinder;
 import io.clusterrecovery.backup.internal.archive.ArchiveReader;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
@@ -18,21 +19,27 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A backup with the modes of folders, which release fb3dfa33 wrote. It is never made anew. */
+/**
+ * Backups that releases wrote: fb3dfa33 added the modes of folders, and cf75667a etcd's members.
+ * They are never made anew.
+ */
 class ReleasedBackupTest {
   private static final Path STORE =
       Checkout.module("backup").resolve("src/test/resources/io/clusterrecovery/backup/fb3dfa33");
   private static final Path KEY = STORE.resolveSibling("format-1/key.txt");
   private static final String NAME = "billing-20261230T000309Z-r2.tar.zst.age";
 
-  @Test
-  void verify_releasedBackup_isWhole() {
-    try (ClusterDescription cluster = ClusterDescription.read(STORE.resolve("site.yaml"))) {
+  @ParameterizedTest
+  @CsvSource({"fb3dfa33, " + NAME, "cf75667a, billing-20261231T034631Z-r2.tar.zst.age"})
+  void verify_releasedBackup_isWhole(String release, String name) {
+    try (ClusterDescription cluster = siteOf(release)) {
       BackupVerdict verdict =
           ClusterBackups.of(cluster)
               .verifier()
-              .backup(NAME)
+              .backup(name)
               .key(AgeKey.read(KEY))
               .withoutScratchEtcd()
               .build()
@@ -40,6 +47,22 @@ class ReleasedBackupTest {
               .orThrow();
 
       assertThat(verdict.proven()).isEqualTo(BackupVerdict.Level.WHOLE);
+    }
+  }
+
+  @Test
+  void members_releasedSignatureFile_areThoseThatEtcdListed() {
+    SiteBackupFinder finder = new SiteBackupFinder();
+    try (ClusterDescription cluster = siteOf("cf75667a")) {
+      assertThat(finder.members(cluster, finder.newest(cluster).orElseThrow()))
+          .isEqualTo(
+              Map.of(
+                  "abbddea1b45a0bee",
+                  "master-0",
+                  "957d5ce5f63bed47",
+                  "master-1",
+                  "e1ba7c6868f0d41b",
+                  "master-2"));
     }
   }
 
@@ -64,5 +87,9 @@ class ReleasedBackupTest {
         .filteredOn(file -> file.path().endsWith(".key"))
         .extracting(file -> permissions.protect(file).mode())
         .containsExactly(0644, 0644);
+  }
+
+  private static ClusterDescription siteOf(String release) {
+    return ClusterDescription.read(STORE.resolveSibling(release).resolve("site.yaml"));
   }
 }
