@@ -95,7 +95,8 @@ public final class ExtractedObjects {
    * {@return the shell commands that bring the objects into a cluster} Run them in order, each with
    * {@code sh}; all end with 0 if the cluster then has the objects. They change no object that
    * exists, unless {@link ObjectExtractor#overwriteExisting()} was called. There are none without a
-   * file, or for a file that is only for reading.
+   * file, or for a file that is only for reading. {@link #toString()} says if they need a certain
+   * version of kubectl.
    */
   public List<String> commands() {
     return output.commands();
@@ -145,9 +146,33 @@ public final class ExtractedObjects {
               "There are %s problems; %s lists all."
                   .formatted(problems().size(), Setting.ALL_PROBLEMS)));
     }
+    versionsNeeded().ifPresent(text -> lines.add(presenter.wrap("Needs:    ", text)));
     file().ifPresent(any -> lines.add(presenter.wrap("", nextStep())));
     commands().forEach(command -> lines.add("  " + Printable.line(command)));
     return String.join("\n", lines);
+  }
+
+  /**
+   * kubectl has {@code apply --server-side} since 1.16, {@code create --field-manager} since 1.19,
+   * and the script's {@code patch --patch-file} since 1.20: see its {@code --help}. The script
+   * finds its objects by their manager, which an API server records for each new object since 1.18.
+   */
+  private Optional<String> versionsNeeded() {
+    String command =
+        purpose == Purpose.OVERWRITE ? "'kubectl diff' and 'kubectl apply'" : "'kubectl create'";
+    String older = "With older ones, give %s no option but -f".formatted(command);
+    if (output.hasScript()) {
+      return Optional.of(
+          "kubectl 1.20 and Kubernetes 1.18, or later. %s, and skip the script. %s"
+              .formatted(
+                  older,
+                  purpose == Purpose.OVERWRITE
+                      ? "Field managers then do not come back."
+                      : "Then copy changed defaults, such as the pull Secrets of the ServiceAccount 'default', from the file with 'kubectl edit'."));
+    }
+    return file()
+        .filter(any -> purpose == Purpose.OVERWRITE)
+        .map(any -> "kubectl and Kubernetes 1.16, or later. %s.".formatted(older));
   }
 
   private String nextStep() {

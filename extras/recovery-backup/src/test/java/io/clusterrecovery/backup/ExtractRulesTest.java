@@ -202,6 +202,22 @@ class ExtractRulesTest extends ExtractFixture {
   }
 
   @Test
+  void toString_commandsThatAnOldKubectlRejects_namesTheVersionsAndAnotherWay() throws IOException {
+    put("namespaces/a", "", "");
+    put("serviceaccounts/a/default", "", ",'imagePullSecrets':[{'name':'mine'}]");
+
+    assertThat(write(extractor()).toString())
+        .containsIgnoringWhitespaces(
+            "Needs: kubectl 1.20 and Kubernetes 1.18",
+            "give 'kubectl create' no option but -f, and skip the script");
+    assertThat(write(extractor().overwriteExisting()).toString())
+        .containsIgnoringWhitespaces(
+            "Needs: kubectl and Kubernetes 1.16", "'kubectl apply' no option but -f");
+    assertThat(write(extractor().kinds("sa")).toString())
+        .doesNotContain("Needs:", "--field-manager");
+  }
+
+  @Test
   void files_changedDefaultAccount_hasAScriptOnlyWithItsNamespace() throws IOException {
     put("namespaces/a", "", "");
     put("serviceaccounts/a/default", "", ",'imagePullSecrets':[{'name':'mine'}]");

@@ -29,7 +29,7 @@ public final class OutputFiles implements AutoCloseable {
    *
    * @param files the objects' file first; none without objects, since kubectl refuses an empty one
    */
-  public record Written(List<Path> files, List<String> commands) {}
+  public record Written(List<Path> files, List<String> commands, boolean hasScript) {}
 
   /** Keeps the parts in new files of that folder. */
   public OutputFiles(PrivateFolder folder, Purpose purpose) {
@@ -68,7 +68,7 @@ public final class OutputFiles implements AutoCloseable {
    */
   public Written writeTo(Path file) throws IOException {
     if (objects.isEmpty()) {
-      return new Written(List.of(), List.of());
+      return new Written(List.of(), List.of(), false);
     }
     List<Path> files = new ArrayList<>(List.of(objects.writeTo(file)));
     try {
@@ -80,7 +80,9 @@ public final class OutputFiles implements AutoCloseable {
       Optional<Path> last = script.writeTo(freeName(file, "finish", "sh"), manager);
       last.ifPresent(files::add);
       return new Written(
-          List.copyOf(files), purpose == Purpose.READ ? List.of() : commands(first, file, last));
+          List.copyOf(files),
+          purpose == Purpose.READ ? List.of() : commands(first, file, last),
+          last.isPresent());
     } catch (IOException e) {
       for (Path written : files) {
         Files.deleteIfExists(written);
