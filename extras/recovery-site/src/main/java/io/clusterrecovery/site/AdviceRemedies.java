@@ -2,6 +2,7 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.MemberHealth;
@@ -17,6 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +36,9 @@ record AdviceRemedies(
     Optional<BackupFinder.Found> backup) {
   private static final Duration USUAL_AGE = Duration.ofHours(23);
   private static final String KEPT_SITE = "all-masters.yaml";
+
+  /** The start of a command with arguments that a sentence quotes, and that logs in to hosts. */
+  private static final Pattern QUOTED_COMMAND = Pattern.compile("'recover (init|diagnose|add) ");
 
   /** What a restore of the snapshot has to accept. */
   record Accepted(boolean memberList, boolean withoutChecksum, OptionalLong days) {}
@@ -128,6 +135,47 @@ record AdviceRemedies(
                 member -> advice.hosts().contains(member.name()) && member.revision().isEmpty()),
         given.filter(file -> file.checksum() == Snapshot.Checksum.ABSENT).isPresent(),
         age.stream().mapToLong(time -> time.plusHours(1).toDays() + 1).findFirst());
+  }
+
+  /** {@return the diagnosis, where the commands inside sentences reach the hosts as it did} */
+  EtcdDiagnosis withAccessOptions(EtcdDiagnosis found) {
+    return new EtcdDiagnosis(
+        found.situation(),
+        found.summary(),
+        found.members(),
+        found.causes().stream().map(this::withAccessOptions).toList(),
+        found.advice().stream().map(this::withAccessOptions).toList(),
+        found.snapshot());
+  }
+
+  private Cause withAccessOptions(Cause cause) {
+    return new Cause(
+        cause.kind(),
+        cause.host(),
+        cause.evidence(),
+        withAccessOptions(cause.cure()),
+        cause.commands());
+  }
+
+  private Advice withAccessOptions(Advice advice) {
+    return new Advice(
+        advice.action(),
+        withAccessOptions(advice.text()),
+        advice.hosts(),
+        advice.lost(),
+        advice.reinstalled(),
+        advice.former(),
+        advice.commands(),
+        advice.needs());
+  }
+
+  /** The options come first, because an argument in quotes hides where the command ends. */
+  private String withAccessOptions(String sentence) {
+    String options =
+        cluster.connections().access().options().stream()
+            .map(word -> Quoting.ifNeeded(word) + " ")
+            .collect(Collectors.joining());
+    return QUOTED_COMMAND.matcher(sentence).replaceAll("$0" + Matcher.quoteReplacement(options));
   }
 
   /** {@return the commands that follow the advice, each as its words for a shell} */

@@ -32,7 +32,7 @@ public final class Diagnosis {
       List<String> unproven) {
     this.unproven = unproven;
     this.remedies = remedies;
-    this.found = found;
+    this.found = remedies.withAccessOptions(found);
     this.chain = chain;
     this.notes = notes;
   }

@@ -86,8 +86,8 @@ record OtherNodes(List<Link> links, List<Cause> causes, List<String> notes, List
             master.name(),
             "Kubernetes has this master, and its etcd answers with a member list without %s."
                 .formatted(asked),
-            "Write a site file with 'recover init', add the line '%s: %s' under 'masters', and diagnose with that file. The SDK then shows both clusters, and how to keep either."
-                .formatted(master.name(), master.address()),
+            "Write a site file with 'recover init %s -o FILE', add the line '%s: %s' under 'masters', and diagnose with that file. The SDK then shows both clusters, and how to keep either."
+                .formatted(Quoting.ifNeeded(asked), master.name(), master.address()),
             List.of()));
   }
 

@@ -6,8 +6,12 @@ import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.Situation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -78,6 +83,40 @@ class ChainTest {
         .asString()
         .contains("m2: 10.0.0.2")
         .doesNotContain("delete node");
+  }
+
+  @Test
+  void advice_sshOptionsWereGiven_hasThemInEachQuotedCommand(@TempDir Path folder)
+      throws IOException {
+    Master separate = new Master("m2", "10.0.0.2");
+    Map<Master, Boolean> others = Map.of(separate, false, new Master("m3", "10.0.0.3"), false);
+    EtcdDiagnosis found =
+        LaterCauses.add(
+            new EtcdDiagnosis(
+                Situation.HEALTHY, "", List.of(), List.of(), List.of(), Optional.empty()),
+            OtherNodes.judge("a", others, Map.of(), true, "a", Set.of(separate)).causes());
+    Path config = Files.createFile(folder.resolve("my $1"));
+    Path site =
+        Files.writeString(
+            folder.resolve("site.yaml"), "platform: systemd\nmasters: {a: 192.0.2.1}");
+    String options = "--ssh-config '%s' --no-forwarding".formatted(config);
+    String[] commands = {
+      "'recover init %s a -o FILE'".formatted(options),
+      "'recover diagnose %s 10.0.0.3'".formatted(options),
+      "'recover add %s a --new m3=10.0.0.3'".formatted(options)
+    };
+
+    try (ClusterDescription cluster =
+        ClusterDescription.reader().sshConfig(config).withoutForwarding().read(site)) {
+      AdviceRemedies remedies =
+          new AdviceRemedies(cluster, Optional.empty(), List.of(), Optional.empty());
+      Diagnosis diagnosis =
+          new Diagnosis(remedies, found, new Chain(List.of()), List.of(), List.of());
+
+      assertThat(diagnosis.toString()).containsIgnoringWhitespaces(commands);
+      assertThat(diagnosis.causes().stream().map(Cause::cure).collect(Collectors.joining()))
+          .contains(commands);
+    }
   }
 
   @Test
