@@ -24,35 +24,47 @@ record ReadinessText(RecoveryReadiness result, UnaryOperator<String> words) {
 
   /** {@return the table, and as many findings as fit into these lines} */
   String fit(int most) {
-    List<String> lines = new ArrayList<>(head().lines().toList());
-    List<String> blocks =
-        Stream.of(blocks(Answer.NOT_READY), blocks(Answer.NOT_PROVEN), blocks(Answer.NO_REMEDY))
-            .flatMap(List::stream)
-            .collect(Collectors.toCollection(ArrayList::new));
+    List<List<Finding>> obstacles = groups(Answer.NOT_READY);
+    List<String> blocks = new ArrayList<>(blocks(Answer.NOT_READY, obstacles));
+    Stream.of(Answer.NOT_PROVEN, Answer.NO_REMEDY)
+        .forEach(answer -> blocks.addAll(blocks(answer, groups(answer))));
     result.warnings().forEach(warning -> blocks.add(paragraph("Warning: ", warning)));
-    lines.add("");
-    for (int i = 0; i < blocks.size(); i++) {
-      List<String> block = blocks.get(i).lines().toList();
-      if (lines.size() + block.size() + (i == blocks.size() - 1 ? 0 : 1) > most) {
-        lines.add(
-            words.apply(
-                "%s more not shown: see %s.".formatted(blocks.size() - i, Setting.DETAILS)));
-        break;
+    for (int shown = Math.min(blocks.size(), most); ; shown--) {
+      String screen = screen(obstacles, blocks, shown);
+      if (shown == 0 || screen.lines().count() <= most) {
+        return screen;
       }
-      lines.addAll(block);
     }
-    return String.join("\n", lines).stripTrailing();
   }
 
-  private String head() {
+  /** {@return the table and the first blocks} The obstacles are the first of these. */
+  private String screen(List<List<Finding>> obstacles, List<String> blocks, int shown) {
+    List<String> parts = new ArrayList<>(List.of(head(obstacles, shown)));
+    parts.addAll(blocks.subList(0, shown));
+    if (shown < blocks.size()) {
+      parts.add(
+          words.apply(
+              "%s more not shown: see %s.".formatted(blocks.size() - shown, Setting.DETAILS)));
+    }
+    return String.join("\n", parts).stripTrailing();
+  }
+
+  private String head(List<List<Finding>> obstacles, int shown) {
     List<List<String>> rows =
         new ArrayList<>(List.of(List.of("master", "is lost", "alone, own data", "alone, backup")));
     for (String master : result.masters()) {
       rows.add(
-          Stream.concat(Stream.of(master), COLUMNS.stream().map(disaster -> cell(disaster, master)))
+          Stream.concat(
+                  Stream.of(master),
+                  COLUMNS.stream().map(disaster -> cell(disaster, master, obstacles, shown)))
               .toList());
     }
-    rows.add(List.of("all masters", cell(Disaster.ALL_LOST, result.masters().get(0)), "", ""));
+    rows.add(
+        List.of(
+            "all masters",
+            cell(Disaster.ALL_LOST, result.masters().get(0), obstacles, shown),
+            "",
+            ""));
     return headline()
         + result
             .backupLoss()
@@ -80,8 +92,7 @@ record ReadinessText(RecoveryReadiness result, UnaryOperator<String> words) {
         : "Ready: the check has found no obstacle to a recovery.";
   }
 
-  private List<String> blocks(Answer answer) {
-    List<List<Finding>> groups = groups(answer);
+  private List<String> blocks(Answer answer, List<List<Finding>> groups) {
     return IntStream.range(0, groups.size())
         .mapToObj(
             i ->
@@ -124,25 +135,29 @@ record ReadinessText(RecoveryReadiness result, UnaryOperator<String> words) {
     return Wrapped.hanging(label, words.apply(text), "  ");
   }
 
-  /** Where there are several obstacles, a cell has the numbers of its own. */
-  private String cell(Disaster disaster, String master) {
+  /** Where there are several obstacles, a cell has the numbers of its own that are shown. */
+  private String cell(Disaster disaster, String master, List<List<Finding>> obstacles, int shown) {
     Answer answer = result.answer(disaster, master);
     if (answer != Answer.NOT_READY) {
       return DiagnosisText.words(answer);
     }
-    List<List<Finding>> obstacles = groups(answer);
     if (obstacles.size() == 1) {
       return "NOT READY";
     }
-    List<String> numbers =
+    List<Integer> own =
         IntStream.range(0, obstacles.size())
             .filter(i -> obstacles.get(i).stream().anyMatch(one -> one.affects(disaster, master)))
-            .mapToObj(i -> String.valueOf(i + 1))
+            .boxed()
             .toList();
-    return "NOT READY (%s)"
-        .formatted(
-            numbers.size() > 3
-                ? String.join(",", numbers.subList(0, 2)) + ",..."
-                : String.join(",", numbers));
+    List<String> cited =
+        own.stream()
+            .filter(i -> i < shown)
+            .limit(own.size() > 3 ? 2 : 3)
+            .map(i -> String.valueOf(i + 1))
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (cited.size() < own.size()) {
+      cited.add("...");
+    }
+    return "NOT READY (%s)".formatted(String.join(",", cited));
   }
 }

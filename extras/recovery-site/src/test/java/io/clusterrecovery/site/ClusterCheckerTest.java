@@ -144,6 +144,27 @@ class ClusterCheckerTest {
   }
 
   @Test
+  void toString_obstacleDoesNotFit_isNotCitedByItsNumber() {
+    Scenario a = new Scenario(Disaster.MASTER_LOST, "a");
+    Scenario b = new Scenario(Disaster.MASTER_LOST, "b");
+    Scenario c = new Scenario(Disaster.MASTER_LOST, "c");
+    for (int i = 1; i < 20; i++) {
+      findings.refuse(
+          new Refusal(Code.TOOL_MISSING, "Fault " + i, "Cure " + i),
+          Set.of(i == 1 ? a : b, new Scenario(Disaster.QUORUM_LOST_BACKUP, "b")));
+    }
+    findings.refuse(new Refusal(Code.TOOL_MISSING, "No tool.", "Get one."), Set.of(a, c));
+
+    assertThat(result().toString())
+        .containsIgnoringWhitespaces(
+            "a NOT READY (1,...)", "b NOT READY (2,3,...)", "c NOT READY (...)")
+        .doesNotContain("20");
+    assertThat(result().details())
+        .containsIgnoringWhitespaces(
+            "a NOT READY (1,20)", "c NOT READY (20)", "Not ready (20): No tool.");
+  }
+
+  @Test
   void isReady_obstacleOnlyToAMissingRemedy_holds() {
     Set<Scenario> all = Set.of(new Scenario(Disaster.ALL_LOST, "a"));
     findings.refuse(new Refusal(Code.BACKUP_MISSING, "No store.", "Add one."), all);
