@@ -4,6 +4,7 @@ import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.ClusterDescription;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -49,7 +50,7 @@ final class RollbackCommand implements Callable<Integer> {
   }
 
   private int rollBackCloud(StoredRun run, Recording recording) throws Exception {
-    requireBegun(run);
+    requireJournal(run);
     try (ClusterDescription cluster = StoredRemedy.describe(run, ssh)) {
       Runbook book = cloud.runbook(run, cluster).listener(recording.progress()).build();
       RunbookPlan plan = book.plan();
@@ -60,13 +61,17 @@ final class RollbackCommand implements Callable<Integer> {
     }
   }
 
-  private static RunId requireBegun(StoredRun run) {
+  private static RunId requireJournal(StoredRun run) {
+    run.requireBegun();
     return RunHistory.read(run.journal())
         .run()
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "the run %s has not begun, so it has changed nothing".formatted(run.name())));
+                    "run %s has no journal, which a rollback needs. 'recover report' shows whether it has changed anything. If so, %s and repeat the rollback"
+                        .formatted(
+                            run.name(),
+                            RecoverVocabulary.GENERAL.word(Setting.FETCH_JOURNAL, ""))));
   }
 
   private int rollBack(StoredRun run, Recording recording) throws Exception {
@@ -76,7 +81,7 @@ final class RollbackCommand implements Callable<Integer> {
       if (takeOver != null) {
         book.takeOver(takeOver);
       }
-      RunId undone = requireBegun(run);
+      RunId undone = requireJournal(run);
       Optional<String> rest = CloudRollback.command(run);
       book.step("roll back", recovery.masterNames().addTo(recovery.restorer().undoingRun(undone)));
       // A rollback can be interrupted too.

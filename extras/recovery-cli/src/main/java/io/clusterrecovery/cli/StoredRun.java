@@ -167,6 +167,14 @@ record StoredRun(Path folder) {
         || Files.exists(folder.resolve(Recording.Part.RECOVERY.files + ".json"));
   }
 
+  /** Throws an {@link IllegalArgumentException} unless the run {@link #hasBegun}. */
+  void requireBegun() {
+    if (!hasBegun()) {
+      throw new IllegalArgumentException(
+          "run %s has not begun, and has changed nothing".formatted(name()));
+    }
+  }
+
   /** {@return the journal of the rollback} */
   Path undoing() {
     return folder.resolve("rollback-journal");

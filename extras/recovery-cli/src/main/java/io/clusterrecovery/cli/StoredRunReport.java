@@ -30,7 +30,7 @@ record StoredRunReport(StoredRun run) {
     }
     return report(Part.RECOVERY, Form.TEXT)
         .flatMap(text -> text.lines().findFirst())
-        .orElse(is(Part.RECOVERY, State.NOT_BEGUN) ? "not begun" : "not ended");
+        .orElse(history(Part.RECOVERY).isPresent() && !run.hasBegun() ? "not begun" : "not ended");
   }
 
   /** {@return the name of the run's {@link State}, or UNREADABLE if its journal is damaged} */
@@ -104,9 +104,8 @@ record StoredRunReport(StoredRun run) {
     if (report.isPresent()) {
       return report.get();
     }
-    if (part == Part.RECOVERY && is(part, State.NOT_BEGUN)) {
-      throw new IllegalArgumentException(
-          "run %s has not begun, and has changed nothing".formatted(run.name()));
+    if (part == Part.RECOVERY && history(part).isPresent()) {
+      run.requireBegun();
     }
     throw new IllegalArgumentException(
         "%s %s has not ended. To continue: %s"

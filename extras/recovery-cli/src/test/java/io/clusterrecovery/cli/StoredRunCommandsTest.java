@@ -57,6 +57,22 @@ class StoredRunCommandsTest {
   }
 
   @Test
+  void rollback_withoutJournal_deniesChangesOnlyIfTheRunHasNotBegun() throws Exception {
+    StoredRun run = stored("10.0.0.4");
+    assertThat(recover("rollback", run.toString(), "--dns")).isEqualTo(2);
+    assertThat(screen.toString()).containsIgnoringWhitespaces("has not begun");
+    assertThat(new StoredRunReport(run).headline()).isEqualTo("not begun");
+
+    run.keep(Part.RECOVERY, recovery(run, () -> {}).run());
+    Files.delete(run.journal());
+
+    assertThat(recover("rollback", run.toString(), "--dns")).isEqualTo(2);
+    assertThat(screen.toString().replaceAll("\\s+", " "))
+        .contains("has no journal", "into the run's folder")
+        .doesNotContain("changed nothing");
+  }
+
+  @Test
   void resume_interruptedBeforeItsJournal_saysToRepeatTheCommand() throws Exception {
     assertThat(recover("resume", stored("10.0.0.4").toString())).isEqualTo(4);
 
