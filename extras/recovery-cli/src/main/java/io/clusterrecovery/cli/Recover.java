@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.StandardOutput;
 import io.clusterrecovery.internal.shared.Vocabulary;
+import io.clusterrecovery.internal.shared.Wrapped;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,8 +69,6 @@ import picocli.CommandLine.ScopeType;
       "  out, 6 the controllers wait, 7 the output was lost, 130 interrupted"
     })
 public final class Recover {
-  private static final int WIDTH = 80;
-
   private Recover() {}
 
   /** Runs the command; its exit status is one of those that {@code --help} lists. */
@@ -102,7 +101,7 @@ public final class Recover {
         SiteArgument.class,
         text -> new SiteArgument(text, folder.resolve(OptionValues.path(text))));
 
-    command.setUsageHelpWidth(WIDTH);
+    command.setUsageHelpWidth(Wrapped.WIDTH);
     command.setParameterExceptionHandler((e, arguments) -> usage(e, List.of(arguments)));
     command.setExecutionExceptionHandler((e, failed, parsed) -> failed(e, failed));
     return command;
