@@ -91,11 +91,6 @@ public interface EtcdService {
     return false;
   }
 
-  /** {@return whether a host only votes, so that the platform restores nothing there} */
-  default boolean isArbiter(RemoteHost host) {
-    return false;
-  }
-
   /** {@return the operator that adds members, if the platform has one} */
   default Optional<EtcdOperator> operator() {
     return Optional.empty();

@@ -30,9 +30,7 @@ public record SurvivorObserver(
   /** Never throws for what is wrong with the host. */
   public Candidate observe(StatusObserver observer) {
     try {
-      return candidate(
-          observer.examine(host, etcd.map(cluster -> () -> cluster), List.of()),
-          observer.service().filter(service -> service.isArbiter(host)).isPresent());
+      return candidate(observer.examine(host, etcd.map(cluster -> () -> cluster), List.of()));
     } catch (RecoveryException e) {
       return Candidate.unknown(name, "its data could not be read: " + e.found());
     }
@@ -51,7 +49,7 @@ public record SurvivorObserver(
     }
   }
 
-  private Candidate candidate(StatusObservation seen, boolean arbiter) {
+  private Candidate candidate(StatusObservation seen) {
     DataCheck files = seen.files();
     Optional<HostDatabase> database = seen.database().get();
     boolean live = seen.reply().listing().isPresent();
@@ -67,12 +65,11 @@ public record SurvivorObserver(
                   .orElse(""));
     }
     MemberHistory history = MemberHistory.of(name, seen, List::of).orElseThrow();
-    return known(
-        database.filter(any -> live).map(history::correctedBy).orElse(history), seen, arbiter);
+    return known(database.filter(any -> live).map(history::correctedBy).orElse(history), seen);
   }
 
   /** A host that was given as one member and is another is not compared. */
-  private Candidate known(MemberHistory history, StatusObservation seen, boolean arbiter) {
+  private Candidate known(MemberHistory history, StatusObservation seen) {
     DataCheck files = seen.files();
     Optional<String> damage =
         Optional.of(files.data().phrase() + "; " + files.evidence())
@@ -97,6 +94,6 @@ public record SurvivorObserver(
             seen.reply().listing().isPresent() ? Source.ETCD : Source.OWN_DATA),
         Optional.of(history),
         damage,
-        arbiter);
+        seen.service().get().arbiter());
   }
 }

@@ -49,7 +49,7 @@ public record OpenShift4Service() implements EtcdService {
             () -> KubeletState.of(host, OpenShift4Files.namespace(OpenShift4Files.ETCD)));
     CompletableFuture<CertificateDates> certificate =
         Concurrently.start(() -> CertificateDates.of(host, List.of(KUBELET_CERTIFICATE)));
-    CompletableFuture<Boolean> arbiter = Concurrently.start(() -> isArbiter(host));
+    CompletableFuture<Boolean> arbiter = Concurrently.start(() -> Arbiters.isArbiter(host));
     HostAnswers seen =
         new HostAnswers(runScript(host, "reading the state of etcd's pod", STATE).out());
     return new PodRules(
@@ -62,11 +62,6 @@ public record OpenShift4Service() implements EtcdService {
             Concurrently.join(kubelet),
             Concurrently.join(certificate))
         .state(Concurrently.join(arbiter));
-  }
-
-  @Override
-  public boolean isArbiter(RemoteHost host) {
-    return Arbiters.isArbiter(host);
   }
 
   @Override
