@@ -41,6 +41,12 @@ final class SystemdDrill implements DrillPlatform {
     return false;
   }
 
+  /** systemctl makes this link when it enables the unit. */
+  @Override
+  public List<String> writtenPaths() {
+    return List.of("/etc/systemd/system/multi-user.target.wants/etcd.service");
+  }
+
   @Override
   public List<Outage> outages() {
     return SystemdOutages.all();

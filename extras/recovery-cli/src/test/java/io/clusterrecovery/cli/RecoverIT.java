@@ -68,6 +68,7 @@ class RecoverIT {
   void run_siteFileFromInit_bringsTheControlPlaneBack(Lab lab) throws Exception {
     LabHost survivor = lab.host("master-0");
     LabHost fresh = lab.create("master-2");
+    fresh.run("systemctl", "disable", "kubelet").orThrow();
     save(lab, survivor);
     lab.host("master-1").powerOff();
 
@@ -121,6 +122,7 @@ class RecoverIT {
     assertThat(typed.nodes(survivor))
         .containsPattern("master-0 +Ready")
         .containsPattern("master-2 +Ready");
+    assertThat(fresh.run("systemctl", "is-enabled", "kubelet").orThrow()).isEqualTo("enabled");
     assertThat(survivor.run("getent", "hosts", "etcd-1." + lab.zone()).out())
         .startsWith(fresh.address() + " ");
     typed.recover("report", run);

@@ -147,5 +147,10 @@ public interface EtcdRuntime {
 
     /** Lets etcd's clients start again. */
     void unfence();
+
+    /** {@return the units that must start at each boot once the member votes} */
+    default List<String> bootUnits() {
+      return List.of();
+    }
   }
 }

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.MemberStarter.Start;
 import io.clusterrecovery.etcd.internal.client.PeerCertificate;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.TakenPort;
+import io.clusterrecovery.etcd.internal.host.BootUnits;
 import io.clusterrecovery.etcd.internal.host.EtcdProcesses;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.PeerCertificateRules;
@@ -76,6 +77,11 @@ record StandardJoin(
       plan.note(
           "An earlier restore keeps etcd on %s from starting. The SDK undoes that."
               .formatted(host.name()));
+    }
+    if (!join.bootUnits().isEmpty()) {
+      plan.note(
+          "Once %s votes, the SDK enables these units there if they run: %s."
+              .formatted(member.name(), String.join(", ", join.bootUnits())));
     }
     return new StandardJoin(reader, checked.get(), join, clearing, run);
   }
@@ -159,6 +165,9 @@ record StandardJoin(
   public void settled() {
     join.removeSettings();
     join.unfence();
+    if (!join.bootUnits().isEmpty()) {
+      BootUnits.enable(checked.host(), join.bootUnits());
+    }
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.MemberStarter.Start;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.host.BootUnits;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.PeerNameRules;
@@ -167,6 +168,15 @@ public final class KubeadmStart implements Start {
   @Override
   public OptionalLong received() {
     return HostData.received(host(), paths.dataDir());
+  }
+
+  /**
+   * kubeadm starts the kubelet, and only warns if its unit is disabled (ServiceCheck in
+   * cmd/kubeadm/app/preflight/checks.go).
+   */
+  @Override
+  public void settled() {
+    BootUnits.enable(job.host(), List.of("kubelet"));
   }
 
   /** In this order, no container can come back while its data is moved. */

@@ -11,10 +11,12 @@ import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Join;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A new member under systemd. A drop-in below {@code /run} has the settings for its first start,
- * until the member votes. The host's own configuration stays unchanged.
+ * until the member votes. The unit is enabled only then: after an earlier reboot, etcd would found
+ * a cluster of its own. The host's own configuration stays unchanged.
  */
 record SystemdJoin(SystemdRuntime etcd, RemoteHost host, JoinDropIn dropIn) implements Join {
   @Override
@@ -68,5 +70,13 @@ record SystemdJoin(SystemdRuntime etcd, RemoteHost host, JoinDropIn dropIn) impl
   public void unfence() {
     etcd.users().forEach(user -> UnitFence.liftAndStart(host, user));
     ApiServerStop.start(host);
+  }
+
+  @Override
+  public List<String> bootUnits() {
+    return Stream.of(List.of(etcd.name()), etcd.users(), List.of("kubelet"))
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
   }
 }
