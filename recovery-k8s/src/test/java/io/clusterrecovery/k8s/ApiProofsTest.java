@@ -10,6 +10,7 @@ import io.clusterrecovery.Link.State;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.csr.FakeApi;
+import io.clusterrecovery.k8s.internal.nodes.LeaderLock;
 import io.clusterrecovery.k8s.internal.nodes.LeaseProofs;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
@@ -91,6 +92,34 @@ class ApiProofsTest {
         "{metadata: {name: other}, status: {conditions: [{type: Ready, status: '%s'}], addresses: [{type: InternalIP, address: '10.0.0.1'}]}}"
             .formatted(ready));
     putLease("kube-node-lease", "other", "other", age);
+
+    assertThat(leases.node().state()).isEqualTo(state);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kube-system/endpoints, 1, PROVEN",
+    "openshift-kube-scheduler/configmaps, 1, PROVEN",
+    "kube-system/configmaps, 16, NOT_READY"
+  })
+  void scheduler_withoutALease_isProvenByTheOlderLock(String place, int age, State state) {
+    put(
+        "/api/v1/namespaces/%s/kube-scheduler".formatted(place),
+        "{metadata: {annotations: {'%s': \"{holderIdentity: m0_1, leaseDurationSeconds: 15, renewTime: '%s'}\"}}}"
+            .formatted(LeaderLock.ANNOTATION, FakeClock.START.minusSeconds(age)));
+
+    assertThat(leases.scheduler().state()).isEqualTo(state);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v1.13.4+cb455d664, 9, PROVEN", "v1.13.4, 41, NOT_READY", "v1.14.6, 9, NOT_READY"})
+  void node_withoutALease_isProvenByTheHeartbeatOfAnOldKubelet(
+      String version, int age, State state) {
+    put("/version", "{}");
+    put(
+        "/api/v1/nodes/m0",
+        "{metadata: {name: m0}, status: {nodeInfo: {kubeletVersion: '%s'}, conditions: [{type: Ready, status: 'True', lastHeartbeatTime: '%s'}]}}"
+            .formatted(version, FakeClock.START.minusSeconds(age)));
 
     assertThat(leases.node().state()).isEqualTo(state);
   }

@@ -125,6 +125,14 @@ class ControlPlaneTest {
   }
 
   @Test
+  void awaitReady_oldServerDeniesReadyz_asksForHealth() {
+    api.fault = call -> call.endsWith("/readyz") ? 403 : null;
+    api.objects.put("/healthz", new JsonObject());
+
+    assertThat(run(controlPlane()).nodes()).hasSize(1);
+  }
+
+  @Test
   void awaitReady_deniedForAMinute_endsLongBeforeTheLimit() {
     api.fault = call -> 401;
     assertThat(refused(controlPlane()).code()).isEqualTo(Code.API_ACCESS_DENIED);

@@ -212,10 +212,6 @@ public final class HostWalk {
         && settings
             .find("leader-elect-resource-name", "resourceName")
             .filter(one -> !one.value().equals(component.program()))
-            .isEmpty()
-        && settings
-            .find("leader-elect-resource-lock", "resourceLock")
-            .filter(one -> !one.value().contains("leases"))
             .isEmpty();
   }
 

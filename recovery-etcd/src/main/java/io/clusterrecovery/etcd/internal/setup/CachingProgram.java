@@ -21,13 +21,22 @@ public enum CachingProgram {
   /** Programs that hold several of them, by the beginning of their command lines. */
   private static final Map<String, CachingProgram> WHOLE =
       Map.of(
-          "k3s server", API_SERVER,
-          "k3s agent", KUBELET,
-          "rke2 server", API_SERVER,
-          "rke2 agent", KUBELET,
-          "kubelite", API_SERVER,
-          "openshift start master", API_SERVER,
-          "openshift start node", KUBELET);
+          "k3s server",
+          API_SERVER,
+          "k3s agent",
+          KUBELET,
+          "rke2 server",
+          API_SERVER,
+          "rke2 agent",
+          KUBELET,
+          "kubelite",
+          API_SERVER,
+          "hypershift openshift-kube-apiserver",
+          API_SERVER,
+          "openshift start master",
+          API_SERVER,
+          "openshift start node",
+          KUBELET);
 
   /** API servers of any name have this flag. */
   private static final String ETCD_FLAG = " --etcd-servers[= ]http";

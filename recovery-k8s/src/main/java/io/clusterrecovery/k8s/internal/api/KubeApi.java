@@ -181,20 +181,31 @@ public final class KubeApi {
     anonymous.interceptors().clear();
     OkHttpClient asking = anonymous.build();
     int status = status(asking, "/readyz");
-    // Before Kubernetes 1.16 there was only a question for health.
-    return status == 200 || (status == 404 && status(asking, "/healthz") == 200);
+    return status == 200 || (mayLackReadyz(status) && status(asking, "/healthz") == 200);
+  }
+
+  /**
+   * {@return whether a server with this answer to {@code /readyz} may have only {@code /healthz}}
+   * Before Kubernetes 1.16, no default role allows that path, so only an administrator gets 404.
+   */
+  public static boolean mayLackReadyz(int status) {
+    return status == 404 || status == 403;
   }
 
   /** {@return whether the server is ready} A time-out and a denial are neither yes nor no. */
   public Link proveReady(String host, Duration limit) {
     try {
       OkHttpClient asking = http.newBuilder().callTimeout(limit).build();
-      Answer answer = askHealth(asking, "/readyz");
-      answer = answer.status() == 404 ? askHealth(asking, "/healthz") : answer;
+      String path = "/readyz";
+      Answer answer = askHealth(asking, path);
+      if (mayLackReadyz(answer.status())) {
+        path = "/healthz";
+        answer = askHealth(asking, path);
+      }
       // Anybody may ask for readiness, but only a user for /api (the role system:discovery).
       int login = answer.status() == 200 ? askHealth(asking, "/api").status() : 0;
       return Readiness.of(
-          host, login == 401 || login == 403 ? login : answer.status(), answer.text());
+          host, path, login == 401 || login == 403 ? login : answer.status(), answer.text());
     } catch (IOException | ApiException e) {
       return Readiness.of(host, e, limit);
     }

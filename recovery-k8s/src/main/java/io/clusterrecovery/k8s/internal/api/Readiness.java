@@ -17,7 +17,7 @@ final class Readiness {
   private Readiness() {}
 
   /** A failed check has a line "[-]NAME failed" (k8s.io/apiserver, pkg/server/healthz). */
-  static Link of(String host, int status, String text) {
+  static Link of(String host, String path, int status, String text) {
     if (status == 200) {
       return Link.of(host, Part.API_SERVER, State.PROVEN);
     }
@@ -34,9 +34,11 @@ final class Readiness {
         host,
         Part.API_SERVER,
         State.NOT_READY,
-        "/readyz answers with %s%s."
+        "%s answers with %s%s."
             .formatted(
-                status, checks.isEmpty() ? "" : "; failing checks: " + LogQuotes.clean(checks)));
+                path,
+                status,
+                checks.isEmpty() ? "" : "; failing checks: " + LogQuotes.clean(checks)));
   }
 
   static Link of(String host, Exception failure, Duration limit) {

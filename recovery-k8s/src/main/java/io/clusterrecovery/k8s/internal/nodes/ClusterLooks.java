@@ -29,7 +29,7 @@ public final class ClusterLooks {
     try {
       api.ask("/readyz");
     } catch (ApiFailure e) {
-      if (e.status() != 404) {
+      if (!KubeApi.mayLackReadyz(e.status())) {
         throw e;
       }
       api.ask("/healthz");
@@ -59,13 +59,8 @@ public final class ClusterLooks {
    * 1.20}
    */
   Optional<LeaderLock> controllerManager() {
-    return LeaderLock.lease(api, "kube-system", CONTROLLERS)
-        .or(() -> lock("configmaps"))
-        .or(() -> lock("endpoints"));
-  }
-
-  private Optional<LeaderLock> lock(String kind) {
-    return api.find("/api/v1/namespaces/kube-system/" + kind + "/" + CONTROLLERS)
-        .flatMap(reply -> LeaderLock.of(reply.body()));
+    return LeaderLock.findAll(api, CONTROLLERS, "kube-system").stream()
+        .findFirst()
+        .map(reply -> LeaderLock.in(reply.body()));
   }
 }

@@ -1,6 +1,5 @@
 package io.clusterrecovery.k8s.internal.nodes;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
@@ -20,6 +19,9 @@ import java.util.stream.Stream;
 
 /** Takes a lease that has not run out as the proof that its holder works. Only reads. */
 public record LeaseProofs(KubeApi api, Master master) {
+  /** The default of --node-monitor-grace-period. */
+  private static final int HEARTBEAT_SECONDS = 40;
+
   public Link controllerManager() {
     return asked(
         Part.CONTROLLER_MANAGER,
@@ -80,6 +82,7 @@ public record LeaseProofs(KubeApi api, Master master) {
     }
     return LeaderLock.find(api, "kube-node-lease", node.name())
         .map(lease -> judge(Part.NODE, lease))
+        .or(() -> proveByHeartbeat(node))
         .orElseGet(
             () ->
                 link(
@@ -88,28 +91,45 @@ public record LeaseProofs(KubeApi api, Master master) {
                     "The Node %s has no lease.".formatted(node.name())));
   }
 
+  /**
+   * Kubelets have leases since 1.14 (the feature gate NodeLease). Before, they post their status
+   * every 10 s.
+   */
+  private Optional<Link> proveByHeartbeat(NodeState node) {
+    return node.heartbeat()
+        .filter(any -> node.kubeletVersion().matches("v1\\.1[0-3]\\..*"))
+        .map(
+            last -> {
+              long age =
+                  Duration.between(last, api.get("/version").date().orElseGet(Instant::now))
+                      .toSeconds();
+              return age > HEARTBEAT_SECONDS
+                  ? link(
+                      Part.NODE,
+                      State.NOT_READY,
+                      "The Node %s has last reported %s s ago.".formatted(node.name(), age))
+                  : link(Part.NODE, State.PROVEN).withRenewal(last);
+            });
+  }
+
   private Link leader(Part part, String name, String... namespaces) {
-    Link proof = link(part, State.UNDEFINED, "Kubernetes has no lease %s.".formatted(name));
-    for (int i = 0; i < namespaces.length && !proof.isProven(); i++) {
-      proof =
-          LeaderLock.find(api, namespaces[i], name).map(lease -> judge(part, lease)).orElse(proof);
-    }
-    return proof;
+    return LeaderLock.findAll(api, name, namespaces).stream()
+        .map(lock -> judge(part, lock))
+        .reduce((first, other) -> first.isProven() ? first : other)
+        .orElseGet(
+            () -> link(part, State.UNDEFINED, "Kubernetes has no lease %s.".formatted(name)));
   }
 
   /** A leader calls itself HOSTNAME_UUID (cmd/kube-controller-manager/app/controllermanager.go). */
   private Link judge(Part part, Reply lease) {
-    LeaderLock lock = LeaderLock.ofLease(lease.body());
+    LeaderLock lock = LeaderLock.in(lease.body());
     String name = JsonDocument.namespace(lease.body()) + "/" + JsonDocument.name(lease.body());
     if (lock.holder().isEmpty() || lock.renewed().isEmpty()) {
       return link(part, State.NOT_READY, "Nobody holds the lease %s.".formatted(name));
     }
     long age =
         Duration.between(lock.renewed().get(), lease.date().orElseGet(Instant::now)).toSeconds();
-    long lasts =
-        JsonDocument.at(lease.body(), "spec", "leaseDurationSeconds")
-            .map(JsonElement::getAsLong)
-            .orElse(0L);
+    long lasts = lock.lasts().toSeconds();
     if (age > lasts) {
       return link(
           part,

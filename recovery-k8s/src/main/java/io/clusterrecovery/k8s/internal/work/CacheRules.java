@@ -30,11 +30,11 @@ final class CacheRules {
               + versions);
     }
     // A lease that was idle for long is renewed between the two reads only by a new holder.
-    LeaderLock old = LeaderLock.ofLease(cached);
-    Instant acquired = JsonDocument.time(stored, "spec", "acquireTime").orElse(Instant.EPOCH);
+    LeaderLock old = LeaderLock.in(cached);
+    Instant acquired = LeaderLock.in(stored).acquired().orElse(Instant.EPOCH);
     return old.renewed()
         .map(renewed -> Collections.max(List.of(renewed, acquired)).plus(MOST_LAG))
-        .filter(LeaderLock.ofLease(stored)::isRenewedAfter)
+        .filter(LeaderLock.in(stored)::isRenewedAfter)
         .map(any -> "kube-apiserver's cache is more than a minute behind etcd. " + versions);
   }
 

@@ -12,6 +12,7 @@ import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
 import io.clusterrecovery.k8s.internal.api.Reply;
+import io.clusterrecovery.k8s.internal.nodes.LeaderLock;
 import io.clusterrecovery.k8s.internal.nodes.LeaseProofs;
 import java.time.Instant;
 import java.util.List;
@@ -34,8 +35,6 @@ public record WorkProofs(
     KubeApi api, Master master, Consumer<MasterReports.Report> reports, Consumer<String> unproven) {
   private static final String MOST_OBJECTS = "250";
   private static final String PODS = "/api/v1/pods";
-  private static final String LEASES =
-      "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/";
 
   /** {@return the same links, of which those that do no work are stalled} */
   public List<Link> refine(List<Link> links) {
@@ -106,11 +105,15 @@ public record WorkProofs(
    * seconds.
    */
   private Optional<String> checkCache() {
-    for (String lease : List.of("kube-controller-manager", "kube-scheduler")) {
-      Optional<Reply> cached =
-          ApiFailure.unless(404, () -> api.get(LEASES + lease, "resourceVersion", "0"));
-      if (cached.isPresent()) {
-        return CacheRules.judge(cached.get().body(), api.get(LEASES + lease).body());
+    for (String name : List.of("kube-controller-manager", "kube-scheduler")) {
+      for (String path : LeaderLock.pathsOf(name)) {
+        Optional<JsonObject> cached =
+            ApiFailure.unless(404, () -> api.get(path, "resourceVersion", "0"))
+                .map(Reply::body)
+                .filter(LeaderLock::isIn);
+        if (cached.isPresent()) {
+          return CacheRules.judge(cached.get(), api.get(path).body());
+        }
       }
     }
     unproven.accept(cacheClaim() + " (no leader's lease to compare)");
@@ -144,10 +147,25 @@ public record WorkProofs(
   }
 
   /**
+   * Before Kubernetes 1.19, a server ignores {@code resourceVersionMatch}, and lists exactly
+   * version 1, which is empty or compacted. There, the selector or the limit alone bounds the
+   * answer.
+   */
+  private Reply list(String path, String fields) {
+    return ApiFailure.unless(410, () -> listCached(path, fields))
+        .filter(page -> !JsonDocument.text(page.body(), "metadata", "resourceVersion").equals("1"))
+        .orElseGet(
+            () ->
+                fields.isEmpty()
+                    ? api.get(path, "limit", MOST_OBJECTS)
+                    : api.get(path, "fieldSelector", fields, "resourceVersion", "0"));
+  }
+
+  /**
    * Reads one page from the server's cache, so that etcd scans nothing. Version 0 would lift the
    * limit ({@code computeListLimit} in pkg/storage/cacher/cacher.go).
    */
-  private Reply list(String path, String fields) {
+  private Reply listCached(String path, String fields) {
     return api.get(
         path,
         "fieldSelector",

@@ -13,6 +13,7 @@ import io.clusterrecovery.k8s.internal.csr.FakeApi;
 import io.clusterrecovery.testkit.FakeClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,17 @@ class WorkProofsTest {
   @AfterEach
   void stop() {
     api.close();
+  }
+
+  @Test
+  void refine_oldServerHasCompactedVersionOne_asksWithoutIt() {
+    putList("/api/v1/pods", "");
+    AtomicInteger calls = new AtomicInteger();
+    api.fault = call -> calls.incrementAndGet() == 1 ? 410 : null;
+
+    assertThat(refine(Part.SCHEDULER)).isEqualTo(State.PROVEN);
+    assertThat(unproven).isEmpty();
+    assertThat(calls).hasValue(2);
   }
 
   @ParameterizedTest
