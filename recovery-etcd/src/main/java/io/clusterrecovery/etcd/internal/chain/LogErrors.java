@@ -10,17 +10,21 @@ import java.util.stream.Collectors;
 
 /** Chooses the line of a log that is worth quoting. */
 final class LogErrors {
-  /** The last words of Go, its flag parsers, klog, zap, logrus and containerd. */
+  /**
+   * The last words of Go, its flag parsers, klog, zap, logrus, containerd, and capnslog in etcd
+   * before 3.5.
+   */
   private static final Pattern FATAL =
       Pattern.compile(
           "^(Error|error|panic|fatal error|containerd): |^F\\d{4} |command failed|\"level\":\"(panic|fatal)\"|level=fatal"
-              + "|^flag (provided|needs)|^invalid (boolean )?value|failed to verify flags");
+              + "|^flag (provided|needs)|^invalid (boolean )?value|failed to verify flags| C \\| |error verifying flags");
 
-  private static final Pattern ERROR = Pattern.compile("^E\\d{4} |\"level\":\"error\"|level=error");
+  private static final Pattern ERROR =
+      Pattern.compile("^E\\d{4} |\"level\":\"error\"|level=error| E \\| ");
 
   /** A healthy API server also warns of the connections that it has canceled itself. */
   private static final Pattern WARNING =
-      Pattern.compile("^W\\d{4} (?!.*canceled)|\"level\":\"warn\"|level=warn");
+      Pattern.compile("^W\\d{4} (?!.*canceled)|\"level\":\"warn\"|level=warn| W \\| ");
 
   /** client-go's reflector tries again within a minute (tools/cache/reflector.go). */
   private static final Pattern NO_NODES = Pattern.compile("(?i)failed to list \\*v1\\.(Node|Pod):");

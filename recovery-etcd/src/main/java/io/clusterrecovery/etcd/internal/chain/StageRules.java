@@ -47,7 +47,7 @@ record StageRules(
           "Unauthorized|provide credentials|certificate has expired|expired certificate|can only access node lease");
   private static final Pattern WRONG_SETTING =
       Pattern.compile(
-          "unknown (shorthand )?flag|flag provided but not|invalid (value|argument)|conflicting environment|failed to verify flags");
+          "unknown (shorthand )?flag|flag provided but not|invalid (value|argument)|conflicting environment|failed to verify flags|error verifying flags");
 
   Verdict decide() {
     if (installed.definition() instanceof Definition.Invalid invalid) {
@@ -128,7 +128,14 @@ record StageRules(
       return failed(
           State.NOT_STARTED,
           Verdict.Basis.SETUP,
-          List.of(installed.name() + " does not start.", runs.obstacle().get()));
+          Stream.concat(
+                  Stream.of(installed.name() + " does not start.", runs.obstacle().get()),
+                  runs
+                      .end()
+                      .flatMap(RecentRuns.End::words)
+                      .map(line -> "It has last ended with: " + quoted(line))
+                      .stream())
+              .toList());
     }
     Optional<Definition.Unit> stopped = installed.unit().filter(Definition.Unit::isStopped);
     if (stopped.isPresent()) {

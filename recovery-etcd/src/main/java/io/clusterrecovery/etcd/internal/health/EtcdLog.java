@@ -25,7 +25,8 @@ public record EtcdLog(List<LogLine> lines) {
   private static final Pattern STARTED =
       Pattern.compile("ready to serve client|starting a new election|elected leader");
   private static final Pattern FATAL =
-      Pattern.compile("^panic: |^fatal error|\"level\":\"(panic|fatal)\"| C \\| |fault address");
+      Pattern.compile(
+          "^panic: |^fatal error|\"level\":\"(panic|fatal)\"| C \\| |error verifying flags|fault address");
   private static final Pattern OUT_OF_STEP =
       Pattern.compile(
           "failed to recover v3 backend|recovering backend from snapshot|snapshot file doesn't exist"

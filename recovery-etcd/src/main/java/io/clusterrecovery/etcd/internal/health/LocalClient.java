@@ -138,9 +138,9 @@ public record LocalClient(Map<String, String> settings) {
             });
   }
 
-  /** {@return a call of etcdctl there} */
+  /** {@return a call of etcdctl there} Before 3.4, it speaks version 2 of the API by default. */
   public List<String> etcdctl(String program, String... arguments) {
-    List<String> words = new ArrayList<>(List.of(program));
+    List<String> words = new ArrayList<>(List.of("env", "ETCDCTL_API=3", program));
     url().ifPresent(url -> words.add("--endpoints=" + url));
     List<String> tls = tls();
     if (!tls.isEmpty()) {

@@ -82,6 +82,23 @@ class HostWalkTest {
   }
 
   @Test
+  void walk_kubeletBlamesAHookOfAnEtcdThatHasEnded_quotesEtcdToo() {
+    master.ages.remove("etcd");
+    master.proofs.keySet().forEach(part -> master.proof(part, State.NOT_READY));
+    master.runs.put(
+        "etcd",
+        journal("supervisor", 4, ERROR + "Error syncing pod: PostStartHook failed")
+            + run(
+                "etcd",
+                3,
+                5,
+                "exitCode:1 reason:Error",
+                "2019-10-16 03:00:00.1 E | etcdmain: multiple discovery or bootstrap flags are set"));
+
+    assertFirst(Part.ETCD, State.NOT_STARTED, "multiple discovery or bootstrap flags");
+  }
+
+  @Test
   void walk_sandboxOrInitContainerFails_quotesTheirWords_andTheRestWaits() {
     master.ages.remove("etcd");
     master.proofs.keySet().forEach(part -> master.proof(part, State.NOT_READY));

@@ -101,7 +101,8 @@ class HostCausesTest {
                             listened)))
                 .map(cause -> String.join(" ", cause.commands().get(0).words())))
         .isEqualTo(
-            Optional.of("etcdctl member update 1 --peer-urls=" + advertised).filter(any -> wrong));
+            Optional.of("env ETCDCTL_API=3 etcdctl member update 1 --peer-urls=" + advertised)
+                .filter(any -> wrong));
   }
 
   private static HostCauses on(String printed) {
