@@ -100,7 +100,7 @@ public final class EtcdDiagnoser {
   private EtcdDiagnosis lookAndDecide(
       BiFunction<String, Duration, List<Link>> kubernetes, Consumer<Link> links) {
     EtcdService service =
-        SupervisedEtcd.observedServiceOf(method)
+        SupervisedEtcd.serviceOf(method)
             .orElseThrow(
                 () ->
                     refused(

@@ -89,9 +89,7 @@ public record EtcdSetup(
   }
 
   private static Map<String, String> readSettings(RemoteHost host, RestoreMethod method) {
-    return SupervisedEtcd.observedServiceOf(method)
-        .map(service -> service.settings(host))
-        .orElse(Map.of());
+    return SupervisedEtcd.serviceOf(method).map(service -> service.settings(host)).orElse(Map.of());
   }
 
   /**

@@ -85,7 +85,7 @@ public final class EtcdSigner {
   /** Collects the settings; each can be given once. Not thread-safe. */
   public static final class Builder {
     private static final List<String> KUBECONFIGS =
-        List.of("/root/.kube/config", OpenShift41Facts.HOME + "/.kube/config");
+        List.of(OcLogin.ROOT_KUBECONFIG, OpenShift41Facts.HOME + "/.kube/config");
     private static final String REGISTRY_CONFIG = "/var/lib/kubelet/config.json";
     private static final Duration LIFE = Duration.ofHours(2);
     private static final Duration START_LIMIT = Duration.ofMinutes(5);

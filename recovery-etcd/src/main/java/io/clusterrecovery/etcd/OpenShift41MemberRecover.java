@@ -7,27 +7,27 @@ import io.clusterrecovery.ClusterProxy;
 import io.clusterrecovery.ClusterProxySource;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.EnvironmentText;
-import io.clusterrecovery.etcd.internal.host.HostFacts;
-import io.clusterrecovery.etcd.internal.host.PeerNameRules;
-import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
 import io.clusterrecovery.etcd.internal.platform.openshift41.EtcdDownload;
+import io.clusterrecovery.etcd.internal.platform.openshift41.MemberPodStart;
 import io.clusterrecovery.etcd.internal.platform.openshift41.MemberRecoverHost;
 import io.clusterrecovery.etcd.internal.platform.openshift41.MemberRecoverJob;
 import io.clusterrecovery.etcd.internal.platform.openshift41.MemberRecoverOrder;
 import io.clusterrecovery.etcd.internal.platform.openshift41.MemberRecoverStart;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Proxy;
 import io.clusterrecovery.etcd.internal.platform.openshift41.ScriptSettings;
+import io.clusterrecovery.etcd.internal.platform.openshift41.signer.SignerStep;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -90,20 +90,19 @@ public final class OpenShift41MemberRecover implements MemberStarter {
   }
 
   @Override
+  public List<Refusal> check(String name, RemoteHost host) {
+    return MemberRecoverHost.check(host);
+  }
+
+  @Override
   public Start prepareStart(JoiningMember member, RunContext run, Plan.Builder plan) {
-    String folder = RunFolder.of(run.runId());
-    HostFacts facts =
-        HostFacts.of(member.host(), MemberRecoverHost.DATA, Urls.host(member.peerUrl()), folder);
-    MemberRecoverHost seen = MemberRecoverHost.of(member);
-    RestorePaths paths =
-        RestorePaths.of(MemberRecoverHost.DATA, folder, facts.runFolderOnSameDevice());
+    MemberPodStart pod = MemberPodStart.prepare(member, run, plan);
+    MemberRecoverHost seen = pod.seen();
     if (!seen.starts()) {
       MemberRecoverOrder none =
           new MemberRecoverOrder(signer.settings(), "", Secret.of(""), script.limit());
-      return new MemberRecoverStart(member, none, paths, Optional.empty(), run);
+      return new MemberRecoverStart(pod, none);
     }
-    PeerNameRules.refusals(member.host().name(), facts, member.peerUrl()).forEach(plan::refuse);
-    seen.refusals().forEach(plan::refuse);
     DataMounts.judge(member.host(), MemberRecoverHost.DATA, DataFate.REMOVED, plan);
     plan.note(
         "etcd-member-recover.sh deletes etcd's certificates and data on %s before it adds the member to the cluster."
@@ -111,11 +110,15 @@ public final class OpenShift41MemberRecover implements MemberStarter {
     String address = address(plan);
     OpenShift41Proxy found = proxy(member, address, plan);
     if (member.stage() == Stage.NEW && !new MemberRecoverJob(member.host(), member.name()).runs()) {
-      EtcdDownload.refusals(member.host(), seen.release(), found).forEach(plan::refuse);
+      EtcdDownload.refusals(member.host(), seen.scripts().download(), found).forEach(plan::refuse);
+      if (member.members().stream().allMatch(EtcdMember::started) && signer.checkHost().isEmpty()) {
+        // A login that has expired must show before an old member is removed.
+        SignerStep.findImages(signer.settings(), run, plan);
+      }
     }
     MemberRecoverOrder order =
         new MemberRecoverOrder(signer.settings(), address, found.assignments(), script.limit());
-    return new MemberRecoverStart(member, order, paths, seen.leftover(), run);
+    return new MemberRecoverStart(pod, order);
   }
 
   private OpenShift41Proxy proxy(JoiningMember member, String address, Plan.Builder plan) {

@@ -6,9 +6,13 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.platform.openshift41.MemberPodStart;
+import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Fence;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41HostScripts;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Proxy;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Restore;
+import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Service;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Undo;
 import io.clusterrecovery.etcd.internal.platform.openshift41.ScriptSettings;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletPod;
@@ -18,7 +22,8 @@ import java.util.function.Consumer;
 
 /**
  * Restores etcd with {@code /usr/local/bin/etcd-snapshot-restore.sh}, as the documentation of
- * OpenShift 4.1 describes (section 3.2). Immutable and thread-safe.
+ * OpenShift 4.2 describes (section 3.2), on 4.1 to 4.3. As a {@link MemberStarter}, it lets a
+ * master join again that has etcd's certificates. Immutable and thread-safe.
  *
  * <p>The script checks little, and most of that only after it has deleted the old data. So the SDK
  * checks first. It works in this order:
@@ -48,7 +53,8 @@ import java.util.function.Consumer;
  * <p>At the time limit, the SDK stops waiting, but the script continues. Run the restore again to
  * continue waiting, or roll back: that stops the script first.
  */
-public final class OpenShift41Scripts implements RestoreMethod {
+public final class OpenShift41Scripts extends SupervisedEtcd
+    implements RestoreMethod, MemberStarter {
   /** How long the script may take by default, in minutes: {@value}. */
   public static final int DEFAULT_LIMIT_MINUTES = 15;
 
@@ -119,6 +125,27 @@ public final class OpenShift41Scripts implements RestoreMethod {
   public EtcdPresence presence(RemoteHost host, EtcdMember member) {
     return new KubeletPod(host, "/etc/kubernetes/manifests/etcd-member.yaml")
         .presence(member, dataDirectory(host));
+  }
+
+  /** Moves the control plane's manifests aside, and stops its pods. */
+  @Override
+  public Consumer<RunContext> prepareFence(RemoteHost other, RunContext run, Plan.Builder plan) {
+    return OpenShift41Fence.prepare(other, run, plan);
+  }
+
+  @Override
+  public Consumer<RunContext> prepareUnfence(RemoteHost other, RunContext run, Plan.Builder plan) {
+    return OpenShift41Fence.prepareLift(other, plan);
+  }
+
+  @Override
+  public Start prepareStart(JoiningMember member, RunContext run, Plan.Builder plan) {
+    return MemberPodStart.prepareRejoin(member, run, plan);
+  }
+
+  @Override
+  EtcdService service() {
+    return new OpenShift41Service();
   }
 
   /** The script has started everything anew. */

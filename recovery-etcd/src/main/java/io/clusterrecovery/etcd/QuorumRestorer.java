@@ -185,9 +185,7 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
     return Forecasts.make(
         "forecast a restore",
         run -> {
-          boolean builtIn =
-              settings.service().isPresent() || settings.method() instanceof OpenShift41Scripts;
-          OutageForecast outage = new OutageForecast(settings, builtIn, run);
+          OutageForecast outage = new OutageForecast(settings, settings.service().isPresent(), run);
           Supplier<List<Refusal>> restart = Concurrently.supply(this::tryRestart);
           Supplier<List<Refusal>> own = Concurrently.supply(outage::findForOwnData);
           List<Refusal> snapshot = outage.findForSnapshot();

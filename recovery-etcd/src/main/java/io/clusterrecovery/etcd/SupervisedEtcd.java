@@ -3,7 +3,6 @@ package io.clusterrecovery.etcd;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.Supervised;
 import io.clusterrecovery.etcd.internal.history.HistoryObserver;
-import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Service;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import java.util.Optional;
 
@@ -25,15 +24,5 @@ abstract class SupervisedEtcd {
       return Optional.of(other.service());
     }
     return method instanceof SupervisedEtcd known ? Optional.of(known.service()) : Optional.empty();
-  }
-
-  /**
-   * {@return the same for a caller that only looks} On OpenShift 4.1, only the release's scripts
-   * stop and start etcd.
-   */
-  static Optional<EtcdService> observedServiceOf(RestoreMethod method) {
-    return method instanceof OpenShift41Scripts
-        ? Optional.of(new OpenShift41Service())
-        : serviceOf(method);
   }
 }

@@ -19,6 +19,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.MemberStarter.Start;
+import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.FakeSignerPods;
 import java.net.URI;
@@ -29,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the script is given on a new master, and what becomes of it there. */
 class OpenShift41MemberRecoverTest {
@@ -43,6 +46,14 @@ class OpenShift41MemberRecoverTest {
   private static final ClusterProxy PROXY =
       new ClusterProxy(
           Optional.empty(), Optional.of(Secret.of("http://me:pass@proxy:3128")), List.of(".svc"));
+
+  private static final String FILES =
+      """
+      there /usr/local/bin/etcd-member-recover.sh
+      there /usr/local/share/openshift-recovery/template/etcd-generate-certs.yaml.template
+      there /etc/etcd/etcd.conf
+      there manifest of etcd
+      """;
 
   private final FakeHost survivor =
       FakeHost.named("m0").file("/run/etcd/environment", "ETCD_IPV4_ADDRESS=10.0.0.3\n");
@@ -60,6 +71,7 @@ class OpenShift41MemberRecoverTest {
         .on("oc adm release info")
         .prints(
             "kube-etcd-signer-server q/signer\nmachine-config-operator q/env\nkube-client-agent q/agent\n");
+    survivor.on("ss -ltn");
     master.on("sh -c");
     master.on("rm -f --");
     master.on("/dev/tcp/");
@@ -68,15 +80,7 @@ class OpenShift41MemberRecoverTest {
     master
         .on("--initial-cluster-token")
         .prints("resolved=10.0.0.4\naddresses=10.0.0.4\ndevice=1\nrun_device=1\nlooked=yes\n");
-    master
-        .on("etcd-generate-certs.yaml.template")
-        .prints(
-            """
-            there /usr/local/bin/etcd-member-recover.sh
-            there /usr/local/share/openshift-recovery/template/etcd-generate-certs.yaml.template
-            there manifest of etcd
-            release v3.3.10
-            """);
+    master.on("etcd-generate-certs.yaml.template").prints(FILES + "release=v3.3.10\n");
     master.on("unit=kubelet").prints(PrintedInventory.of("Environment=\n", "unit=kubelet"));
     master
         .on("exec /usr/local/bin/etcd-member-recover.sh")
@@ -205,7 +209,7 @@ class OpenShift41MemberRecoverTest {
     master
         .on("exec /usr/local/bin/etcd-member-recover.sh")
         .prints(
-            "Stopping etcd..\nWaiting for certs to generate..\nWaiting for certs to generate..\n");
+            "Stopping etcd..\nWaiting for certs to generate..\nWaiting for certs to generate... (2/60)\n");
     whenTold("Stopping etcd..", () -> master.on("/dev/tcp/").fails(1, ""));
 
     RecoveryException failed =
@@ -213,6 +217,78 @@ class OpenShift41MemberRecoverTest {
 
     assertThat(failed.code()).isEqualTo(Code.HOST_UNREACHABLE);
     assertThat(failed.getMessage()).contains("10.0.0.3:9943 any more", "starts a new signer");
+  }
+
+  @Test
+  void start_scriptOf42HasFinished_writesNothing() {
+    showFiles("transient=yes\n");
+    master
+        .on("exec /usr/local/bin/etcd-member-recover.sh")
+        .prints("Member b added to cluster c\nStarting etcd..\n");
+    Start start = start(starter);
+
+    start.add();
+    start.start(List.of("a=1", "b=2"));
+
+    assertThat(writes()).isEmpty();
+  }
+
+  @Test
+  void start_scriptOf42WasStoppedAfterTheAdd_writesOnlyTheEnvironment() {
+    showFiles("transient=yes\n");
+    master.file("/run/etcd/environment", "export ETCD_DISCOVERY_SRV=lab.test\nETCD_DNS_NAME=e\n");
+
+    start(starter).start(List.of("a=1", "b=2"));
+
+    assertThat(writes())
+        .containsExactly(
+            "ETCD_DNS_NAME=e\nexport ETCD_INITIAL_CLUSTER=a=1,b=2\nexport ETCD_INITIAL_CLUSTER_STATE=existing\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"transient=yes, 1", "release=v3.3.10, 0"})
+  void settled_blockInEtcdConf_removesItUnlessTheScriptKeepsItThere(String script, int writes) {
+    showFiles(script + "\nblock=yes\n");
+    master.file("/etc/etcd/etcd.conf", "A=1\n\n\n#[recover]\nETCD_NAME=\"m\"\n");
+
+    start(starter).settled();
+
+    assertThat(writes()).hasSize(writes).allMatch("A=1\n"::equals);
+  }
+
+  @Test
+  void awaitReady_withoutTheClientCertificate_waitsUntilItIsInstalled() {
+    JoiningMember member =
+        new JoiningMember("etcd-member-m1", PEER, master, Stage.NEW, "c", List.of(SURVIVOR));
+    Start start =
+        starter.prepareStart(member, RunContext.builder().clock(new FakeClock()).build(), plan);
+
+    assertThat(catchThrowableOfType(RecoveryException.class, start::awaitReady))
+        .hasMessageContaining("secrets/etcd-client");
+    showFiles("there client certificate\n");
+    start.awaitReady();
+  }
+
+  @Test
+  void prepareStart_rejoinWithoutCertificates_advisesANewMaster() {
+    start(starter);
+    assertThat(plan.build().refusals()).isEmpty();
+
+    start(OpenShift41.scripts());
+    assertThat(plan.build().refusals())
+        .singleElement()
+        .asString()
+        .contains("has no certificates", "as a new master");
+  }
+
+  @Test
+  void checkHost_ocHasNoLogin_printsTheRunbooksCommand() {
+    assertThat(EtcdSigner.on(survivor, new FakeSignerPods()).hostname("m0").build().checkHost())
+        .anyMatch(why -> why.next().contains("'sudo oc login https://localhost:6443'"));
+  }
+
+  private void showFiles(String more) {
+    master.on("etcd-generate-certs.yaml.template").prints(FILES + more);
   }
 
   @Test

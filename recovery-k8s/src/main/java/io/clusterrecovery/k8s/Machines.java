@@ -18,6 +18,7 @@ import io.clusterrecovery.k8s.internal.api.Listening;
 import io.clusterrecovery.k8s.internal.api.ObjectFeed;
 import io.clusterrecovery.k8s.internal.api.WatchedObjects;
 import io.clusterrecovery.k8s.internal.machines.MachineMasters;
+import io.clusterrecovery.k8s.internal.machines.SuccessorMachines;
 import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
 import io.clusterrecovery.k8s.internal.openshift.MachineSettings;
 import io.kubernetes.client.openapi.ApiClient;
@@ -111,6 +112,18 @@ public final class Machines implements RecoveryStep<OnCluster<List<Machine>>> {
    */
   public static Master withAddresses(ApiClient client, Master master) {
     return MachineMasters.withAddresses(KubeApi.of(client), master);
+  }
+
+  /**
+   * {@return a wait until each master Machine besides those of the working masters has a host whose
+   * kubelet has reported} It finds these hosts at any time after a restore, and also if an old
+   * Machine has got a new host, as up to OpenShift 4.2. The client also needs the permissions in
+   * {@code docs/permissions/csr-approver-role.yaml}.
+   */
+  public static RecoveryStep<List<Master>> besides(
+      ApiClient client, List<Master> working, Duration limit) {
+    return new SuccessorMachines(
+        KubeApi.of(client), List.copyOf(working), Limits.positive("limit", limit));
   }
 
   private List<Machine> newMachines(RunContext run) {

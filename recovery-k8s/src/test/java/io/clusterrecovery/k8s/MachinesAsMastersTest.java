@@ -102,6 +102,31 @@ class MachinesAsMastersTest {
     assertThat(machine.internalIps()).containsExactly("10.0.0.13");
   }
 
+  @Test
+  void besides_oldMachineGetsANewHost_waitsForItsKubelet() {
+    machine("m0", "m0", "InternalIP=10.0.0.10", "InternalDNS=m0");
+    assertThatThrownBy(this::successors).hasMessageContaining("no master Machine besides");
+
+    machine("m1", "m1", "InternalIP=10.0.0.11", "InternalDNS=m1");
+    assertThatThrownBy(this::successors).hasMessageContaining("no kubelet of the Machine m1");
+
+    cluster.at(MACHINES + "m1").getAsJsonObject("status").addProperty("phase", "Failed");
+    assertThatThrownBy(this::successors).hasMessageContaining("create a copy");
+
+    machine("m1", "m1", "InternalIP=10.0.0.13", "InternalDNS=m3");
+    cluster.objects.put(CsrApi.V1.path("request"), RequestFixture.client("m3").document());
+    assertThat(successors()).containsExactly(new Master("m3", "10.0.0.13"));
+  }
+
+  private List<Master> successors() {
+    return RunContext.builder()
+        .clock(new FakeClock())
+        .build()
+        .carryOut(
+            Machines.besides(
+                cluster.client(), List.of(new Master("m0", "10.0.0.10")), Duration.ofSeconds(10)));
+  }
+
   private Machines.Builder waiting() {
     return Machines.on(cluster.client()).createdAfter(Instant.EPOCH).count(1);
   }

@@ -1,6 +1,8 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.RunContext;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.site.MasterChange;
 import io.clusterrecovery.site.Remedy;
 import java.util.List;
@@ -32,21 +34,50 @@ final class AddCommand extends RemedyCommand {
       description = "A newly installed host." + RemedyArguments.FURTHER)
   List<String> fresh = List.of();
 
+  @Option(
+      names = "--from-machines",
+      description =
+          "On OpenShift, wait for the hosts that the Machine API makes, unless --new gives some.")
+  boolean fromMachines;
+
   @Mixin KeepOption keep = new KeepOption();
+
+  private List<String> found = List.of();
 
   @Override
   Remedy remedy(ClusterDescription cluster) {
     MasterChange change = keep.applyTo(MasterChange.of(cluster));
     for (String name : names) {
-      if (cluster.hosts().stream().noneMatch(host -> host.name().equals(name))) {
+      try {
+        cluster.host(name);
+      } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException(
-            "the site has no master '%s'. Add any other host with --new %<s=ADDRESS"
-                .formatted(name));
+            "%s. Add any other host with --new %s=ADDRESS".formatted(e.getMessage(), name), e);
       }
       change.add(name);
     }
+    if (fromMachines && fresh.isEmpty()) {
+      found = awaitMachines(cluster);
+      fresh = found;
+    }
     RemedyArguments.masters(fresh).forEach(change::add);
     return change.build();
+  }
+
+  private List<String> awaitMachines(ClusterDescription cluster) {
+    return RunContext.builder()
+        .listener(output.progress())
+        .build()
+        .carryOut(ClusterOperations.of(cluster).newMasters())
+        .stream()
+        .map(master -> master.name() + "=" + String.join("+", master.addresses()))
+        .toList();
+  }
+
+  /** A resume adds the hosts that the plan has shown. */
+  @Override
+  List<String> chosenOptions() {
+    return found.stream().map(master -> "--new=" + master).toList();
   }
 
   @Override

@@ -146,9 +146,19 @@ public final class ClusterDescription implements AutoCloseable {
   /** {@return the host of a member that a refusal has named, or else as {@link #host}} */
   ClusterHost hostOrMember(String name) {
     return etcdHosts().stream()
-        .filter(host -> host.member().equals(name))
+        .filter(host -> host.member().equals(name) || memberOf(host).equals(name))
         .findFirst()
         .orElseGet(() -> host(name));
+  }
+
+  /** {@return the name under which etcd lists a host's member} */
+  String memberOf(ClusterHost host) {
+    return host.member().equals(host.name()) ? platform().memberName(host.name()) : host.member();
+  }
+
+  /** {@return whether the SDK can correct DNS records} */
+  boolean hasZone() {
+    return settings().section("aws").keys().contains("zone");
   }
 
   /** {@return whether members reach each other by names, and so need DNS} */

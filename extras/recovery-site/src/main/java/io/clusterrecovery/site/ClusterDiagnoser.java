@@ -86,7 +86,7 @@ public final class ClusterDiagnoser {
       if (host.runs(ClusterHost.Role.ETCD)) {
         etcd.member(
             host.name(),
-            memberOf(host),
+            cluster.memberOf(host),
             connections.peerUrl(host, master),
             connections.host(master),
             () -> connections.etcd(master).callLimit(CALL_LIMIT).build(),
@@ -132,13 +132,7 @@ public final class ClusterDiagnoser {
     }
     found = LaterCauses.add(found, kubernetes.findReportedFaults(links));
     unproven.addAll(new Chain(links).unproven());
-    if (cluster.platform() instanceof OpenShift41Type) {
-      unproven.add(OpenShift41Type.UNPROVEN);
-      if (!found.advice().isEmpty()) {
-        // Only a healthy cluster's screen has that list.
-        notes.add("Not proven: %s.".formatted(OpenShift41Type.UNPROVEN));
-      }
-    }
+
     ClusterApi.findNote(cluster, found).ifPresent(notes::add);
     Optional<BackupFinder.Found> backup = newest.await(notes);
     if (backup.isPresent() && found.situation() == Situation.HEALTHY) {
@@ -150,13 +144,6 @@ public final class ClusterDiagnoser {
         new Chain(List.copyOf(links)),
         List.copyOf(notes),
         List.copyOf(unproven));
-  }
-
-  /** OpenShift 4.1 names a member after its pod. */
-  private String memberOf(ClusterHost host) {
-    return cluster.platform() instanceof OpenShift41Type type && host.member().equals(host.name())
-        ? type.onSite(cluster.site().platformSettings(), host.master()).memberName(host.name())
-        : host.member();
   }
 
   private RestoreMethod method() {

@@ -3,13 +3,16 @@ package io.clusterrecovery.site;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.k8s.CsrApprover;
+import io.clusterrecovery.k8s.Machines;
 import io.kubernetes.client.openapi.ApiClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -109,6 +112,25 @@ public final class ClusterOperations {
                 check.staying(
                     host.member(), cluster.connect(host.name()), () -> cluster.etcd(host.name())));
     return check;
+  }
+
+  /**
+   * {@return the wait for the masters that OpenShift's Machine API makes by itself after a restore}
+   * Give them to {@link MasterChange#add(Master)}. Connects to the masters; those that answer count
+   * as working.
+   */
+  public RecoveryStep<List<Master>> newMasters() {
+    MasterLogins logins = MasterLogins.attempt(cluster, List.of());
+    logins.requireAnyOf(cluster.etcdHosts());
+    List<Master> working = SiteAssembly.masters(logins.answering());
+    return Machines.besides(
+        cluster.connections().kubernetes(working.get(0)),
+        working,
+        cluster
+            .connections()
+            .limits()
+            .given()
+            .getOrDefault(WaitLimit.MACHINES, Duration.ofMinutes(20)));
   }
 
   /**

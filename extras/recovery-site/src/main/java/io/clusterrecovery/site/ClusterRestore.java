@@ -203,7 +203,7 @@ public final class ClusterRestore {
             .filter(host -> host.runs(ClusterHost.Role.ETCD))
             .limit(replacingMachines ? lost.size() : fresh.size())
             .toList();
-    boolean rejoins = rejoining && platform.rejoining().isPresent();
+    boolean rejoins = rejoining && platform.rejoinsAfterRestore();
     RecoverySiteBuilder site =
         new SiteAssembly(
                 cluster,

@@ -55,7 +55,7 @@ final class KubernetesLook {
   /** {@return the proofs from a host's own API server; none if it should have none} */
   List<Link> prove(String name, Duration limit) {
     ClusterHost host = cluster.host(name);
-    if (cluster.platform() instanceof OpenShift41Type || !hasApiServer(host)) {
+    if (!hasApiServer(host)) {
       return List.of();
     }
     try {
@@ -248,7 +248,7 @@ final class KubernetesLook {
                       .callLimit(OTHER_ETCD_LIMIT)
                       .build())
               .stream()
-              .noneMatch(member -> member.name().equals(from.member()));
+              .noneMatch(member -> member.name().equals(cluster.memberOf(from)));
     } catch (RefusedException e) {
       // The screen then says that the SDK has not looked at that host.
       return false;

@@ -102,7 +102,10 @@ public final class MasterChange {
     return this;
   }
 
-  /** Lets a newly installed host join. */
+  /**
+   * Lets a newly installed host join. Where members have names in DNS, it takes that of a described
+   * master which is silent, and which etcd no longer lists.
+   */
   public MasterChange add(Master master) {
     Optional<ClusterHost> described = cluster.connections().described(master);
     if (described.isPresent()) {
@@ -188,16 +191,26 @@ public final class MasterChange {
     Working working = working(staying, histories);
     logins.requireAllOf(rejoining);
     List<ClusterHost> gone = leaving.stream().filter(host -> !rejoining.contains(host)).toList();
+    VacantPlaces vacant =
+        new VacantPlaces(
+            cluster,
+            others.stream().filter(host -> !answering.contains(host)).toList(),
+            working.members());
+    List<ClusterHost> taken =
+        leaving.isEmpty() && successors.isEmpty() ? vacant.assign(added) : List.of();
     RecoverySiteBuilder site =
         new SiteAssembly(
                 cluster,
                 working.host(),
-                gone.stream().filter(host -> !answering.contains(host)).toList(),
+                Stream.concat(
+                        gone.stream().filter(host -> !answering.contains(host)),
+                        taken.stream().filter(others::contains))
+                    .toList(),
                 staying.stream().filter(host -> !host.equals(working.host())).toList(),
                 List.copyOf(rejoining),
                 gone.stream().filter(answering::contains).toList(),
                 fresh,
-                List.copyOf(successors.keySet()),
+                Stream.concat(successors.keySet().stream(), taken.stream()).toList(),
                 kept != null)
             .builder(platform);
     RecoverySite built =
@@ -253,7 +266,7 @@ public final class MasterChange {
   /** {@return the member of a host that is to be added, if that has started already} */
   private Optional<EtcdMember> keptMember(ClusterHost host, List<EtcdMember> members) {
     return members.stream()
-        .filter(member -> !leaving.contains(host) && member.name().equals(host.member()))
+        .filter(member -> !leaving.contains(host) && member.name().equals(cluster.memberOf(host)))
         .findFirst();
   }
 
@@ -287,7 +300,8 @@ public final class MasterChange {
                         host ->
                             !host.equals(working.host())
                                 && working.members().stream()
-                                    .anyMatch(member -> member.name().equals(host.member()))))
+                                    .anyMatch(
+                                        member -> member.name().equals(cluster.memberOf(host)))))
             .toList();
     return new Remedy(
         String.join(", ", words),
@@ -305,18 +319,21 @@ public final class MasterChange {
     for (ClusterHost host : answering) {
       RemoteHost remote = cluster.connect(host.name());
       if (leaving.contains(host)) {
-        check.leaving(host.member(), remote);
+        check.leaving(cluster.memberOf(host), remote);
       } else if (changes(host)) {
-        check.rejoining(host.member(), remote);
+        check.rejoining(cluster.memberOf(host), remote);
       } else {
-        check.staying(host.member(), remote, () -> cluster.etcd(host.name()));
+        check.staying(cluster.memberOf(host), remote, () -> cluster.etcd(host.name()));
       }
     }
     cluster.etcdHosts().stream()
         .filter(host -> !answering.contains(host) && !changes(host))
-        .forEach(host -> check.silent(host.member()));
-    fresh.forEach(master -> check.joining(master.name(), cluster.connections().host(master)));
-    Optional.ofNullable(kept).map(ClusterHost::member).ifPresent(check::keepClusterOf);
+        .forEach(host -> check.silent(cluster.memberOf(host)));
+    fresh.forEach(
+        master ->
+            check.joining(
+                cluster.platform().memberName(master.name()), cluster.connections().host(master)));
+    Optional.ofNullable(kept).map(cluster::memberOf).ifPresent(check::keepClusterOf);
     return check.build();
   }
 
@@ -346,9 +363,9 @@ public final class MasterChange {
     for (ClusterHost host : leaving) {
       URI peerUrl = cluster.connections().peerUrl(host, host.master());
       if (answering.contains(host)) {
-        retirer.remove(host.member(), peerUrl, cluster.connect(host.name()));
+        retirer.remove(cluster.memberOf(host), peerUrl, cluster.connect(host.name()));
       } else {
-        retirer.remove(host.member(), peerUrl);
+        retirer.remove(cluster.memberOf(host), peerUrl);
       }
     }
     return retirer;

@@ -119,9 +119,7 @@ record MasterForecasts(
   }
 
   private void tellUnprovable() {
-    if (cluster.hasPeerNames()
-        && !cluster.connections().isDiscovered()
-        && !cluster.settings().section("aws").keys().contains("zone")) {
+    if (cluster.hasPeerNames() && !cluster.connections().isDiscovered() && !cluster.hasZone()) {
       findings.add(
           Answer.NOT_PROVEN,
           new Refusal(

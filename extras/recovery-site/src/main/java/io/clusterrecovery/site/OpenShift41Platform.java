@@ -9,23 +9,27 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdSigner;
+import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.OpenShift41;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.k8s.KubeClusterProxy;
 import io.clusterrecovery.k8s.KubeSignerPods;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Masters of OpenShift 4.1, recovered by the scripts of that release. Immutable and thread-safe.
+ * Masters of OpenShift 4.1 to 4.3, recovered by the scripts that they have. Immutable and
+ * thread-safe.
  *
  * <p>While etcd grows, a pod on the survivor signs the certificates of new members. That changes
  * more than the new masters, so it is a step of its own: {@value #GROWTH}. Members are called
  * {@code etcd-member-NAME}, as the release calls them.
  */
 public final class OpenShift41Platform implements SitePlatform {
+  static final String MEMBER_PREFIX = "etcd-member-";
   private static final String GROWTH = "grow etcd with a signer";
 
   private final BiConsumer<EtcdSigner.Builder, RemoteHost> signer;
@@ -79,9 +83,31 @@ public final class OpenShift41Platform implements SitePlatform {
     return built.during(
         site.expander(masters)
             .hostOf(memberName(survivor.name()), site.host(survivor))
-            .starter(
-                OpenShift41.memberRecover(built).proxyFrom(KubeClusterProxy.on(site.kubernetes())))
+            .starter(starter(site, built))
             .build());
+  }
+
+  private static MemberStarter starter(RecoverySite site, EtcdSigner signer) {
+    return OpenShift41.memberRecover(signer).proxyFrom(KubeClusterProxy.on(site.kubernetes()));
+  }
+
+  @Override
+  public Optional<MemberStarter> joining(RecoverySite site) {
+    return Optional.of(starter(site, signerOn(site)));
+  }
+
+  @Override
+  public Optional<MemberStarter> rejoining() {
+    return Optional.of(OpenShift41.scripts());
+  }
+
+  /**
+   * {@return false} This etcd has no learners, so a host that fails to join would take quorum away
+   * again.
+   */
+  @Override
+  public boolean rejoinsAfterRestore() {
+    return false;
   }
 
   @Override
@@ -92,7 +118,7 @@ public final class OpenShift41Platform implements SitePlatform {
   /** {@return the name of the static pod, {@code etcd-member-NAME}} */
   @Override
   public String memberName(String master) {
-    return "etcd-member-" + master;
+    return MEMBER_PREFIX + master;
   }
 
   @Override

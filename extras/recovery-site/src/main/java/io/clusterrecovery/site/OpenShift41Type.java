@@ -12,11 +12,8 @@ import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Optional;
 
-/** Masters of OpenShift 4.1. */
+/** Masters of OpenShift 4.1 to 4.3. */
 final class OpenShift41Type implements PlatformType {
-  /** The proofs of these parts need leases that Kubernetes 1.13 does not have. */
-  static final String UNPROVEN =
-      "the API servers, their endpoint, the controller managers, the schedulers and the Nodes work (on OpenShift 4.1, ask 'oc get clusteroperators,nodes')";
 
   private static final String REVISION =
       HostScripts.load(OpenShift41Type.class, "etcd-client-revision.sh");
@@ -56,6 +53,7 @@ final class OpenShift41Type implements PlatformType {
     return HostTest.holds(
         host,
         "[ -e /usr/local/bin/etcd-snapshot-restore.sh ] && ls /etc/kubernetes/manifests/etcd-member.yaml"
+            + " /var/lib/cluster-recovery/*/fenced-manifests/etcd-member.yaml"
             + " /home/core/assets/manifests-stopped/etcd-member.yaml 2> /dev/null | grep -q .");
   }
 
@@ -92,8 +90,13 @@ final class OpenShift41Type implements PlatformType {
   }
 
   @Override
+  public String memberName(String master) {
+    return OpenShift41Platform.MEMBER_PREFIX + master;
+  }
+
+  @Override
   public String masterName(String member) {
-    return member.replaceFirst("^etcd-member-", "");
+    return member.replaceFirst("^" + OpenShift41Platform.MEMBER_PREFIX, "");
   }
 
   @Override

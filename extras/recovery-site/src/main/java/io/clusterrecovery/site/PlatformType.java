@@ -104,6 +104,11 @@ public interface PlatformType {
     return false;
   }
 
+  /** {@return the name of the member of etcd on that master, unless a site file gives another} */
+  default String memberName(String master) {
+    return master;
+  }
+
   /** {@return the name of the master that runs that member of etcd} */
   default String masterName(String member) {
     return member;

@@ -68,6 +68,11 @@ public interface SitePlatform {
     return Optional.empty();
   }
 
+  /** {@return whether fenced hosts join again in the restore's own run; by default, if they can} */
+  default boolean rejoinsAfterRestore() {
+    return rejoining().isPresent();
+  }
+
   /**
    * {@return how etcd is started on a new master, for a check of the host; by default not known}
    */

@@ -28,8 +28,10 @@ import io.clusterrecovery.k8s.ClusterCleaner;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.EndpointCheck;
+import io.clusterrecovery.k8s.Machines;
 import io.clusterrecovery.k8s.ReleaseCheck;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -162,7 +164,14 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
           .describe(Rejoin.TITLE, Rejoin.intent(layout().rejoining()));
     }
     boolean nodes = layout().stacked() && settings.masters().any();
-    settings.masters().addTo(recovery, nodes ? Optional.of(this::approver) : Optional.empty());
+    settings
+        .masters()
+        .addTo(
+            recovery,
+            nodes
+                ? Optional.of(
+                    (masters, at) -> approver(masters, restored ? at : admittedSince(masters, at)))
+                : Optional.empty());
     settings.dns().ifPresent(dns -> recovery.dns(dns, settings.names().toArray(String[]::new)));
     if (settings.masters().any() || layout().first().isPresent()) {
       settings.dns().ifPresent(UnusablePort::requireUsable);
@@ -268,6 +277,13 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (settings.masters().any() && isOfClusterApi()) {
       plan.warn(ClusterApi.joinWarning(settings.masters().names()));
     }
+    if (settings.platform().rejoining().isPresent()
+        && !settings.platform().rejoinsAfterRestore()
+        && !settings.remaining().isEmpty()) {
+      plan.remains(
+          "Let the fenced masters join again, such as with 'recover add': %s."
+              .formatted(names(settings.remaining())));
+    }
     probeTunnels(plan);
     masterNames().addTo(plan);
     if (layout().stacked()) {
@@ -312,7 +328,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     String lost = names(settings.lost().stream().filter(old -> !isFirstMaster(old)).toList());
     return isOfClusterApi()
         ? ClusterApi.growthTask(lost)
-        : "Add new masters in place of %s, such as with 'recover add'.".formatted(lost);
+        : "Add new masters in place of %s, such as with 'recover add'.".formatted(lost)
+            + (layout().description().filter(ClusterDescription::hasPeerNames).isPresent()
+                ? " They can take the lost masters' names in DNS, so keep those records until then."
+                : "");
   }
 
   private boolean isOfClusterApi() {
@@ -456,16 +475,52 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   private CsrApprover approver(List<Master> masters, Instant restoredAt) {
-    return approverBuilder(masters).createdAfter(restoredAt).build();
+    List<String> vacant =
+        Stream.concat(
+                lostNames().stream(),
+                masters.stream().filter(this::hasOnlyItsMachine).map(Master::name))
+            .distinct()
+            .toList();
+    return approverBuilder(masters, vacant).createdAfter(restoredAt).build();
+  }
+
+  /** A new host's own Machine can be older than the run, and must not hold its request. */
+  private boolean hasOnlyItsMachine(Master master) {
+    return Machines.withAddresses(
+                settings.kubernetes(), new Master(master.name(), master.address()))
+            .addresses()
+            .contains(master.name())
+        && ControlPlane.findRegistration(settings.kubernetes(), master.name()).isEmpty();
+  }
+
+  /**
+   * The cluster or a person may have admitted a new master before the run. Its Node is no old one.
+   */
+  private Instant admittedSince(List<Master> masters, Instant start) {
+    return masters.stream()
+        .filter(
+            master ->
+                !lostNames().contains(master.name())
+                    && ControlPlane.hasReadyMaster(settings.kubernetes(), master))
+        .flatMap(
+            master -> ControlPlane.findRegistration(settings.kubernetes(), master.name()).stream())
+        .filter(start::isAfter)
+        .min(Comparator.naturalOrder())
+        .map(first -> first.minus(FailureTime.GRACE))
+        .orElse(start);
   }
 
   CsrApprover.Builder approverBuilder(List<Master> masters) {
+    return approverBuilder(masters, lostNames());
+  }
+
+  private CsrApprover.Builder approverBuilder(List<Master> masters, List<String> vacant) {
     boolean keysOnHosts = settings.keysOnHosts() || settings.platform().keysOnHosts();
     CsrApprover.Builder approver =
         new Approvers(settings.kubernetes(), settings.limits())
             .admitting(
                 masters,
-                lostNames(),
+                vacant,
                 master -> keysOnHosts ? Optional.of(site.host(master)) : Optional.empty());
     settings.requester().ifPresent(approver::requester);
     return approver;

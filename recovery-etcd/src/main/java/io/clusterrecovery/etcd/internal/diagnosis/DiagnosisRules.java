@@ -50,13 +50,9 @@ public final class DiagnosisRules {
     return decide(seen, false);
   }
 
-  /**
-   * Likewise; {@code onlySnapshots} says that the restore of a snapshot is the platform's only
-   * remedy.
-   */
+  /** Likewise; {@code onlySnapshots} says that the platform restores nothing else. */
   public static EtcdDiagnosis decide(ClusterLook seen, boolean onlySnapshots) {
-    EtcdDiagnosis found = new DiagnosisRules(seen, onlySnapshots).decide();
-    return onlySnapshots ? SnapshotOnlyRules.adapt(found) : found;
+    return new DiagnosisRules(seen, onlySnapshots).decide();
   }
 
   private EtcdDiagnosis decide() {
@@ -202,7 +198,7 @@ public final class DiagnosisRules {
                       serving == 1
                           ? "its only member serves"
                           : "all %s members serve".formatted(serving))
-              + (serving == 2 && !onlySnapshots
+              + (serving == 2
                   ? " Two members survive no loss: add a third with 'recover add'."
                   : "")
               + (causes.stream()

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  * of another kind follows.
  *
  * @param vouched whether the caller has called all silent hosts lost
- * @param onlySnapshots whether the platform restores nothing else, and fences no host
+ * @param onlySnapshots whether the platform restores nothing else, and lets no host join in the
+ *     same run
  */
 record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, boolean onlySnapshots) {
 
@@ -242,7 +243,14 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
   /** {@return what a platform adds to the advice to restore a snapshot} */
   private String backupNotes() {
     if (onlySnapshots) {
-      return SnapshotOnlyRules.adviseSaving(bestFirst(roster.soundVoters()));
+      return bestFirst(roster.soundVoters()).stream()
+          .filter(look -> look.process().answers())
+          .findFirst()
+          .map(
+              look ->
+                  " To keep all that %s has, take a new snapshot of it with 'recover save', and restore that one."
+                      .formatted(look.name()))
+          .orElse("");
     }
     Optional<String> unused =
         roster.those(roster::isSound).stream()
@@ -422,10 +430,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
     if (joining.isEmpty()) {
       return "";
     }
-    if (onlySnapshots) {
-      return " First stop etcd on %s, and keep it from starting.".formatted(words(joining));
-    }
-    return seen.operator().isPresent()
+    return onlySnapshots || seen.operator().isPresent()
         ? " This stops etcd on %s. The next diagnosis tells how to go on there."
             .formatted(words(joining))
         : " %s %s again with empty data."

@@ -149,18 +149,15 @@ public final class GrowthPlanner {
           && look(() -> identity(add, staying(reports), machines)).isPresent()) {
         tryPeers(add, reports, true);
         // Other starters set the host up themselves, and rely on steps that have not run yet.
-        settings
-            .guard()
-            .ifPresent(
-                guard ->
-                    check(() -> forecastStart(guard, add, reports, fenced.contains(add.host()))));
+        if (settings.guard().isPresent() || add.addedByStarter()) {
+          check(() -> forecastStart(add, reports, fenced.contains(add.host())));
+        }
       }
     }
   }
 
   /** An etcd that still runs there is no obstacle if the host will be fenced. */
-  private void forecastStart(
-      HistoryGuard guard, MemberToAdd add, List<VoterReport> reports, boolean fenced) {
+  private void forecastStart(MemberToAdd add, List<VoterReport> reports, boolean fenced) {
     Plan.Builder later = Plan.of("start", add.name());
     JoiningMember joining = add.joining(Stage.NEW, reports);
     MemberStarter.Start start = settings.starter().prepareStart(joining, run, later);
@@ -173,7 +170,9 @@ public final class GrowthPlanner {
         .flatMap(
             service ->
                 TakenPort.afterFence(
-                    joining, guard.observer().members().directory(add.host()), service))
+                    joining,
+                    settings.guard().orElseThrow().observer().members().directory(add.host()),
+                    service))
         .ifPresent(plan::refuse);
   }
 

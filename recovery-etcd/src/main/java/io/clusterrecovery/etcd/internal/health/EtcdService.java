@@ -86,7 +86,7 @@ public interface EtcdService {
     return true;
   }
 
-  /** {@return whether the restore of a snapshot is the SDK's only remedy there} */
+  /** {@return whether the platform's restore takes only snapshots, and lets no host join again} */
   default boolean restoresOnlySnapshots() {
     return false;
   }

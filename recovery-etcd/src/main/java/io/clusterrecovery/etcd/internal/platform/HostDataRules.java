@@ -32,6 +32,11 @@ public record HostDataRules(JoiningMember joining, HostData data, boolean runnin
     record Refused(Refusal why) implements Verdict {}
   }
 
+  /** {@return the verdict} On a fenced host, damaged data is that of its old member. */
+  public Verdict verdict(boolean fenced) {
+    return fenced ? behindFence() : verdict();
+  }
+
   public Verdict verdict() {
     if (data instanceof HostData.Of of) {
       Optional<EtcdMember> listed = listed(of.owner());
@@ -67,7 +72,7 @@ public record HostDataRules(JoiningMember joining, HostData data, boolean runnin
    * @param fenced whether a run has fenced the host: then damaged data is that of its old member
    */
   public Optional<String> oldData(boolean fenced, Plan.Builder plan) {
-    Verdict verdict = fenced ? behindFence() : verdict();
+    Verdict verdict = verdict(fenced);
     if (verdict instanceof Verdict.Refused refused) {
       plan.refuse(refused.why());
     }

@@ -357,11 +357,11 @@ class DiagnosisRulesTest {
   @ParameterizedTest
   @CsvSource({
     "slow silent silent, RESTORE_SNAPSHOT, recover save",
-    "badlog damaged silent, RESTORE_SNAPSHOT, First stop etcd on b",
-    "serves serves damaged, CURE, To replace c",
-    "serves serves silent, CURE, To replace c"
+    "badlog damaged silent, RESTORE_SNAPSHOT, This stops etcd on b",
+    "serves serves damaged, REPLACE, Let c join again",
+    "serves serves silent, REPLACE, let a new host take its place"
   })
-  void decide_platformRestoresOnlySnapshots_advisesNoOtherRemedy(
+  void decide_platformRestoresOnlySnapshots_advisesNoOtherSource(
       String states, Advice.Action action, String words) {
     List<MemberLook> looks =
         NAMES.stream().map(name -> look(name, states.split(" ", -1)[NAMES.indexOf(name)])).toList();

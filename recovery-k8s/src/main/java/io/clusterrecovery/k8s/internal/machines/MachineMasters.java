@@ -128,7 +128,7 @@ public record MachineMasters(KubeApi api, MachineSettings settings)
    * Leaves out a card without an address, and an address that other Machines have too, such as that
    * of a link to the host's management controller.
    */
-  private static List<String> ownAddresses(JsonObject machine, List<JsonObject> all) {
+  static List<String> ownAddresses(JsonObject machine, List<JsonObject> all) {
     return addresses(machine)
         .filter(
             address ->

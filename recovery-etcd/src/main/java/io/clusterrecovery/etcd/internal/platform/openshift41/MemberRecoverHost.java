@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift41;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
@@ -10,11 +11,15 @@ import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.HostDataRules;
+import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Whether a host can become a member by the recovery script of OpenShift 4.1: what was seen there,
@@ -22,9 +27,10 @@ import java.util.Set;
  *
  * @param joining the member that it is to become
  * @param data the etcd data that it holds
- * @param there which of the script, its template and a manifest of etcd are there
+ * @param there which of the files that a join needs are there
  * @param dnsName the name that etcd goes by there; empty if the host has not found it out yet
- * @param release whose tools the script downloads; empty if it cannot be told
+ * @param scripts how its recovery scripts work
+ * @param fence the folder of the run that has fenced it
  * @param runsEtcd whether an etcd runs there
  * @param hasJob whether the SDK has started the script there for that member
  */
@@ -33,7 +39,8 @@ public record MemberRecoverHost(
     HostData data,
     Set<String> there,
     String dnsName,
-    Optional<String> release,
+    ReleaseScripts scripts,
+    Optional<String> fence,
     boolean runsEtcd,
     boolean hasJob) {
   public static final String DATA = "/var/lib/etcd";
@@ -43,19 +50,10 @@ public record MemberRecoverHost(
       "/usr/local/share/openshift-recovery/template/etcd-generate-certs.yaml.template";
   private static final String MANIFEST = "manifest of etcd";
 
+  private static final String CERTIFICATES = "certificates of etcd";
+  private static final String CLIENT = "client certificate";
   private static final String LOOK =
-      """
-      for file in %s %s; do
-        [ ! -s "$file" ] || echo "there $file"
-      done
-      for folder in /etc/kubernetes/manifests %s/assets/backup; do
-        [ ! -s "$folder/etcd-member.yaml" ] || echo 'there %s'
-      done
-      sed -n 's/^ETCD_DNS_NAME=/name /p' %s 2> /dev/null
-      echo "release $(cat %1$s /usr/local/bin/openshift-recovery-tools 2> /dev/null \\
-        | grep -oE 'v3[.][0-9]+[.][0-9]+' | head -n 1)"
-      """
-          .formatted(SCRIPT, TEMPLATE, OpenShift41Facts.HOME, MANIFEST, ENVIRONMENT);
+      ReleaseScripts.LOOK + HostScripts.load(MemberRecoverHost.class, "join-files.sh");
 
   /** Copies the set. */
   public MemberRecoverHost {
@@ -64,19 +62,59 @@ public record MemberRecoverHost(
 
   public static MemberRecoverHost of(JoiningMember joining) {
     RemoteHost host = joining.host();
-    List<String> seen =
-        runScript(host, "the check of what etcd-member-recover.sh needs", LOOK)
-            .out()
-            .lines()
-            .toList();
+    List<String> seen = readFiles(host);
     return new MemberRecoverHost(
         joining,
         HostData.on(host, DATA),
         Set.copyOf(after("there ", seen)),
         after("name ", seen).stream().findFirst().orElse(""),
-        after("release ", seen).stream().filter(text -> !text.isEmpty()).findFirst(),
+        new ReleaseScripts(new HostAnswers(String.join("\n", seen))),
+        FenceRecord.runFolder(host),
         MemberRecoverScripts.runsEtcd(host),
         new MemberRecoverJob(host, joining.name()).exists());
+  }
+
+  private static List<String> readFiles(RemoteHost host) {
+    return runScript(
+            host,
+            "the check of what etcd-member-recover.sh needs",
+            LOOK,
+            SCRIPT,
+            TEMPLATE,
+            EtcdConf.FILE)
+        .out()
+        .lines()
+        .toList();
+  }
+
+  /**
+   * {@return whether the API server's operator has installed the client certificate that the script
+   * copies}
+   */
+  static boolean hasClientCertificate(RemoteHost host) {
+    return after("there ", readFiles(host)).contains(CLIENT);
+  }
+
+  /** {@return the files of the release that a host lacks} */
+  public static List<Refusal> check(RemoteHost host) {
+    return findMissing(host, after("there ", readFiles(host)));
+  }
+
+  private static List<Refusal> findMissing(RemoteHost host, Collection<String> there) {
+    return Stream.of(SCRIPT, TEMPLATE, EtcdConf.FILE, MANIFEST)
+        .filter(needed -> !there.contains(needed))
+        .map(
+            needed ->
+                new Refusal(
+                    Code.TOOL_MISSING,
+                    "%s has no %s.".formatted(host.name(), needed),
+                    "Make sure that the host is a master of OpenShift 4.1."))
+        .toList();
+  }
+
+  /** {@return whether it has a member's certificates, and so needs no signer} */
+  boolean hasCertificates() {
+    return there.contains(CERTIFICATES);
   }
 
   private static List<String> after(String key, List<String> lines) {
@@ -94,17 +132,17 @@ public record MemberRecoverHost(
     if (!starts()) {
       return refusals;
     }
-    for (String needed : List.of(SCRIPT, TEMPLATE, MANIFEST)) {
-      if (!there.contains(needed)) {
-        refusals.add(
-            new Refusal(
-                Code.TOOL_MISSING,
-                "%s has no %s.".formatted(joining.host().name(), needed),
-                "Make sure that the host is a master of OpenShift 4.1."));
-      }
-    }
+    refusals.addAll(findMissing(joining.host(), there));
     if (verdict() instanceof HostDataRules.Verdict.Refused refused) {
       refusals.add(refused.why());
+    }
+    if (dnsName.isEmpty() && Master.isIpAddress(Urls.host(joining.peerUrl()))) {
+      refusals.add(
+          new Refusal(
+              Code.ETCD_CONFIG_UNSUPPORTED,
+              "%s has no name among etcd's DNS records, and the script adds a member only by that name."
+                  .formatted(joining.host().name()),
+              "Point a lost master's record, such as etcd-1, to this host. The SDK does that if the site file has the lost master, and a 'zone' in the section 'aws'."));
     }
     if (!dnsName.isEmpty() && !dnsName.equals(Urls.host(joining.peerUrl()))) {
       refusals.add(
@@ -119,7 +157,10 @@ public record MemberRecoverHost(
 
   /** Whose data has to go before; the script would remove it for good. */
   public Optional<String> leftover() {
-    boolean goesOn = joining.stage() == Stage.UNSTARTED && hasJob;
+    // A reboot before the first start takes the join's settings, and etcd founds another cluster.
+    boolean foreign =
+        data instanceof HostData.Of of && !of.owner().clusterId().equals(joining.clusterId());
+    boolean goesOn = joining.stage() == Stage.UNSTARTED && hasJob && !foreign;
     return starts() && !goesOn && verdict() instanceof HostDataRules.Verdict.Old old
         ? Optional.of(old.whose())
         : Optional.empty();
@@ -127,6 +168,7 @@ public record MemberRecoverHost(
 
   /** An etcd that a run of the script has started may run still, if it could not be ended. */
   private HostDataRules.Verdict verdict() {
-    return new HostDataRules(joining, data, runsEtcd && !hasJob).verdict();
+    boolean ours = hasJob || (fence.isPresent() && joining.stage() == Stage.UNSTARTED);
+    return new HostDataRules(joining, data, runsEtcd && !ours).verdict(fence.isPresent());
   }
 }

@@ -36,7 +36,11 @@ public record MemberRecoverJob(RemoteHost host, String member) {
    * @param result its exit status, which tells little
    * @param output how far it has come
    */
-  record Ended(CommandResult result, MemberRecoverOutput output) {}
+  record Ended(CommandResult result, MemberRecoverOutput output) {
+    boolean hasStartedEtcd() {
+      return result.succeeded() && output.stage() == MemberRecoverOutput.Stage.STARTED;
+    }
+  }
 
   boolean exists() {
     return host.find(name()).isPresent();

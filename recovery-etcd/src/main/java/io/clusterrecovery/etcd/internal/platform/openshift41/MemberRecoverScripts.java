@@ -8,10 +8,12 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.host.SelinuxLabels;
 import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.Optional;
 
 /** What is done on a new master besides the recovery script, each safe to repeat. */
 final class MemberRecoverScripts {
-  static final String CONF = "/etc/etcd/etcd.conf";
+  private static final String PREPARE =
+      HostScripts.load(MemberRecoverScripts.class, "prepare-join.sh");
 
   /** Argument: the folder that has assets. Keeps the manifest where the script looks for a copy. */
   private static final String STOP =
@@ -57,6 +59,7 @@ final class MemberRecoverScripts {
           + """
           set -eu
           cat > "$1.part"
+          [ -e "$1" ] || : > "$1"
           chmod --reference="$1" "$1.part"
           chown --reference="$1" "$1.part"
           copy_label "$1" "$1.part"
@@ -90,12 +93,23 @@ final class MemberRecoverScripts {
     runScript(host, "removing the copied client key", TIDY, OpenShift41Facts.HOME, CERTIFICATES);
   }
 
-  static void writeConf(RemoteHost host, String text) {
+  static void prepare(RemoteHost host, Optional<String> fence) {
+    runScript(
+        host,
+        "preparing the join",
+        PREPARE,
+        OpenShift41Facts.HOME,
+        CERTIFICATES,
+        fence.map(OpenShift41Fence::manifestsIn).orElse(""));
+  }
+
+  static void write(RemoteHost host, String file, String text) {
     runChecked(
-        host, "writing " + CONF, HostScripts.sh(REPLACE, CONF).asRoot().stdin(Secret.of(text)));
+        host, "writing " + file, HostScripts.sh(REPLACE, file).asRoot().stdin(Secret.of(text)));
   }
 
   static boolean runsEtcd(RemoteHost host) {
-    return HostProcess.on(host).stream().anyMatch(process -> process.program().equals("etcd"));
+    return HostProcess.on(host).stream()
+        .anyMatch(process -> process.program().equals("etcd") && process.inHostNetwork());
   }
 }

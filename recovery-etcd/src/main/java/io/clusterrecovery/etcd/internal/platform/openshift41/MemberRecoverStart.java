@@ -1,8 +1,5 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
-import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
@@ -12,8 +9,6 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Start;
 import io.clusterrecovery.etcd.internal.host.HostData;
-import io.clusterrecovery.etcd.internal.host.RestorePaths;
-import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
@@ -23,9 +18,10 @@ import java.util.OptionalLong;
 
 /** A new member on a master of OpenShift 4.1, by the release's recovery script. */
 public final class MemberRecoverStart implements Start {
-  private static final Duration STOP_LIMIT = Duration.ofMinutes(5);
+  /** The operator installs a revision on one node after the other. */
+  private static final Duration CERTIFICATE_LIMIT = Duration.ofMinutes(20);
 
-  /** What the script prints every ten seconds, without end. */
+  /** What the script prints every ten seconds. 4.3 appends a count. */
   private static final String WAITING = "Waiting for certs to generate..";
 
   /** How often in a row the signer may be away, while the script waits for it. */
@@ -36,47 +32,48 @@ public final class MemberRecoverStart implements Start {
 
   private final JoiningMember member;
   private final MemberRecoverOrder order;
-  private final RestorePaths paths;
-  private final Optional<String> leftover;
+  private final MemberPodStart pod;
   private final RunContext run;
   private final MemberRecoverJob job;
   private int misses;
 
   /**
-   * Takes what was seen.
-   *
-   * @param order what the script is given
-   * @param leftover whose old data is to go first
+   * Whether the script has just put the manifest back, so that the pod may be rewriting its
+   * settings.
    */
-  public MemberRecoverStart(
-      JoiningMember member,
-      MemberRecoverOrder order,
-      RestorePaths paths,
-      Optional<String> leftover,
-      RunContext run) {
-    this.member = member;
+  private boolean startedByScript;
+
+  /** Takes the part of the start that needs no script, and the script's arguments. */
+  public MemberRecoverStart(MemberPodStart pod, MemberRecoverOrder order) {
+    this.pod = pod;
+    this.member = pod.seen().joining();
     this.order = order;
-    this.paths = paths;
-    this.leftover = leftover;
-    this.run = run;
+    this.run = pod.run();
     this.job = new MemberRecoverJob(member.host(), member.name());
+  }
+
+  /**
+   * The script ends without this certificate, which a master gets only after its node has joined.
+   */
+  @Override
+  public void awaitReady() {
+    run.await(
+        Wait.named("etcd's client certificate on " + host().name(), CERTIFICATE_LIMIT),
+        () ->
+            MemberRecoverHost.hasClientCertificate(host())
+                ? Poll.done(true)
+                : Poll.notYet(
+                    "no kube-apiserver-pod-N has secrets/etcd-client yet; 'oc get clusteroperator kube-apiserver' shows the operator that installs it"));
   }
 
   @Override
   public Optional<Change> clearing() {
-    return leftover.map(
-        whose ->
-            Change.of(
-                "grow/old-data/" + host().name(),
-                "move old etcd data aside",
-                host().name(),
-                whose,
-                "none"));
+    return pod.clearing();
   }
 
   @Override
   public void clear() {
-    stopEtcd();
+    pod.clear();
   }
 
   /** Without a signer, or a way to it, the script would wait without end, with etcd stopped. */
@@ -85,11 +82,12 @@ public final class MemberRecoverStart implements Start {
     if (!job.runs()) {
       requireReached(SignerSettings.PORT, "the certificate signer");
       requireReached(2379, "etcd");
-      rewriteConf(EtcdConf.withoutBlocks(conf()));
+      pod.prepareScript();
     }
-    job.start(order, paths.runFolder(), run);
+    job.start(order, pod.paths().runFolder(), run);
     MemberRecoverJob.Ended ended =
         job.follow(order.limit(), this::told).orElseThrow(this::vanished);
+    startedByScript = ended.hasStartedEtcd();
     if (ended.output().added().isEmpty()) {
       throw run.failure(
           Code.COMMAND_FAILED,
@@ -115,7 +113,7 @@ public final class MemberRecoverStart implements Start {
   /** A signer that is gone leaves the script waiting with etcd stopped, so it is looked for. */
   private void told(String line) {
     run.line(line);
-    if (line.strip().equals(WAITING)) {
+    if (line.strip().startsWith(WAITING)) {
       misses = reaches(SignerSettings.PORT) ? 0 : misses + 1;
       if (misses == MISSES) {
         throw run.failure(
@@ -153,38 +151,20 @@ public final class MemberRecoverStart implements Start {
   @Override
   public void start(List<String> initialCluster) {
     if (job.runs()) {
-      job.follow(order.limit(), this::told);
+      startedByScript =
+          job.follow(order.limit(), this::told)
+              .filter(MemberRecoverJob.Ended::hasStartedEtcd)
+              .isPresent();
     }
-    String conf = conf();
-    if (!EtcdConf.hasBlock(conf)) {
-      String peer = member.peerUrl().toString();
-      rewriteConf(EtcdConf.withBlock(conf, member.name(), peer, initialCluster));
+    if (!startedByScript) {
+      pod.start(initialCluster);
     }
-    MemberRecoverScripts.startEtcd(host());
-  }
-
-  private String conf() {
-    return host()
-        .read(MemberRecoverScripts.CONF)
-        .map(bytes -> new String(bytes, UTF_8))
-        .orElseThrow(
-            () ->
-                run.failure(
-                    Code.FILE_UNREADABLE,
-                    "%s has no %s.".formatted(host().name(), MemberRecoverScripts.CONF),
-                    "Make sure that the host is a master of OpenShift 4.1.",
-                    null));
-  }
-
-  private void rewriteConf(String text) {
-    if (!text.equals(conf())) {
-      MemberRecoverScripts.writeConf(host(), text);
-    }
+    startedByScript = false;
   }
 
   @Override
   public OptionalLong received() {
-    return HostData.received(host(), MemberRecoverHost.DATA);
+    return pod.received();
   }
 
   @Override
@@ -207,30 +187,17 @@ public final class MemberRecoverStart implements Start {
 
   @Override
   public void settled() {
-    job.stop(paths.runFolder());
-    MemberRecoverScripts.tidy(host());
+    job.stop(pod.paths().runFolder());
+    pod.settled();
   }
 
   /** As long as the script was not started, the host is as it was. */
   @Override
   public void undo() {
     if (job.exists()) {
-      job.stop(paths.runFolder());
-      stopEtcd();
+      job.stop(pod.paths().runFolder());
+      pod.undo();
     }
-  }
-
-  /** In this order, no container can come back while its data is moved. */
-  private void stopEtcd() {
-    MemberRecoverScripts.stopEtcd(host());
-    run.await(
-        Wait.named("etcd stopped on " + host().name(), STOP_LIMIT),
-        () ->
-            MemberRecoverScripts.runsEtcd(host())
-                ? Poll.notYet("etcd still runs")
-                : Poll.done(true));
-    runChecked(
-        host(), "moving the learner's data aside", DataDirectoryScripts.moveLearnerAside(paths));
   }
 
   private RemoteHost host() {

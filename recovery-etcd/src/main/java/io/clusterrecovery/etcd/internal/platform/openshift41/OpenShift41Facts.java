@@ -32,6 +32,7 @@ public record OpenShift41Facts(HostAnswers answers, String kubelet, Optional<Str
   /** Argument: where the run keeps its things. */
   static final String SCRIPT =
       HostAddresses.FUNCTION
+          + ReleaseScripts.LOOK
           + """
           bin=/usr/local/bin/etcd-snapshot-restore.sh env=/run/etcd/environment
           manifests=/etc/kubernetes/manifests assets=/home/core/assets data=/var/lib/etcd
@@ -51,8 +52,6 @@ public record OpenShift41Facts(HostAnswers answers, String kubelet, Optional<Str
             echo "crictl=yes"
             [ -z "$ready" ] || echo "pod=ready"
           fi
-          echo "release=$(cat "$bin" /usr/local/bin/openshift-recovery-tools 2>/dev/null \\
-            | grep -oE 'v3[.][0-9]+[.][0-9]+' | head -n 1)"
           sums manifest "$manifests"
           sums leftover "$assets/manifests-stopped"
           etcd=$(cat "$manifests/etcd-member.yaml" 2>/dev/null \\
@@ -138,9 +137,8 @@ public record OpenShift41Facts(HostAnswers answers, String kubelet, Optional<Str
     return !answers.all("pod").isEmpty();
   }
 
-  /** The release of etcd whose tools the script downloads; empty if it cannot be told. */
-  Optional<String> release() {
-    return Optional.of(answers.text("release")).filter(r -> !r.isEmpty());
+  ReleaseScripts scripts() {
+    return new ReleaseScripts(answers);
   }
 
   /** Manifests where the kubelet looks for them: digests by file name. */

@@ -82,7 +82,7 @@ public final class OpenShift41Restore implements Restoration {
         .forEach(plan::refuse);
     DataMounts.judge(host, OpenShift41Facts.DATA_DIR, DataFate.REMOVED, plan);
     if (facts.hasScript() && facts.missing().isEmpty()) {
-      EtcdDownload.refusals(host, facts.release(), proxy).forEach(plan::refuse);
+      EtcdDownload.refusals(host, facts.scripts().download(), proxy).forEach(plan::refuse);
     }
   }
 

@@ -49,6 +49,15 @@ final class OpenShift41Rules {
               "%s has no %s/%s.".formatted(host, MANIFESTS, ETCD_MANIFEST),
               "Check that this host is a master of OpenShift 4.1. If it is, put the manifest back from a backup."));
     }
+    facts
+        .scripts()
+        .findStrayBlock(host)
+        .ifPresent(
+            cause ->
+                refusals.add(
+                    unsupported(
+                        "On %s, %s".formatted(host, cause.evidence()),
+                        cause.cure() + " 'recover diagnose' prints the command.")));
     refusals.addAll(nameRefusals(host, facts));
     refusals.addAll(memberRefusals(host, facts, memberName, peerUrl));
     refusals.addAll(roomRefusals(host, facts, snapshotSize));

@@ -6,12 +6,16 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.host.HostAddresses;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
+import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletState;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.internal.shared.HostScripts;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,30 +27,37 @@ import java.util.Optional;
  */
 public record OpenShift41Service() implements EtcdService {
   private static final String IDENTITY =
-      HostScripts.load(OpenShift41Service.class, "member-identity.sh");
+      HostAddresses.FUNCTION
+          + ReleaseScripts.LOOK
+          + HostScripts.load(OpenShift41Service.class, "member-identity.sh");
   private static final String CERTIFICATE_FOLDER =
       "/etc/kubernetes/static-pod-resources/etcd-member/";
 
-  /** A host whose pod has not found itself in DNS since the boot has no settings. */
+  /** A host without a name in DNS has no settings. The name of a pod that is gone is unknown. */
   @Override
   public Map<String, String> settings(RemoteHost host) {
     HostAnswers seen = readIdentity(host);
     String dns = seen.text("ETCD_DNS_NAME");
-    if (dns.isEmpty() || seen.text("pod").isEmpty()) {
+    if (dns.isEmpty()) {
       return Map.of();
     }
     String server = CERTIFICATE_FOLDER + "system:etcd-server:" + dns;
     String peer = CERTIFICATE_FOLDER + "system:etcd-peer:" + dns;
-    return Map.of(
-        "name", seen.text("pod"),
-        "initial-advertise-peer-urls", "https://" + dns + ":2380",
-        "advertise-client-urls", "https://" + seen.text("ETCD_IPV4_ADDRESS") + ":2379",
-        "trusted-ca-file", CERTIFICATE_FOLDER + "ca.crt",
-        "cert-file", server + ".crt",
-        "key-file", server + ".key",
-        "peer-trusted-ca-file", CERTIFICATE_FOLDER + "ca.crt",
-        "peer-cert-file", peer + ".crt",
-        "peer-key-file", peer + ".key");
+    Map<String, String> settings =
+        new HashMap<>(
+            Map.of(
+                "initial-advertise-peer-urls", "https://" + dns + ":2380",
+                "advertise-client-urls", "https://" + seen.text("ETCD_IPV4_ADDRESS") + ":2379",
+                "trusted-ca-file", CERTIFICATE_FOLDER + "ca.crt",
+                "cert-file", server + ".crt",
+                "key-file", server + ".key",
+                "peer-trusted-ca-file", CERTIFICATE_FOLDER + "ca.crt",
+                "peer-cert-file", peer + ".crt",
+                "peer-key-file", peer + ".key"));
+    if (!seen.text("pod").isEmpty()) {
+      settings.put("name", seen.text("pod"));
+    }
+    return settings;
   }
 
   @Override
@@ -57,14 +68,27 @@ public record OpenShift41Service() implements EtcdService {
             .filter(one -> one.inHostNetwork() && EtcdInstance.isEtcd(Invocation.of(one)))
             .map(HostProcess::pid)
             .findFirst();
-    boolean defined = readIdentity(host).is("manifest");
+    HostAnswers seen = readIdentity(host);
+    List<Cause> causes = new ArrayList<>();
+    new ReleaseScripts(seen).findStrayBlock(host.name()).ifPresent(causes::add);
+    ServiceState.Supervision supervision;
+    if (seen.is("new")) {
+      supervision = ServiceState.Supervision.NOT_INSTALLED;
+    } else if (seen.is("manifest")) {
+      supervision = kubelet.supervision();
+    } else if (fencedBy(host).isPresent()) {
+      supervision = ServiceState.Supervision.FENCED;
+    } else {
+      supervision = ServiceState.Supervision.STOPPED;
+      causes.add(missingManifest(host));
+    }
     return new ServiceState(
-        defined ? kubelet.supervision() : ServiceState.Supervision.STOPPED,
+        supervision,
         "",
         kubelet.restarts(),
         kubelet.log(),
         kubelet.controls(process, "in /var/log/containers/etcd-member-*", "/usr/bin/etcdctl"),
-        defined ? List.of() : List.of(missingManifest(host)));
+        causes);
   }
 
   private static Cause missingManifest(RemoteHost host) {
@@ -81,10 +105,14 @@ public record OpenShift41Service() implements EtcdService {
     return new HostAnswers(runScript(host, "reading the identity of etcd's pod", IDENTITY).out());
   }
 
-  /** The SDK fences no host of this platform. */
   @Override
   public Optional<String> fencedBy(RemoteHost host) {
-    return Optional.empty();
+    return FenceRecord.runFolder(host);
+  }
+
+  @Override
+  public boolean startsFencedSurvivor() {
+    return false;
   }
 
   @Override

@@ -17,7 +17,8 @@ import java.util.Optional;
  * Where the images of the cluster's release are that make and sign etcd's certificates.
  *
  * @param signer {@code kube-etcd-signer-server}
- * @param environment {@code machine-config-operator}
+ * @param environment {@code machine-config-operator}, or {@code setup-etcd-environment} where the
+ *     script names that, as on 4.1
  * @param agent {@code kube-client-agent}
  */
 public record ReleaseImages(String signer, String environment, String agent) {
@@ -45,7 +46,12 @@ public record ReleaseImages(String signer, String environment, String agent) {
           --certificate-authority="$authority" > /dev/null || exit 1
       fi
       for image in $images; do
-        spec=$(oc adm release info --image-for "$image" --registry-config="$registry" < /dev/null) \\
+        tag=$image
+        if [ "$tag" = machine-config-operator ] \\
+          && grep -qs 'image-for setup-etcd-environment' /usr/local/bin/etcd-member-recover.sh; then
+          tag=setup-etcd-environment
+        fi
+        spec=$(oc adm release info --image-for "$tag" --registry-config="$registry" < /dev/null) \\
           || exit 1
         echo "$image $spec"
       done
@@ -68,7 +74,7 @@ public record ReleaseImages(String signer, String environment, String agent) {
         host.run(login.map(known -> command.stdin(known.password())).orElse(command));
     return parse(result.wholeOut())
         .filter(images -> result.succeeded())
-        .orElseThrow(() -> refused(host, result));
+        .orElseThrow(() -> refused(host, result, kubeconfigs));
   }
 
   /** Reads lines of a name and a pull spec; empty if one is missing or none. */
@@ -95,11 +101,13 @@ public record ReleaseImages(String signer, String environment, String agent) {
         .formatted(NAMES.get(0), signer, NAMES.get(1), environment, NAMES.get(2), agent);
   }
 
-  private static RefusedException refused(RemoteHost host, CommandResult result) {
+  private static RefusedException refused(
+      RemoteHost host, CommandResult result, List<String> kubeconfigs) {
     return Refusals.refused(
         Code.COMMAND_FAILED,
         "On %s, 'oc adm release info' did not list the images of the release: %s."
             .formatted(host.name(), result.summary()),
-        "Check three things on that host: the API answers, the kubeconfig or login belongs to a cluster-admin, and the registry can be reached.");
+        "Check that the API and the registry answer on that host. If the login has expired, log in there as a cluster-admin: '%s'."
+            .formatted(OcLogin.command(kubeconfigs)));
   }
 }

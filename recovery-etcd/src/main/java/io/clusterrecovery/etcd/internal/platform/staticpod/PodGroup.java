@@ -74,7 +74,7 @@ public record PodGroup(ManifestMoves moves, List<String> manifests, Consumer<Run
         run -> unfence());
   }
 
-  void unfence() {
+  public void unfence() {
     moves.back(manifests);
     runChecked(
         host(),

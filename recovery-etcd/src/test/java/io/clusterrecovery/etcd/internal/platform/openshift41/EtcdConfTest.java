@@ -45,13 +45,16 @@ class EtcdConfTest {
                 ETCD_INITIAL_ADVERTISE_PEER_URLS="https://b:2380"
                 ETCD_INITIAL_CLUSTER_STATE="existing"
                 """);
-    assertThat(EtcdConf.hasBlock(conf)).isTrue();
+
     assertThat(EtcdConf.withoutBlocks(conf)).isEqualTo(OWN);
   }
 
   @Test
-  void hasBlock_onlyByItsMark() {
-    assertThat(EtcdConf.hasBlock(OWN)).isFalse();
-    assertThat(EtcdConf.hasBlock(OWN + APPENDED)).isTrue();
+  void lists_severalBlocks_comparesTheLastInAnyOrder() {
+    String text = "export ETCD_INITIAL_CLUSTER=a=1\nETCD_INITIAL_CLUSTER=\"b=2,a=1\"\n";
+
+    assertThat(EtcdConf.lists(text, List.of("a=1", "b=2"))).isTrue();
+    assertThat(EtcdConf.lists(text, List.of("a=1"))).isFalse();
+    assertThat(EtcdConf.lists(OWN, List.of("a=1"))).isFalse();
   }
 }

@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import java.net.URI;
@@ -22,6 +23,7 @@ class MemberRecoverHostTest {
       Set.of(
           MemberRecoverHost.SCRIPT,
           "/usr/local/share/openshift-recovery/template/etcd-generate-certs.yaml.template",
+          "/etc/etcd/etcd.conf",
           "manifest of etcd");
   private static final EtcdMember OTHER =
       new EtcdMember(
@@ -38,6 +40,7 @@ class MemberRecoverHostTest {
   void refusals_anyOtherHost_areAllTold() {
     assertThat(codes(host(Stage.NEW, data("c", "a"), Set.of(), "etcd-2.example.test")))
         .containsExactly(
+            Code.TOOL_MISSING,
             Code.TOOL_MISSING,
             Code.TOOL_MISSING,
             Code.TOOL_MISSING,
@@ -70,6 +73,14 @@ class MemberRecoverHostTest {
       Stage stage, HostData data, Set<String> there, String name) {
     JoiningMember joining =
         new JoiningMember("two", PEER, new RecordingHost("host-two"), stage, "c", List.of(OTHER));
-    return new MemberRecoverHost(joining, data, there, name, Optional.empty(), false, false);
+    return new MemberRecoverHost(
+        joining,
+        data,
+        there,
+        name,
+        new ReleaseScripts(new HostAnswers("")),
+        Optional.empty(),
+        false,
+        false);
   }
 }

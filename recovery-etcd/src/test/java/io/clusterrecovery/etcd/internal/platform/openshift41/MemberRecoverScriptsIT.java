@@ -13,18 +13,18 @@ class MemberRecoverScriptsIT {
   private static final String LABEL = "system_u:object_r:container_file_t:s0";
 
   @Test
-  void writeConf_fileWithALabel_keepsModeAndLabel() {
+  void write_fileWithALabel_keepsModeAndLabel() {
     try (EtcdLab lab = EtcdLab.in(Lab.builder().hosts("a").start());
         SshHost ssh = lab.ssh(lab.lab.host("a"))) {
       LabHost host = lab.lab.host("a");
-      host.write(MemberRecoverScripts.CONF, "old".getBytes(UTF_8), "0640");
-      host.run("chcon", LABEL, MemberRecoverScripts.CONF).orThrow();
+      host.write(EtcdConf.FILE, "old".getBytes(UTF_8), "0640");
+      host.run("chcon", LABEL, EtcdConf.FILE).orThrow();
 
-      MemberRecoverScripts.writeConf(ssh, "new");
+      MemberRecoverScripts.write(ssh, EtcdConf.FILE, "new");
 
-      assertThat(host.run("stat", "-c", "%a %C", MemberRecoverScripts.CONF).orThrow())
+      assertThat(host.run("stat", "-c", "%a %C", EtcdConf.FILE).orThrow())
           .isEqualTo("640 " + LABEL);
-      assertThat(host.run("cat", MemberRecoverScripts.CONF).orThrow()).isEqualTo("new");
+      assertThat(host.run("cat", EtcdConf.FILE).orThrow()).isEqualTo("new");
     }
   }
 }

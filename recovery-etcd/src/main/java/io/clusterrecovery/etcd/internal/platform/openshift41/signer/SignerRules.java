@@ -4,6 +4,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.SignerPods;
+import io.clusterrecovery.etcd.internal.platform.openshift41.OcLogin;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
@@ -40,9 +41,10 @@ record SignerRules(SignerSettings settings, SignerLook look) {
       refusals.add(
           new Refusal(
               Code.API_ACCESS_DENIED,
-              "%s has none of the kubeconfigs %s, and no login was given."
-                  .formatted(settings.host().name(), settings.kubeconfigs()),
-              "Name one with %s.".formatted(Setting.SIGNER_LOGIN)));
+              "'oc' on %s has no login: the host has none of the kubeconfigs %s."
+                  .formatted(settings.host().name(), String.join(", ", settings.kubeconfigs())),
+              "Log in there as a cluster-admin: '%s'. That needs the API: without quorum, restore first, and add the masters later. Or name a kubeconfig with %s."
+                  .formatted(OcLogin.command(settings.kubeconfigs()), Setting.SIGNER_LOGIN)));
     }
     return refusals;
   }

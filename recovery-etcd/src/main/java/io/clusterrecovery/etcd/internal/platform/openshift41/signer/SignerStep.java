@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.SignerPods;
 import io.clusterrecovery.etcd.Signed;
+import io.clusterrecovery.etcd.internal.platform.openshift41.ReleaseImages;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import java.util.List;
@@ -68,13 +69,20 @@ public record SignerStep<R>(SignerSettings settings, RecoveryStep<R> inner)
   }
 
   private void images(SignerRules rules, RunContext run, Plan.Builder plan) {
-    if (!rules.refusals().isEmpty()) {
-      return;
+    if (rules.refusals().isEmpty()) {
+      findImages(settings, run, plan)
+          .ifPresent(images -> plan.fact("image of the signer", images.signer()));
     }
+  }
+
+  /** {@return the release's images; empty if the plan has got a refusal instead} */
+  public static Optional<ReleaseImages> findImages(
+      SignerSettings settings, RunContext run, Plan.Builder plan) {
     try {
-      plan.fact("image of the signer", settings.images(run).signer());
+      return Optional.of(settings.images(run));
     } catch (RecoveryException e) {
       plan.refuse(e.code(), e.found(), e.next());
+      return Optional.empty();
     }
   }
 
