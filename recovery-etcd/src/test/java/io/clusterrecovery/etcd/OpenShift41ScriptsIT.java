@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A master of OpenShift 4.1 loses quorum, and its own script restores it. */
 // Takes about 250 s: the recovery script waits as long as its original.
-@Tag("core")
+
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class OpenShift41ScriptsIT {

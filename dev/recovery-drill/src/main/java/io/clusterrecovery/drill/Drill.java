@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,6 +158,7 @@ public final class Drill {
       throws IOException {
     Lab lab = stage.lab();
     Path folder = stage.folder();
+    options.platform().parts().remarkOn(lab).ifPresent(out::println);
     DrillLab prepared =
         DrillLab.prepare(
             lab,
@@ -173,8 +175,7 @@ public final class Drill {
     boolean typing = points.isEmpty() && options.platform().parts().typesCommands();
     // The lists of kill points have the short names.
     DrillLab drill = typing ? prepared.withLongName() : prepared;
-    TypedRecovery typed =
-        new TypedRecovery(drill, folder, screen, options.platform().parts().isScripted());
+    TypedRecovery typed = new TypedRecovery(drill, folder, screen, options.platform().parts());
     if (typing) {
       typed.prepare();
     }
@@ -195,12 +196,16 @@ public final class Drill {
     }
     Report report = survived.report();
     writeEnv(drill, objects);
-    DrillReport drillReport =
-        new DrillReport(
-            lab.id(),
-            versions(lab),
-            report,
-            checks(drill, site, writer, traces, planned, report, typing));
+    List<Check> checks =
+        new ArrayList<>(checks(drill, site, writer, traces, planned, report, typing));
+    if (points.isEmpty() && !checks.isEmpty()) {
+      if (options.platform().parts().addsMastersLater()) {
+        checks.add(Check.of(TypedRecovery.CHECK, typed::check));
+      }
+      screen.mention("switching all masters off and on");
+      checks.addAll(PowerCut.strike(lab, drill.members(), true));
+    }
+    DrillReport drillReport = new DrillReport(lab.id(), versions(lab), report, checks);
     drillReport.write(folder.resolve("report.json"));
     drillReport.writePage(folder.resolve("report.html"));
     showEnd(drillReport, typing, folder);

@@ -48,6 +48,9 @@ final class DrillChecks {
   /** The other checks prove that members, nodes, records and targets need no more work. */
   private List<String> reallyLeft(List<String> printed) {
     DrillPlatform platform = options.platform().parts();
+    if (typed && platform.addsMastersLater()) {
+      return List.of(LeftTasks.SITE_FILE);
+    }
     List<String> left = new ArrayList<>(platform.tasks(options.source()));
     String answer = tools.etcdctl(List.of(drill.survivor())).run("get", "/none", "-w", "json");
     if (!platform.hasBumped(DrillObjects.parse(answer).at("/header/revision").asLong())) {
@@ -57,6 +60,7 @@ final class DrillChecks {
     if (typed) {
       left.add(LeftTasks.SITE_FILE);
     }
+
     if (options.begunBy() != null && !EarlierJars.haveTaskSubjects(options.begunBy())) {
       // Without its subjects, this task stays even if new members have taken the lost ones' URLs.
       left.add(LeftTasks.LOST_ETCD_SERVERS);

@@ -74,16 +74,21 @@ public final class DrillLauncher {
     if (options.stop() != null) {
       return run.test(List.of("unshare", "--net", "--mount", "true"));
     }
-    List<String> parts = new ArrayList<>(List.of("--drill", "--etcd", options.etcd()));
-    String kubernetes = options.platform().kubernetesByEtcd().get(options.etcd());
-    if (kubernetes != null) {
-      parts.addAll(List.of("--kubernetes", kubernetes));
+    List<String> parts = new ArrayList<>(List.of("--drill"));
+    parts.addAll(partsOf(options.platform(), options.etcd()));
+    for (ListedPlatform other : DrillPlatforms.withOutages(arguments.outages)) {
+      if (!other.usualEtcd().equals(options.etcd())) {
+        parts.addAll(partsOf(other, other.usualEtcd()));
+      }
     }
-    DrillPlatforms.withOutages(arguments.outages).stream()
-        .map(ListedPlatform::usualEtcd)
-        .filter(etcd -> !etcd.equals(options.etcd()))
-        .forEach(etcd -> parts.addAll(List.of("--etcd", etcd)));
     return install(parts);
+  }
+
+  private static List<String> partsOf(ListedPlatform platform, String etcd) {
+    String kubernetes = platform.kubernetesByEtcd().get(etcd);
+    return kubernetes == null
+        ? List.of("--etcd", etcd)
+        : List.of("--etcd", etcd, "--kubernetes", kubernetes);
   }
 
   private Launch prepareProcesses() {

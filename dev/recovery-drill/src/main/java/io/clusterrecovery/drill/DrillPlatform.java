@@ -68,6 +68,23 @@ interface DrillPlatform {
     return false;
   }
 
+  /**
+   * {@return whether the typed drill restores first, and adds the new masters by a later command}
+   */
+  default boolean addsMastersLater() {
+    return false;
+  }
+
+  /** {@return a remark if the lab lacks a version that the platform usually has} */
+  default Optional<String> remarkOn(Lab lab) {
+    return Optional.empty();
+  }
+
+  /** {@return the name of its list of kill points; by default its own} */
+  default String killPoints(String name) {
+    return name;
+  }
+
   /** {@return a new master with all that its certificate may contain} */
   default Master described(Master host) {
     return host;
@@ -132,9 +149,7 @@ interface DrillPlatform {
     return true;
   }
 
-  /**
-   * {@return where programs of the platform write on the survivor, as {@code find -path} takes it}
-   */
+  /** {@return where programs of the platform write on a host, as {@code find -path} takes it} */
   default List<String> writtenPaths() {
     return List.of();
   }

@@ -24,7 +24,7 @@ final class KillPoints {
   }
 
   static List<KillPoint> of(ListedPlatform platform, DrillOptions.Source source) {
-    String file = "kill-points-" + platform.name() + ".txt";
+    String file = "kill-points-" + platform.parts().killPoints(platform.name()) + ".txt";
     try (InputStream in = requireNonNull(KillPoints.class.getResourceAsStream(file), file);
         BufferedReader lines = new BufferedReader(new InputStreamReader(in, UTF_8))) {
       return lines

@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
-import io.kubernetes.client.openapi.apis.CertificatesV1Api;
+import io.kubernetes.client.openapi.apis.CertificatesApi;
+import io.kubernetes.client.openapi.apis.CustomObjectsApi;
 import io.kubernetes.client.openapi.models.V1CertificateSigningRequest;
 import io.kubernetes.client.openapi.models.V1CertificateSigningRequestSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -45,7 +46,13 @@ public final class KubeletRequests {
     V1CertificateSigningRequest request =
         new V1CertificateSigningRequest().metadata(new V1ObjectMeta().name(name)).spec(spec);
     try {
-      new CertificatesV1Api(poster).createCertificateSigningRequest(request).execute();
+      // Kubernetes before 1.19 has only v1beta1, and ignores the signer's name.
+      String version =
+          new CertificatesApi(poster).getAPIGroup().execute().getVersions().get(0).getVersion();
+      new CustomObjectsApi(poster)
+          .createClusterCustomObject(
+              "certificates.k8s.io", version, "certificatesigningrequests", request)
+          .execute();
     } catch (ApiException e) {
       throw new IllegalStateException(
           "the request " + name + " was not taken: " + e.getResponseBody(), e);

@@ -15,6 +15,7 @@ import software.amazon.awssdk.services.route53.Route53Client;
 import software.amazon.awssdk.services.route53.model.Change;
 import software.amazon.awssdk.services.route53.model.ChangeAction;
 import software.amazon.awssdk.services.route53.model.RRType;
+import software.amazon.awssdk.services.route53.model.ResourceRecord;
 
 /** Clients of the simulated AWS. */
 public record LabCloud(
@@ -59,6 +60,22 @@ public record LabCloud(
             .toList();
     route53.changeResourceRecordSets(
         call -> call.hostedZoneId(zoneId).changeBatch(batch -> batch.changes(changes)));
+  }
+
+  /** Gives an A record another address. */
+  public void point(String zoneId, String name, String address) {
+    Change change =
+        Change.builder()
+            .action(ChangeAction.UPSERT)
+            .resourceRecordSet(
+                set ->
+                    set.name(name)
+                        .type(RRType.A)
+                        .ttl(0L)
+                        .resourceRecords(ResourceRecord.builder().value(address).build()))
+            .build();
+    route53.changeResourceRecordSets(
+        call -> call.hostedZoneId(zoneId).changeBatch(batch -> batch.changes(change)));
   }
 
   @Override

@@ -1,16 +1,12 @@
 package io.clusterrecovery.drill;
 
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.Poll;
-import io.clusterrecovery.RunContext;
-import io.clusterrecovery.Wait;
 import io.clusterrecovery.testkit.EtcdAccess;
 import io.clusterrecovery.testkit.Lab;
 import io.clusterrecovery.testkit.LabHost;
+import io.clusterrecovery.testkit.internal.machine.LabKubernetesVersions;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -80,20 +76,10 @@ final class LabSite implements DrillSite {
   }
 
   void awaitApi() {
-    RunContext.standalone()
-        .await(Wait.named("the restored API server", API_LIMIT), this::readiness);
-  }
-
-  private Poll<String> readiness() {
-    Tool kubectl =
-        new Tool(
-            lab.bin().resolve("kubectl"),
-            Map.of("KUBECONFIG", lab.kubeconfig(drill.survivor()).toString()));
-    try {
-      return Poll.done(kubectl.run("get", "--raw=/readyz"));
-    } catch (RuntimeException e) {
-      return Poll.notYet(FailureText.of(e));
-    }
+    Tool kubectl = new LabTools(lab).kubectl(drill.survivor());
+    String path =
+        LabKubernetesVersions.OLD.equals(lab.versions().get("kubernetes")) ? "/healthz" : "/readyz";
+    Retries.repeat("the restored API server", API_LIMIT, () -> kubectl.run("get", "--raw=" + path));
   }
 
   Master boot(String name) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** etcd, the control plane and recovery scripts as OpenShift 4.1 has them. */
-final class OpenShift41Drill implements DrillPlatform {
+class OpenShift41Drill implements DrillPlatform {
 
   @Override
   public void setUp(LabBuilder lab) {

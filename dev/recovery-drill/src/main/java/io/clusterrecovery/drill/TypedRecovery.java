@@ -5,18 +5,23 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.drill.outages.OutageDrill;
 import io.clusterrecovery.testkit.Lab;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The recovery of a drill's lab by the commands that an operator types in a real outage. */
 final class TypedRecovery {
+  static final String CHECK = "ready-for-next-time";
+
   private static final String SETTINGS =
       """
 
@@ -28,15 +33,20 @@ final class TypedRecovery {
         targetGroups: ['%s', '%s']
       """;
 
+  private static final String NEW_HOSTS = "\nThe drill boots two new hosts";
+
+  private final Set<Path> reported = new HashSet<>();
   private final DrillLab drill;
   private final Path home;
   private final DrillScreen screen;
   private final Typist typist;
   private final boolean scripted;
+  private final boolean addsLater;
 
   /** The operator gets a new home in the drill's folder, which may have a user's own files. */
-  TypedRecovery(DrillLab drill, Path folder, DrillScreen screen, boolean scripted) {
-    this.scripted = scripted;
+  TypedRecovery(DrillLab drill, Path folder, DrillScreen screen, DrillPlatform platform) {
+    this.scripted = platform.isScripted();
+    this.addsLater = platform.addsMastersLater();
     this.drill = drill;
     this.home = folder.resolve("operator-" + drill.lab().id());
     this.screen = screen;
@@ -76,12 +86,17 @@ final class TypedRecovery {
   /** Diagnoses and recovers, and returns the report that the command has stored. */
   Report recover(LabSite site, DrillOptions.Source source, DrillPause pause) throws IOException {
     List<String> command = new ArrayList<>(scripted ? copyAdvice() : compareAdvice(source));
+    if (addsLater) {
+      Report restore = run(command, () -> {});
+      return Exit.of(restore.outcome()) == Exit.HELD ? join(restore, addMasters(site)) : restore;
+    }
+    if (scripted) {
+      screen.tell(NEW_HOSTS + ".");
+    }
     drill
         .fresh()
         .forEach(name -> command.add("--new %s=%s".formatted(name, site.boot(name).address())));
-    if (!screen.terminal()) {
-      command.add("--details");
-    }
+
     if (!scripted) {
       return run(
           command,
@@ -104,14 +119,66 @@ final class TypedRecovery {
    */
   private List<String> copyAdvice() throws IOException {
     writeSiteFile();
-    String found =
-        expect(1, "recover diagnose site.yaml --snapshot " + home.relativize(drill.snapshot()));
-    String advised =
-        OutageDrill.firstCommands(found).stream()
-            .findFirst()
-            .orElseThrow(() -> new IllegalStateException("the diagnosis prints no command"));
-    screen.tell("\nThe drill boots two new hosts.");
-    return List.of(advised.replaceAll("[\\s\\\\]+", " "), "--name-loss");
+    return List.of(diagnose(" --snapshot " + home.relativize(drill.snapshot())), "--name-loss");
+  }
+
+  /** {@return the first command that the diagnosis prints} */
+  private String diagnose(String options) {
+    return OutageDrill.firstCommands(expect(1, "recover diagnose site.yaml" + options)).stream()
+        .findFirst()
+        .orElseThrow(() -> new IllegalStateException("the diagnosis prints no command"))
+        .replaceAll("[\\s\\\\]+", " ");
+  }
+
+  /**
+   * Types the command that the diagnosis of the restored cluster prints, with the new hosts in it.
+   */
+  private Report addMasters(LabSite site) throws IOException {
+    String command = diagnose("");
+    screen.tell(NEW_HOSTS + ".");
+    forgeRequests(site);
+    for (String name : drill.fresh()) {
+      command = command.replaceFirst("NAME=ADDRESS", name + "=" + site.boot(name).address());
+    }
+    return run(List.of(command.split(" (?=--)", -1)), () -> {});
+  }
+
+  /**
+   * Corrects the site file as the last screen asks, and types the check with the run's fresh
+   * snapshot.
+   */
+  Check check() {
+    try (Stream<Path> saved = Files.list(home.resolveSibling("safety"))) {
+      Files.move(home.resolve("site.yaml"), home.resolve("site-before.yaml"));
+      writeSiteFile();
+      Path snapshot =
+          saved
+              .filter(file -> file.toString().endsWith(".db"))
+              .max(Comparator.comparing(file -> file.toFile().lastModified()))
+              .orElseThrow();
+      expect(0, "recover check site.yaml --snapshot " + home.relativize(snapshot));
+      return new Check(CHECK, true, "'recover check' finds no obstacle");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** {@return one report of two runs, with the tasks of the second} */
+  private static Report join(Report first, Report second) {
+    return new Report(
+        second.runbook(),
+        second.run(),
+        second.outcome(),
+        concat(first.steps(), second.steps()),
+        concat(first.waits(), second.waits()),
+        concat(first.forced(), second.forced()),
+        concat(first.timeline(), second.timeline()),
+        second.journal(),
+        second.failure());
+  }
+
+  private static <T> List<T> concat(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   /** {@return the command for a source, after the diagnosis has advised the survivor's own data} */
@@ -123,9 +190,7 @@ final class TypedRecovery {
       throw new IllegalStateException("the diagnosis does not advise the restore");
     }
     boolean snapshot = source == DrillOptions.Source.SNAPSHOT;
-    screen.tell(
-        "\nThe drill boots two new hosts"
-            + (snapshot ? ", and practises with the snapshot instead." : "."));
+    screen.tell(NEW_HOSTS + (snapshot ? ", and practises with the snapshot instead." : "."));
     return snapshot
         ? List.of(
             "recover run site.yaml",
@@ -145,7 +210,9 @@ final class TypedRecovery {
     for (int plans = 1; ; plans++) {
       Typist.Typed typed =
           typist.type(
-              command,
+              screen.terminal()
+                  ? command
+                  : Stream.concat(command.stream(), Stream.of("--details")).toList(),
               question -> {
                 if (question.startsWith("The controllers wait")) {
                   whileHeld.run();
@@ -165,10 +232,12 @@ final class TypedRecovery {
     try (Stream<Path> runs = Files.list(Files.createDirectories(OperatorShell.runs(home)))) {
       run =
           runs.max(Comparator.naturalOrder())
-              .filter(last -> Files.exists(last.resolve("report.json")))
+              .filter(last -> Files.exists(last.resolve("report.json")) && reported.add(last))
               .orElseThrow(() -> new Stopped(typed));
     }
-    Files.copy(run.resolve("journal"), home.resolveSibling("journal"));
+    Files.copy(
+        run.resolve("journal"),
+        home.resolveSibling(reported.size() == 1 ? "journal" : "journal-" + reported.size()));
     return ReportText.readWithFailure(Files.readString(run.resolve("report.json")));
   }
 

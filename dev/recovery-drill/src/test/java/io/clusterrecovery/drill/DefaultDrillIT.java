@@ -39,7 +39,7 @@ class DefaultDrillIT {
     assertThat(status).isZero();
     assertThat(screen)
         .containsSubsequence(
-            "$ recover diagnose", "$ recover run", "etcd has quorum.", "All 15 checks hold");
+            "$ recover diagnose", "$ recover run", "etcd has quorum.", "All 20 checks hold");
     assertThat(rows(screen)).isLessThanOrEqualTo(120);
     assertThat(rows(screen.substring(screen.indexOf("WARNING"), screen.indexOf("Type yes"))))
         .isLessThanOrEqualTo(50);

@@ -30,7 +30,7 @@ class DrillPlatformsTest {
     assertThatThrownBy(() -> DrillPlatforms.named("other"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "unknown platform other; there are: systemd, kubeadm, openshift41, openshift4, openshift412");
+            "unknown platform other; there are: systemd, kubeadm, openshift41, openshift42, openshift4, openshift412");
   }
 
   /** A file may name a platform if its own name does. All hosts of the lab have systemd itself. */

@@ -141,7 +141,20 @@ public final class LabBuilder {
    * @return this builder
    */
   public LabBuilder openShift41(boolean wanted) {
-    platform = wanted ? new OpenShift41Platform() : new EtcdPlatform();
+    platform = wanted ? OpenShift41Platform.RELEASE_4_1 : new EtcdPlatform();
+    return this;
+  }
+
+  /**
+   * Does as {@link #openShift41}, with the scripts of OpenShift 4.2 and etcd 3.3.10. Kubernetes is
+   * 1.15 if the machine has cgroup v1 and {@code LAB_KUBERNETES} is not set. A host that {@link
+   * Lab#create} makes gets its API server only when it is a node.
+   *
+   * @param wanted false by default; takes the place of {@link #kubernetes}
+   * @return this builder
+   */
+  public LabBuilder openShift42(boolean wanted) {
+    platform = wanted ? OpenShift41Platform.RELEASE_4_2 : new EtcdPlatform();
     return this;
   }
 
@@ -182,9 +195,10 @@ public final class LabBuilder {
    * Puts a real release's recovery scripts in the place of the stand-ins.
    *
    * @param folder with {@link #openShift41}, its {@code bin} is put over {@code /usr/local/bin} of
-   *     each host, its {@code share} over {@code /usr/local/share}. With {@link #openShift4}, it
-   *     has the files of the release's {@code bindata/etcd} in etcd's operator, as they are there:
-   *     each takes the place of the stand-in of its name, scripts and manifests alike
+   *     each host, its {@code share} over {@code /usr/local/share}, and its {@code manifests} over
+   *     the static pods. With {@link #openShift4}, it has the files of the release's {@code
+   *     bindata/etcd} in etcd's operator, as they are there: each takes the place of the stand-in
+   *     of its name, scripts and manifests alike
    * @return this builder
    */
   public LabBuilder scripts(Path folder) {

@@ -68,8 +68,10 @@ public final class HardenedDrill {
             "ssh ended",
             !sockets().isEmpty() && leftovers(sockets()).isEmpty(),
             "no process or socket is left of %s connections".formatted(sockets().size())));
-    checks.addAll(written.check(List.of("master-0", "master-3", "master-4")));
+    List<String> masters = List.of("master-0", "master-3", "master-4");
+    checks.addAll(written.check(masters));
     checks.add(Check.equal("secrets left here", List.of(), BackupSite.unencrypted(lab, password)));
+    checks.addAll(lab.cutPower(masters));
     return checks;
   }
 

@@ -175,12 +175,12 @@ public final class OutageDrill {
   }
 
   private static void check(Outage outage, OutageLab lab) {
-    lab.takeTasks()
-        .forEach(
-            (command, printed) -> {
-              Check tasks = OutageTasks.check(outage, command, printed);
-              require(tasks.ok(), "wrong tasks: " + tasks.found());
-            });
+    Map<String, List<String>> commands = lab.takeTasks();
+    commands.forEach(
+        (command, printed) -> {
+          Check tasks = OutageTasks.check(outage, command, printed);
+          require(tasks.ok(), "wrong tasks: " + tasks.found());
+        });
     for (String host : lab.members()) {
       Tool etcdctl = lab.etcdctl(host);
       List<String> voters = voters(lab, etcdctl);
@@ -198,6 +198,11 @@ public final class OutageDrill {
       if (outage.kind().hasKubernetes()) {
         lab.await("the API server of " + host, () -> checkApi(lab, host));
       }
+    }
+    if (commands.keySet().stream()
+        .anyMatch(command -> command.matches("(?s)recover (replace|add) .*"))) {
+      lab.cutPower(lab.members())
+          .forEach(check -> require(check.ok(), check.id() + ": " + check.found()));
     }
   }
 
@@ -217,7 +222,7 @@ public final class OutageDrill {
         .map(line -> line.split(", ", -1))
         .map(
             row ->
-                row[1].equals("started") && row[5].equals("false")
+                row[1].equals("started") && !row[row.length - 1].equals("true")
                     ? OutageLab.hostOf(row[2])
                     : "no voter")
         .sorted()

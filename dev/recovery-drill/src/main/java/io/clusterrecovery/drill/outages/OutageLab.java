@@ -2,14 +2,12 @@ package io.clusterrecovery.drill.outages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.EventListener;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.Poll;
-import io.clusterrecovery.RunContext;
-import io.clusterrecovery.Wait;
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.LabTools;
 import io.clusterrecovery.drill.OperatorShell;
+import io.clusterrecovery.drill.PowerCut;
+import io.clusterrecovery.drill.Retries;
 import io.clusterrecovery.drill.Tool;
 import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.testkit.Lab;
@@ -153,9 +151,14 @@ public final class OutageLab implements AutoCloseable {
     return members.stream().mapToInt(name -> name.charAt(name.length() - 1) - '0').toArray();
   }
 
-  /** {@return the host of a member} An installer can call the members etcd1, etcd2 and so on. */
+  /**
+   * {@return the host of a member} An installer can call the members etcd1, etcd2 and so on, or
+   * after their pods.
+   */
   static String hostOf(String member) {
-    return member.matches("etcd\\d") ? master(member.charAt(4) - '1') : member;
+    return member.matches("etcd\\d")
+        ? master(member.charAt(4) - '1')
+        : member.replaceFirst("^etcd-member-", "");
   }
 
   static String master(int number) {
@@ -194,19 +197,19 @@ public final class OutageLab implements AutoCloseable {
 
   /** Repeats something until it does not throw. */
   void await(String what, Runnable attempt) {
-    RunContext.builder()
-        .listener(EventListener.NONE)
-        .build()
-        .await(
-            Wait.named(what, LIMIT),
-            () -> {
-              try {
-                attempt.run();
-                return Poll.done(true);
-              } catch (RuntimeException e) {
-                return Poll.notYet(String.valueOf(e.getMessage()));
-              }
-            });
+    Retries.repeat(
+        what,
+        LIMIT,
+        () -> {
+          attempt.run();
+          return true;
+        });
+  }
+
+  /** {@return the checks after a power cut of these masters} */
+  List<Check> cutPower(List<String> masters) {
+    out.println("switching all masters off and on");
+    return PowerCut.strike(lab, masters.stream().map(lab::host).toList(), kind.hasKubernetes());
   }
 
   /** {@return the name of a new snapshot of master-0} */

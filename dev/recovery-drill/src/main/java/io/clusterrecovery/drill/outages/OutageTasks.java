@@ -13,7 +13,7 @@ final class OutageTasks {
 
   /** A lab begins with the masters 0 to 2. */
   private static final Pattern OTHER_MASTERS =
-      Pattern.compile("--new[\\s\\\\]+master-[3-9]|--replace-machines|^recover remove");
+      Pattern.compile("--new[\\s\\\\]+master-[3-9]|--(replace|from)-machines|^recover remove");
 
   private OutageTasks() {}
 

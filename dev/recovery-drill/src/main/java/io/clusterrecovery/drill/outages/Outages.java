@@ -29,7 +29,7 @@ final class Outages {
           .formatted(MEMBER);
 
   private static final String CRASHED =
-      "{ journalctl -u etcd --since -5s -o cat; cat $(ls -t /var/log/pods/*etcd*/etcd/*.log | head -n 1); } 2>&1 | grep -qE '^panic| panic:|\"(fatal|panic)\"'";
+      "{ journalctl -u etcd --since -5s -o cat; cat $(ls -t /var/log/pods/*etcd*/etcd/*.log /var/log/pods/*/etcd-member/*.log | head -n 1); } 2>&1 | grep -qE '^panic| panic:|\"(fatal|panic)\"'";
 
   private Outages() {}
 

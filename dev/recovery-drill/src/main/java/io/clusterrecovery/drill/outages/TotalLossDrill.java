@@ -60,6 +60,9 @@ public final class TotalLossDrill {
             "secrets left here",
             List.of(),
             BackupSite.unencrypted(lab, DrillObjects.content("early-00001"))));
+    if (killAt.isEmpty()) {
+      checks.addAll(lab.cutPower(names));
+    }
     return checks;
   }
 

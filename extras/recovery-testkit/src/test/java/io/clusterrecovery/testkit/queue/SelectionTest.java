@@ -95,13 +95,13 @@ class SelectionTest {
     assertThat(promised).hasSizeGreaterThanOrEqualTo(5);
     assertThat(core().stream().map(LabClass::simpleName))
         .containsAll(promised)
-        .contains("DrillIT", "RecoverIT", "RecoverOpenShift4IT", "OpenShift41ScriptsIT")
+        .contains("DrillIT", "RecoverIT", "RecoverOpenShift4IT", "OpenShift42DrillIT")
         .contains("SimulatedRecoveryTest", "ReleasedApiTest", "ReleasedRecoverTest");
   }
 
   @Test
   void core_ofThisProject_fitsIntoCi() throws IOException {
-    assertThat(new Batch(core()).declaredSeconds()).isLessThanOrEqualTo(2_100);
+    assertThat(new Batch(core()).declaredSeconds()).isLessThanOrEqualTo(2_400);
   }
 
   @Test

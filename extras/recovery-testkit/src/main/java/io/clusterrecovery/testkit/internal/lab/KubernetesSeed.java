@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit.internal.lab;
 
+import io.clusterrecovery.testkit.internal.machine.LabKubernetesVersions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -10,6 +11,10 @@ public final class KubernetesSeed {
   private static final String PKI = "/etc/kubernetes/pki/";
   private static final String UNITS = "/etc/systemd/system/";
   private static final int ETCD_SERVERS = 3;
+
+  /** An old kubelet uses Docker otherwise. */
+  private static final String RUNTIME_FLAGS =
+      " --container-runtime=remote --container-runtime-endpoint=unix:///run/containerd/containerd.sock";
 
   private final LabPki pki;
   private final String balancer;
@@ -59,7 +64,21 @@ public final class KubernetesSeed {
   /** What templates of this host's control plane are filled with. */
   public Map<String, String> values(String name, String address) {
     return Map.of(
-        "NAME", name, "ADDRESS", address, "ETCD_SERVERS", etcdServers(), "KUBERNETES", version);
+        "NAME",
+        name,
+        "ADDRESS",
+        address,
+        "ETCD_SERVERS",
+        etcdServers(),
+        "KUBERNETES",
+        version,
+        "RUNTIME",
+        isOld() ? RUNTIME_FLAGS : "");
+  }
+
+  /** {@return whether this is Kubernetes 1.15} */
+  public boolean isOld() {
+    return version.equals(LabKubernetesVersions.OLD);
   }
 
   private void kubelet(HostSeed seed, Map<String, String> values, String podCgroups) {

@@ -14,8 +14,7 @@ import java.util.stream.StreamSupport;
 /** Brings the Kubernetes of a new lab from started processes to nodes that are Ready. */
 public final class LabKubernetes {
   private static final Duration LIMIT = Duration.ofMinutes(10);
-  private static final String CSRS = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
-  private static final String SERVING = "kubernetes.io/kubelet-serving";
+  private static final String CERTIFICATES = "/apis/certificates.k8s.io";
 
   private final KubeApi api;
   private final KubeApi balanced;
@@ -62,7 +61,7 @@ public final class LabKubernetes {
   /** An API server that is silent for a moment, as while etcd takes a member in, is asked again. */
   private boolean approveAndLook(List<String> names) {
     try {
-      items(CSRS).filter(LabKubernetes::isPending).forEach(this::approve);
+      items(requestsPath()).filter(LabKubernetes::isPending).forEach(this::approve);
       return readyNodes().containsAll(names) && (!servingRequests || serving().containsAll(names));
     } catch (KubeApi.NoAnswer e) {
       return false;
@@ -78,11 +77,16 @@ public final class LabKubernetes {
 
   /** Nodes that were given a certificate to serve with. */
   private Set<String> serving() {
-    return items(CSRS)
-        .filter(csr -> csr.path("spec").path("signerName").asText().equals(SERVING))
+    return items(requestsPath())
+        .filter(csr -> csr.at("/spec/usages").toString().contains("server auth"))
         .filter(csr -> csr.path("status").has("certificate"))
         .map(csr -> csr.path("spec").path("username").asText().replaceFirst("^system:node:", ""))
         .collect(Collectors.toSet());
+  }
+
+  private String requestsPath() {
+    return "%s/%s/certificatesigningrequests"
+        .formatted(CERTIFICATES, api.get(CERTIFICATES).at("/preferredVersion/version").asText());
   }
 
   private Stream<JsonNode> items(String path) {
@@ -99,7 +103,7 @@ public final class LabKubernetes {
         .put("reason", "LabStart")
         .put("message", "one of the lab's first nodes");
     String name = csr.path("metadata").path("name").asText();
-    api.replace(CSRS + "/" + name + "/approval", approved);
+    api.replace(requestsPath() + "/" + name + "/approval", approved);
   }
 
   private static boolean isPending(JsonNode csr) {

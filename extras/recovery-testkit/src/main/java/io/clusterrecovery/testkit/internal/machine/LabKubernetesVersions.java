@@ -1,6 +1,7 @@
 package io.clusterrecovery.testkit.internal.machine;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -12,6 +13,9 @@ import java.util.function.Predicate;
  * @param installed whether the cache has a version
  */
 public record LabKubernetesVersions(String named, Predicate<String> installed) {
+  /** The oldest version. It has other flags and APIs than the rest. */
+  public static final String OLD = "1.15.0";
+
   /** {@return the versions of this machine} */
   public static LabKubernetesVersions here() {
     return new LabKubernetesVersions(
@@ -27,6 +31,14 @@ public record LabKubernetesVersions(String named, Predicate<String> installed) {
   /** {@return a version of 1.32, whose kubeadm brought etcd 3.5} */
   public String ofEtcd35() {
     return List.of("1.32.3", "1.32.13").contains(named) ? named : packagedOr("1.32.3", "1.32.13");
+  }
+
+  /**
+   * {@return the nearest to OpenShift 4.2's 1.14} That kubelet needs cgroup v1; without it, this is
+   * the usual version.
+   */
+  public String ofEtcd33() {
+    return named.isEmpty() && Files.isDirectory(Path.of("/sys/fs/cgroup/memory")) ? OLD : usual();
   }
 
   private String packagedOr(String packaged, String other) {

@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
-# A stand-in for OpenShift 4.1's script of this name: see openshift-recovery-tools.
+# A stand-in for OpenShift's script of this name: see openshift-recovery-tools.
 #
+#only 4.1
+# SETUP_ETCD_ENVIRONMENT comes from: oc adm release info --image-for setup-etcd-environment
+#end
 # etcd-member-recover.sh ADDRESS-OF-THE-SIGNER NAME-OF-THE-NEW-MEMBER
 set -o errexit -o pipefail
 if [ "$EUID" -ne 0 ]; then
@@ -18,6 +21,14 @@ ASSET_DIR=./assets
 MANIFESTS=/etc/kubernetes/manifests
 DATA_DIR=/var/lib/etcd
 ETCD_CONF=/etc/etcd/etcd.conf
+RUN_ENV=/run/etcd/environment
+#only 4.1
+ETCD_CONFIG=/etc/etcd/etcd.conf
+#end
+#only 4.2
+ETCD_CONFIG=$RUN_ENV
+#end
+ETCD_VERSION=v3.3.10
 CERTIFICATES=/etc/kubernetes/static-pod-resources/etcd-member
 ETCDCTL=$ASSET_DIR/bin/etcdctl
 TEMPLATES=/usr/local/share/openshift-recovery/template
@@ -66,6 +77,10 @@ backup_certs() {
     echo 'Backing up etcd certificates..'
     cp "$CERTIFICATES"/system:etcd-* "$backup/"
   fi
+  #only 4.2
+  # Without any such file, the script ends here, and says nothing.
+  ls "$CERTIFICATES"/system:etcd-* > /dev/null 2>&1
+  #end
   if [ "$(number_of "$CERTIFICATES")" -gt 1 ]; then
     echo 'Removing etcd certs..'
     rm -f "$CERTIFICATES"/system:etcd-*
@@ -139,7 +154,7 @@ add_member() {
   set -o errexit
   echo "$answer"
   [ "$status" -eq 0 ] || exit 1
-  printf '\n\n#[recover]\n%s\n' "$(sed 1,2d <<< "$answer")" >> "$ETCD_CONF"
+  printf '\n\n#[recover]\n%s\n' "$(sed 1,2d <<< "$answer")" >> "$ETCD_CONFIG"
 }
 
 make_assets

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A stand-in for OpenShift 4.1's script of this name: see openshift-recovery-tools.
+# A stand-in for OpenShift's script of this name: see openshift-recovery-tools.
 #
 # etcd-snapshot-restore.sh SNAPSHOT NAME=URL
 set -o errexit -o pipefail
@@ -15,6 +15,7 @@ snapshot=$1 cluster=${2:-}
 ASSET_DIR=./assets
 MANIFESTS=/etc/kubernetes/manifests
 DATA_DIR=/var/lib/etcd
+ETCD_VERSION=v3.3.10
 ETCDCTL=$ASSET_DIR/bin/etcdctl
 . /usr/local/bin/openshift-recovery-tools
 listed=$ASSET_DIR/tmp/stopped-static-pods

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A stand-in for OpenShift 4.1's script of this name: see openshift-recovery-tools.
+# A stand-in for OpenShift's script of this name: see openshift-recovery-tools.
 #
 # tokenize-signer.sh HOSTNAME
 set -o errexit -o pipefail

@@ -1,4 +1,4 @@
-# etcd as masters of OpenShift 4.1 have it: found by SRV records, named after its pod.
+# etcd as masters of OpenShift 4.1 and 4.2 have it: found by SRV records, named after its pod.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -43,6 +43,7 @@ spec:
   containers:
   - name: etcd-member
     image: quay.lab.test/openshift/etcd:4.1
+    resources: {requests: {cpu: 300m}}
     command:
     - /bin/sh
     - -c
@@ -53,7 +54,9 @@ spec:
       source /etc/etcd/etcd.conf
       set +a
       exec etcd \
+        #only 4.1
         --discovery-srv lab.test \
+        #end
         --initial-advertise-peer-urls=https://${ETCD_IPV4_ADDRESS}:2380 \
         --cert-file=/etc/ssl/etcd/system:etcd-server:${ETCD_DNS_NAME}.crt \
         --key-file=/etc/ssl/etcd/system:etcd-server:${ETCD_DNS_NAME}.key \

@@ -12,6 +12,7 @@ spec:
   containers:
   - name: kube-apiserver-1
     image: quay.lab.test/openshift/hypershift:4.1
+    resources: {requests: {cpu: 150m}}
     command: [hypershift, openshift-kube-apiserver]
     args:
     - --config=/etc/kubernetes/static-pod-resources/configmaps/config/config.yaml

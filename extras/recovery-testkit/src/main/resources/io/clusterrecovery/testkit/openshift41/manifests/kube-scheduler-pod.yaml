@@ -13,10 +13,11 @@ spec:
     command:
     - /bin/sh
     - -c
-    - until curl -sfk -o /dev/null https://127.0.0.1:6443/readyz; do sleep 0.3; done
+    - until curl -sfk -o /dev/null https://127.0.0.1:6443/healthz; do sleep 0.3; done
   containers:
   - name: kube-scheduler
-    image: registry.k8s.io/kube-scheduler:v@KUBERNETES@
+    image: quay.lab.test/openshift/hyperkube:4.1
+    resources: {requests: {cpu: 100m}}
     command:
     - kube-scheduler
     - --kubeconfig=/etc/kubernetes/scheduler.conf
@@ -25,6 +26,8 @@ spec:
     - --bind-address=127.0.0.1
     - --leader-elect=true
     volumeMounts:
+    - {name: program, mountPath: /usr/local/bin/kube-scheduler, readOnly: true}
     - {name: kubernetes, mountPath: /etc/kubernetes, readOnly: true}
   volumes:
+  - {name: program, hostPath: {path: /usr/local/bin/kube-scheduler}}
   - {name: kubernetes, hostPath: {path: /etc/kubernetes}}

@@ -5,15 +5,37 @@ import io.clusterrecovery.testkit.internal.lab.LabMember;
 import io.clusterrecovery.testkit.internal.lab.LabPlatform;
 import io.clusterrecovery.testkit.internal.lab.LabStarting;
 import io.clusterrecovery.testkit.internal.lab.MasterParts;
+import io.clusterrecovery.testkit.internal.machine.LabKubernetesVersions;
 
-/** The static pods of OpenShift 4.1. */
-public final class OpenShift41Platform implements LabPlatform {
-  /** The nearest to OpenShift 4.1's 3.3 that can be had. */
+/** The static pods of OpenShift 4.1, and of 4.2 as its variant. */
+public enum OpenShift41Platform implements LabPlatform {
+  RELEASE_4_1("4.1", OpenShift41Platform.ETCD_VERSION),
+  RELEASE_4_2("4.2", "3.3.10");
+
+  /** The nearest to OpenShift 4.1's 3.3 that can be had without conda-forge. */
   public static final String ETCD_VERSION = "3.4.23";
+
+  private final String number;
+  private final String etcd;
+
+  OpenShift41Platform(String number, String etcd) {
+    this.number = number;
+    this.etcd = etcd;
+  }
+
+  String number() {
+    return number;
+  }
 
   @Override
   public String etcdVersion() {
-    return ETCD_VERSION;
+    return etcd;
+  }
+
+  @Override
+  public String kubernetesVersion(String etcd) {
+    LabKubernetesVersions versions = LabKubernetesVersions.here();
+    return etcd.startsWith("3.3.") ? versions.ofEtcd33() : versions.usual();
   }
 
   @Override
@@ -33,12 +55,12 @@ public final class OpenShift41Platform implements LabPlatform {
 
   @Override
   public void write(HostSeed seed, MasterParts parts, String name, String address) {
-    new OpenShift41Seed(parts).write(seed, name, address);
+    new OpenShift41Seed(parts, this).write(seed, name, address);
   }
 
   @Override
   public void founding(HostSeed seed, MasterParts parts, LabMember own) {
-    new OpenShift41Seed(parts).founding(seed, own);
+    new OpenShift41Seed(parts, this).founding(seed, own);
   }
 
   @Override

@@ -12,25 +12,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Sets a master up as OpenShift 4.1 has it: etcd, API server, controller manager and scheduler as
- * static pods, certificates and recovery scripts where they are there.
+ * Sets a master up as OpenShift 4.1 or 4.2 has it: etcd, API server, controller manager and
+ * scheduler as static pods, certificates and recovery scripts where they are there.
  */
 final class OpenShift41Seed {
   private static final String FOLDER = "openshift41/";
-  private static final String RESOURCES = "/etc/kubernetes/static-pod-resources/";
-  private static final String ETCD = RESOURCES + "etcd-member/";
-  private static final String API_SERVER = RESOURCES + "kube-apiserver-pod-1/";
+  private static final String KUBERNETES = "/etc/kubernetes/";
+  private static final String ETCD = KUBERNETES + "static-pod-resources/etcd-member/";
+  private static final String API_SERVER = "static-pod-resources/kube-apiserver-pod-1/";
   private static final String IMAGE = "/usr/local/lib/openshift41-image/";
   private static final String EXECUTABLE = "rwxr-xr-x";
   private static final List<String> MANIFESTS =
       List.of(
-          "etcd-member.yaml",
-          "kube-apiserver-pod.yaml",
-          "kube-controller-manager-pod.yaml",
-          "kube-scheduler-pod.yaml");
+          "kube-apiserver-pod.yaml", "kube-controller-manager-pod.yaml", "kube-scheduler-pod.yaml");
 
   private static final List<String> IMAGE_PROGRAMS =
       List.of(
@@ -47,60 +45,81 @@ final class OpenShift41Seed {
           "etcd-snapshot-restore.sh",
           "oc",
           "openshift-recovery-tools",
+          "podman",
           "tokenize-signer.sh");
   private static final List<String> TEMPLATES =
       List.of("etcd-generate-certs.yaml.template", "kube-etcd-cert-signer.yaml.template");
 
   private final MasterParts parts;
 
-  OpenShift41Seed(MasterParts parts) {
+  private final OpenShift41Platform release;
+  private final ResourceVariant files;
+
+  OpenShift41Seed(MasterParts parts, OpenShift41Platform release) {
     this.parts = parts;
+    this.release = release;
+    this.files =
+        new ResourceVariant(
+            Set.of(
+                release.number(),
+                parts.kubernetes().isOld() ? "old-kubernetes" : "new-kubernetes"));
   }
 
   /** Writes all but the certificates of a member of etcd; a new master has none of its own. */
   void write(HostSeed seed, String name, String address) {
     parts.runtime().write(seed, FOLDER + "make-image");
     parts.kubernetes().writeForPods(seed, name, address);
-    Map<String, String> values = parts.kubernetes().values(name, address);
-    MANIFESTS.forEach(
-        each ->
-            seed.template(
-                "/etc/kubernetes/manifests/" + each, FOLDER + "manifests/" + each, values));
-    seed.file("/etc/etcd/etcd.conf", HostSeed.resource(FOLDER + "etcd.conf"))
+    seed.file(KUBERNETES + "manifests/etcd-member.yaml", files.read("manifests/etcd-member.yaml"))
+        .file("/etc/etcd/etcd.conf", files.read("etcd.conf"))
         .secret("/var/lib/kubelet/config.json", "{\"auths\": {\"quay.lab.test\": {}}}\n");
-    seed.template(
-        API_SERVER + "configmaps/config/config.yaml",
-        FOLDER + "kube-apiserver-config.json",
-        values);
+    boolean later =
+        release == OpenShift41Platform.RELEASE_4_2
+            && parts.members().stream().noneMatch(first -> first.name().equals(name));
+    writeControlPlane(
+        seed,
+        later ? "/usr/local/lib/lab-installer/" : KUBERNETES,
+        parts.kubernetes().values(name, address));
+    if (later) {
+      Stream.of("installer.path", "installer.service")
+          .forEach(unit -> seed.file("/etc/systemd/system/" + unit, files.read(unit)));
+      seed.enable("installer.path");
+    }
     authorities(seed);
     programs(seed);
     parts.scripts().ifPresent(own -> overlay(seed, own));
   }
 
-  private void authorities(HostSeed seed) {
+  /** Writes the files that operators install on a node. */
+  private void writeControlPlane(HostSeed seed, String folder, Map<String, String> values) {
+    MANIFESTS.forEach(
+        each -> seed.file(folder + "manifests/" + each, files.read("manifests/" + each, values)));
     KeyAndCertificate client = parts.pki().etcd().issue("etcd-client", List.of(), List.of());
-    seed.file(ETCD + "ca.crt", parts.pki().etcd().certificate())
-        .file(ETCD + "metric-ca.crt", parts.pki().etcdMetric().certificate())
-        .file(ETCD + "root-ca.crt", parts.pki().kubernetes().certificate())
+    String revision = folder + API_SERVER;
+    seed.file(
+            revision + "configmaps/config/config.yaml",
+            files.read("kube-apiserver-config.json", values))
         .file(
-            API_SERVER + "configmaps/etcd-serving-ca/ca-bundle.crt",
-            parts.pki().etcd().certificate())
-        .file(API_SERVER + "secrets/etcd-client/tls.crt", client.certificate())
-        .secret(API_SERVER + "secrets/etcd-client/tls.key", client.key());
+            revision + "configmaps/etcd-serving-ca/ca-bundle.crt", parts.pki().etcd().certificate())
+        .file(revision + "secrets/etcd-client/tls.crt", client.certificate())
+        .secret(revision + "secrets/etcd-client/tls.key", client.key());
   }
 
-  private static void programs(HostSeed seed) {
+  private void authorities(HostSeed seed) {
+    seed.file(ETCD + "ca.crt", parts.pki().etcd().certificate())
+        .file(ETCD + "metric-ca.crt", parts.pki().etcdMetric().certificate())
+        .file(ETCD + "root-ca.crt", parts.pki().kubernetes().certificate());
+  }
+
+  private void programs(HostSeed seed) {
     IMAGE_PROGRAMS.forEach(
-        each -> seed.file(IMAGE + each, HostSeed.resource(FOLDER + "image/" + each), EXECUTABLE));
+        each -> seed.file(IMAGE + each, files.read("image/" + each), EXECUTABLE));
     PROGRAMS.forEach(
-        each ->
-            seed.file(
-                "/usr/local/bin/" + each, HostSeed.resource(FOLDER + "bin/" + each), EXECUTABLE));
+        each -> seed.file("/usr/local/bin/" + each, files.read("bin/" + each), EXECUTABLE));
     TEMPLATES.forEach(
         each ->
             seed.file(
                 "/usr/local/share/openshift-recovery/template/" + each,
-                HostSeed.resource(FOLDER + "template/" + each)));
+                files.read("template/" + each)));
   }
 
   /** Adds what makes the host one of the first members. */
@@ -126,6 +145,7 @@ final class OpenShift41Seed {
   private static void overlay(HostSeed seed, Path own) {
     copy(seed, own.resolve("bin"), "/usr/local/bin/", EXECUTABLE);
     copy(seed, own.resolve("share"), "/usr/local/share/", "rw-r--r--");
+    copy(seed, own.resolve("manifests"), KUBERNETES + "manifests/", "rw-r--r--");
   }
 
   private static void copy(HostSeed seed, Path from, String to, String mode) {
