@@ -54,6 +54,24 @@ public final class OpenShift41Platform implements SitePlatform {
     return OpenShift41.scripts().proxyFrom(KubeClusterProxy.on(site.kubernetes()));
   }
 
+  /**
+   * Adds a task if the new masters come later. etcd's pod finds itself by these records, and fails
+   * at one that does not resolve (reverseLookupSelf in cmd/setup-etcd-environment/run.go of
+   * github.com/openshift/machine-config-operator).
+   */
+  @Override
+  public void addRenewal(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {
+    if (!site.lost().isEmpty() && !site.parts().settings().masters().any()) {
+      recovery.check(
+          new PlanCheck(
+              "look at etcd's records",
+              "",
+              plan ->
+                  plan.remains(
+                      "Keep the lost masters' etcd records in DNS if you will add masters: these take the same names. With a zone in the site file, 'recover add' corrects the records.")));
+    }
+  }
+
   @Override
   public void addGrowth(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {
     RemoteHost survivor = site.host(site.survivor());

@@ -328,10 +328,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     String lost = names(settings.lost().stream().filter(old -> !isFirstMaster(old)).toList());
     return isOfClusterApi()
         ? ClusterApi.growthTask(lost)
-        : "Add new masters in place of %s, such as with 'recover add'.".formatted(lost)
-            + (layout().description().filter(ClusterDescription::hasPeerNames).isPresent()
-                ? " They can take the lost masters' names in DNS, so keep those records until then."
-                : "");
+        : "Add new masters in place of %s, such as with 'recover add'.".formatted(lost);
   }
 
   private boolean isOfClusterApi() {
