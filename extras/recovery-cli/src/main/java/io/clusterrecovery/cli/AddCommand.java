@@ -14,7 +14,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "add",
     sortOptions = false,
-    customSynopsis = "recover add HOST|SITE.yaml (MASTER,... | --new=NAME=ADDRESS) [OPTIONS]",
+    customSynopsis = {
+      "recover add HOST|SITE.yaml (MASTER,... | --new=NAME=ADDRESS) [OPTIONS]",
+      "       recover add HOST|SITE.yaml --from-machines [OPTIONS]"
+    },
     description = "Add masters while etcd has quorum. Shows the plan and asks.")
 final class AddCommand extends RemedyCommand {
   @Parameters(

@@ -26,7 +26,7 @@ record FailureTime(ApiClient client, List<String> failed, boolean hostsExist) {
    * A kubelet that has reported within this time counts as alive (the controller manager's {@code
    * --node-monitor-grace-period}).
    */
-  static final Duration GRACE = Duration.ofSeconds(40);
+  private static final Duration GRACE = Duration.ofSeconds(40);
 
   /**
    * A kubelet makes a new request after this time (client-go, {@code certificateWaitTimeout}, and

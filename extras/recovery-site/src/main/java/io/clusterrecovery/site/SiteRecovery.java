@@ -31,7 +31,6 @@ import io.clusterrecovery.k8s.EndpointCheck;
 import io.clusterrecovery.k8s.Machines;
 import io.clusterrecovery.k8s.ReleaseCheck;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -164,14 +163,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
           .describe(Rejoin.TITLE, Rejoin.intent(layout().rejoining()));
     }
     boolean nodes = layout().stacked() && settings.masters().any();
-    settings
-        .masters()
-        .addTo(
-            recovery,
-            nodes
-                ? Optional.of(
-                    (masters, at) -> approver(masters, restored ? at : admittedSince(masters, at)))
-                : Optional.empty());
+    settings.masters().addTo(recovery, nodes ? Optional.of(this::approver) : Optional.empty());
     settings.dns().ifPresent(dns -> recovery.dns(dns, settings.names().toArray(String[]::new)));
     if (settings.masters().any() || layout().first().isPresent()) {
       settings.dns().ifPresent(UnusablePort::requireUsable);
@@ -490,23 +482,6 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         && ControlPlane.findRegistration(settings.kubernetes(), master.name()).isEmpty();
   }
 
-  /**
-   * The cluster or a person may have admitted a new master before the run. Its Node is no old one.
-   */
-  private Instant admittedSince(List<Master> masters, Instant start) {
-    return masters.stream()
-        .filter(
-            master ->
-                !lostNames().contains(master.name())
-                    && ControlPlane.hasReadyMaster(settings.kubernetes(), master))
-        .flatMap(
-            master -> ControlPlane.findRegistration(settings.kubernetes(), master.name()).stream())
-        .filter(start::isAfter)
-        .min(Comparator.naturalOrder())
-        .map(first -> first.minus(FailureTime.GRACE))
-        .orElse(start);
-  }
-
   CsrApprover.Builder approverBuilder(List<Master> masters) {
     return approverBuilder(masters, lostNames());
   }
@@ -594,7 +569,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         Stream.concat(Stream.of(settings.survivor()), joined.stream())
             .map(Master::address)
             .toList();
-    site.lostNodes()
+    lostNodesBesides(joined)
         .forEach(
             master ->
                 cleaner.lost(
@@ -605,10 +580,16 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     return cleaner;
   }
 
+  /** A reinstalled host with its old name and address can have taken its Node over. */
+  private List<Master> lostNodesBesides(List<Master> joined) {
+    return site.lostNodes().stream().filter(master -> !joined.contains(master)).toList();
+  }
+
   private String cleaningIntent() {
-    return (site.lostNodes().isEmpty()
+    List<Master> gone = lostNodesBesides(settings.masters().there());
+    return (gone.isEmpty()
             ? ""
-            : "delete the nodes, pods and leases of %s, ".formatted(names(site.lostNodes())))
+            : "delete the nodes, pods and leases of %s, ".formatted(names(gone)))
         + "check the cluster, and restore suspended webhooks";
   }
 

@@ -87,6 +87,14 @@ public final class OpenShift42Outages {
                 lab -> Outages.crash(lab, Outages.BAD_DATABASE, 1, 2))
             .losingChanges(),
         Outage.of(
+            "openshift42-etcd-wiped",
+            KIND,
+            "master-2 --new master-2=",
+            lab ->
+                lab.whileStopped(
+                    "rm -r /var/lib/etcd/member /etc/kubernetes/static-pod-resources/etcd-member/system:*",
+                    2)),
+        Outage.of(
                 "openshift42-host-lost",
                 KIND,
                 "recover replace master-0 master-2 --new",

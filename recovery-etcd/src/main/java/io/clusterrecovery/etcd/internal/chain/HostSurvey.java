@@ -145,12 +145,15 @@ public final class HostSurvey {
                         : "the unit %s.service".formatted(names.get(0))));
   }
 
-  /** OpenShift calls its manifests NAME-pod.yaml. An empty folder does not show the platform. */
+  /**
+   * OpenShift calls its manifests NAME-pod.yaml, but etcd's only since 4.4. An empty folder does
+   * not show the platform.
+   */
   private String expectedManifest(Component component) {
-    if (pods.isEmpty()) {
+    boolean openShift = pods.stream().anyMatch(pod -> pod.place().endsWith("-pod.yaml"));
+    if (pods.isEmpty() || (openShift && component == Component.ETCD)) {
       return "its manifest in " + inventory.manifestFolder();
     }
-    boolean openShift = pods.stream().anyMatch(pod -> pod.place().endsWith("-pod.yaml"));
     return "%s/%s%s.yaml"
         .formatted(inventory.manifestFolder(), component.program(), openShift ? "-pod" : "");
   }

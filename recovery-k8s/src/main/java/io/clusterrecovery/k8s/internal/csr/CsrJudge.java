@@ -99,12 +99,16 @@ public record CsrJudge(CsrSettings settings, Instant createdAfter, RequesterRule
   private Optional<LivingNode> joined(
       String node, List<JudgedCsr> judged, CsrObservation observation) {
     ExpectedNode expected = requireNonNull(settings.nodes().get(node));
+    // A host that is given as its own successor may have lost only etcd's files.
+    boolean keptCertificate =
+        observation.kubelets().get(node) instanceof KubeletLook.Running running
+            && !running.lacksCertificate();
     return observation.objects().getOrDefault(node, List.of()).stream()
         .flatMap(object -> object.living().stream())
         .filter(
             living ->
                 living.is(expected, createdAfter)
-                    || (!settings.lost().contains(node)
+                    || ((!settings.lost().contains(node) || keptCertificate)
                         && living.readySince().isPresent()
                         && living.reportsFrom(expected, createdAfter))
                     || takenOverAt(node, living, judged)

@@ -54,6 +54,10 @@ public record OpenShift41Service() implements EtcdService {
                 "peer-trusted-ca-file", CERTIFICATE_FOLDER + "ca.crt",
                 "peer-cert-file", peer + ".crt",
                 "peer-key-file", peer + ".key"));
+    if (seen.is("new")) {
+      // The signer has yet to issue them.
+      settings.keySet().removeIf(key -> key.endsWith("-file"));
+    }
     if (!seen.text("pod").isEmpty()) {
       settings.put("name", seen.text("pod"));
     }
