@@ -86,6 +86,12 @@ public final class ChainCauses {
   }
 
   private Optional<Cause> ofEtcd(MemberLook look, Verdict verdict) {
+    // A new master can have etcd's manifest already. Its pod fails until the host joins.
+    if (staticPods
+        && look.process() == ProcessState.NOT_INSTALLED
+        && verdict.link().state() != State.UNDEFINED) {
+      return Optional.empty();
+    }
     boolean unnoticed =
         look.quorum()
             || (look.process() == ProcessState.STARTING
