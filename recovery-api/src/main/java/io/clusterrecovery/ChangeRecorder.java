@@ -68,6 +68,7 @@ final class ChangeRecorder {
     settings.tell(new Event.ChangeStarted(settings.clock().now(), step, change));
     Duration start = settings.clock().elapsed();
     try {
+      proveLocks(change);
       act.run();
     } catch (RuntimeException e) {
       recordFailure(change, e);
@@ -77,6 +78,18 @@ final class ChangeRecorder {
     done(change);
     finished(change, Outcome.DONE, start);
     settings.memory().record(JournalEntry.Kind.DONE, key(change), ChangeText.of(change));
+  }
+
+  /** Last before the change, because a question, the journal and a listener can all take long. */
+  private void proveLocks(Change change) {
+    try {
+      settings
+          .locks()
+          .prove(change, line -> settings.tell(new Event.Line(settings.clock().now(), step, line)));
+    } catch (RecoveryException e) {
+      markUndone(change);
+      throw e;
+    }
   }
 
   void markUndone(Change change) {

@@ -13,6 +13,7 @@ import io.clusterrecovery.internal.journal.RunMemory;
 import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.report.ReportCollector;
 import io.clusterrecovery.internal.report.TimeLedger;
+import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
@@ -68,7 +69,7 @@ final class Execution {
             settings.confirmation,
             Deadline.in(settings.deadline, settings.clock),
             new RunMemory(journal, rollback::write),
-            settings.locks(id, follows, steps),
+            settings.locks(id, follows, steps).named(name),
             new DecisionLog(journal, settings.person()),
             new TaskLog(journal),
             new TimeLedger());
@@ -113,7 +114,10 @@ final class Execution {
     List<String> left = collector.unfinished();
     if (failure != null && failure.code() == Code.QUORUM_IS_THERE && collector.hasChanges()) {
       tasks.add("Check whether etcd has quorum. If so, roll this run back.");
-    } else if (failure != null && !left.isEmpty() && collector.hasChanges()) {
+    } else if (failure != null
+        && !LockProof.isLoss(failure)
+        && !left.isEmpty()
+        && collector.hasChanges()) {
       tasks.add(
           "%s, then %s. These steps are not done: %s."
               .formatted(

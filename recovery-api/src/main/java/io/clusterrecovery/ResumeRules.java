@@ -1,7 +1,11 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.Attempts;
+import io.clusterrecovery.internal.shared.OldData;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.StoredTexts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,7 +41,33 @@ final class ResumeRules {
       return drifted(past.lapsed().get());
     }
     return past.accepted()
-        .flatMap(whole -> whole.of(step).flatMap(was -> drift(step, whole, was, now, past)));
+        .flatMap(whole -> whole.of(step).flatMap(was -> drift(step, whole, was, now, past)))
+        .or(() -> laterWrites(step, now, past));
+  }
+
+  /** A run without an accepted plan is held to the data that its last attempt has found. */
+  private static Optional<Refusal> laterWrites(String step, Plan now, Attempts past) {
+    List<OldData> covered = new ArrayList<>();
+    past.accepted()
+        .flatMap(whole -> whole.of(step))
+        .map(ResumeRules::oldDataOf)
+        .ifPresent(covered::add);
+    Optional.of(OldData.in(now, PlanNotes.OLD_DATA_BEFORE))
+        .filter(before -> !before.isEmpty())
+        .ifPresent(covered::add);
+    OldData later = OldData.in(now, PlanNotes.OLD_DATA).beyond(covered);
+    return covered.isEmpty() || later.isEmpty()
+        ? Optional.empty()
+        : drifted(
+            "The old data may have taken writes since this run's plan was accepted (%s)."
+                .formatted(later.words()));
+  }
+
+  private static OldData oldDataOf(Plan accepted) {
+    OldData noted = OldData.in(accepted, PlanNotes.OLD_DATA);
+    return noted.isEmpty()
+        ? StoredTexts.survivorRevision(accepted).map(OldData::upTo).orElse(noted)
+        : noted;
   }
 
   /** {@return whether what this step finds cannot belong to the run in the journal} */

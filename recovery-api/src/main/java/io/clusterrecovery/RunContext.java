@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,29 +37,26 @@ public final class RunContext {
   private final ChangeRecorder changes;
   private final String system;
 
-  /** What {@link #atEnd} was given for the plan or step that this context belongs to. */
-  private final Queue<Runnable> releases;
+  private final Scope scope;
+
+  /** What {@link #atEnd} and {@link #lockAlso} were given for one plan or step. */
+  private record Scope(Queue<Runnable> releases, Queue<RemoteHost> hosts) {
+    Scope() {
+      this(new ConcurrentLinkedQueue<>(), new ConcurrentLinkedQueue<>());
+    }
+  }
 
   private RunContext(RunSettings settings, String step, @Nullable ChangeRecorder outer) {
-    this(
-        settings,
-        step,
-        new ChangeRecorder(settings, step, outer),
-        "",
-        new ConcurrentLinkedQueue<>());
+    this(settings, step, new ChangeRecorder(settings, step, outer), "", new Scope());
   }
 
   private RunContext(
-      RunSettings settings,
-      String step,
-      ChangeRecorder changes,
-      String system,
-      Queue<Runnable> releases) {
+      RunSettings settings, String step, ChangeRecorder changes, String system, Scope scope) {
     this.settings = settings;
     this.step = step;
     this.changes = changes;
     this.system = system;
-    this.releases = releases;
+    this.scope = scope;
   }
 
   /** {@return a context for a single operation: the system's clock, no listener, no deadline} */
@@ -155,10 +153,11 @@ public final class RunContext {
 
   /**
    * Makes one change. Writes it to the journal and reports it as an event, before and after. An
-   * interrupted run stops here, before the change.
+   * interrupted run stops here, before the change, and so does one that has lost a lock.
    */
   public void change(Change change, Runnable act) {
     stopIfInterrupted();
+    settings.locks().requireNoneLost();
     Duration start = clock().elapsed();
     try {
       changes.perform(change, act);
@@ -191,7 +190,12 @@ public final class RunContext {
    *     Poll.Never}
    */
   public <T> T await(Wait wait, Supplier<Poll<T>> probe) {
-    return new Waiting<T>(settings, step, wait, changes, system).until(probe);
+    return new Waiting<T>(settings, step, wait, changes, system)
+        .until(
+            () -> {
+              settings.locks().requireNoneLost();
+              return probe.get();
+            });
   }
 
   /**
@@ -201,7 +205,7 @@ public final class RunContext {
    * @param system the name of the system, such as {@code etcd}
    */
   public RunContext at(String system) {
-    return new RunContext(settings, step, changes, requireNonNull(system, "system"), releases);
+    return new RunContext(settings, step, changes, requireNonNull(system, "system"), scope);
   }
 
   /**
@@ -250,7 +254,15 @@ public final class RunContext {
    * @param release must not throw
    */
   public void atEnd(Runnable release) {
-    releases.add(requireNonNull(release, "release"));
+    scope.releases().add(requireNonNull(release, "release"));
+  }
+
+  /**
+   * Adds a host to those of {@link RecoveryStep#hosts()}. Call this while the step plans, for a
+   * host that it changes only if the host answers.
+   */
+  public void lockAlso(RemoteHost host) {
+    scope.hosts().add(host);
   }
 
   /** Reports a line of output, or a remark. */
@@ -340,17 +352,16 @@ public final class RunContext {
   }
 
   RunContext forStep(String name) {
-    return new RunContext(
-        settings, name, new ChangeRecorder(settings, name, changes), "", releases);
+    return new RunContext(settings, name, new ChangeRecorder(settings, name, changes), "", scope);
   }
 
   /** Plans or carries out one step, and then runs what the step gave to {@link #atEnd}. */
   <T> T releasing(Function<RunContext, T> work) {
-    RunContext own = new RunContext(settings, step, changes, system, new ConcurrentLinkedQueue<>());
+    RunContext own = new RunContext(settings, step, changes, system, new Scope());
     try {
       return work.apply(own);
     } finally {
-      own.releases.forEach(Runnable::run);
+      own.scope.releases().forEach(Runnable::run);
     }
   }
 
@@ -363,7 +374,12 @@ public final class RunContext {
 
   <R> Prepared<R> prepare(RecoveryStep<R> step) {
     Prepared<R> looked = PlanOrRefusal.of(step, this);
-    Plan plan = settings.locks().shownIn(looked.plan(), step.hosts());
+    Plan plan =
+        settings
+            .locks()
+            .shownIn(
+                looked.plan(),
+                Stream.concat(step.hosts().stream(), scope.hosts().stream()).toList());
     return new Prepared<>(plan, looked.act());
   }
 
@@ -375,13 +391,11 @@ public final class RunContext {
       Throwable cause = prepared.act() instanceof PlanOrRefusal.Failed<R> f ? f.cause() : null;
       throw cause instanceof RefusedException r ? r : new RefusedException(plan.refusals(), cause);
     }
-    if (!plan.changes().isEmpty()) {
-      settings.locks().take(this::line);
-    }
+    settings.locks().take(plan, this::line);
     RunContext own = forStep(step);
     own.changes.tasks().plan(OpenTasks.of(plan));
     try {
-      R result = prepared.act().apply(own);
+      R result = settings.locks().proving(() -> prepared.act().apply(own));
       own.changes.tasks().commitPlanned();
       return result;
     } catch (RuntimeException e) {
@@ -460,7 +474,7 @@ public final class RunContext {
     /**
      * Takes over the locks of that owner by force. Use the owner's name from the refusal with
      * {@link Code#HOST_LOCKED}. First make sure that nothing of that run is active any more,
-     * because this call does not stop it. The plan and the report show the takeover. Locks of other
+     * because that run stops only before its next change. The plan and the report show the takeover. Locks of other
      * owners are still refused.
      *
      * @throws IllegalStateException if it was already set

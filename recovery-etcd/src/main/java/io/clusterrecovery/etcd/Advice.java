@@ -60,7 +60,9 @@ public record Advice(
     /** Restore quorum from a snapshot. */
     RESTORE_SNAPSHOT,
     /** Finish the run that has locked the hosts. A command is for the machine that began it. */
-    RESUME
+    RESUME,
+    /** Give that run up. Its command works on any machine, and names the run in its third word. */
+    ABANDON
   }
 
   /** What the SDK cannot find out or provide. */

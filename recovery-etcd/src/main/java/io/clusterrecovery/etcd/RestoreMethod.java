@@ -341,5 +341,11 @@ public interface RestoreMethod {
       run.confirm(stop);
       pass(run);
     }
+
+    /**
+     * Looks at the other members once more, and throws if one runs again. Call this directly before
+     * etcd starts on the restored data, in each attempt.
+     */
+    default void passBeforeStart(RunContext run) {}
   }
 }

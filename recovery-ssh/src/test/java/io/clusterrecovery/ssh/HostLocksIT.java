@@ -2,9 +2,11 @@ package io.clusterrecovery.ssh;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Command;
 import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
@@ -14,6 +16,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
+import io.clusterrecovery.Secret;
 import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.testkit.LabHost;
 import java.nio.file.Path;
@@ -30,6 +33,8 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two operators with connections of their own, and the locks of two real hosts. */
 @ExtendWith(OneHost.class)
@@ -115,6 +120,28 @@ class HostLocksIT {
     assertThat(atWork).hasValue(0);
     assertThat(half.resume().outcome()).isEqualTo(Outcome.FAILED);
     assertThat(target.inside("cat " + LOCK)).contains("carol");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rm, false", "rm, true", "echo other >, false"})
+  void run_lockIsLostWithinAChange_startsNoCommand(String loss, boolean detached) {
+    Command touch = Command.of("touch", "/root/after-the-loss").asRoot();
+    try (SshHost host = target.ssh()) {
+      Changing step =
+          new Changing(
+              host,
+              () -> {
+                assertThat(host.run(Command.of("cat").asRoot().stdin(Secret.of("kept"))).out())
+                    .isEqualTo("kept");
+                target.inside(loss + " " + LOCK);
+                Object unused = detached ? host.start("after-the-loss", touch) : host.run(touch);
+              });
+
+      assertThatThrownBy(() -> RunContext.standalone().carryOut(step))
+          .hasMessageContaining("no longer owns the lock");
+      assertThat(host.find("after-the-loss")).isEmpty();
+      assertThat(host.read("/root/after-the-loss")).isEmpty();
+    }
   }
 
   /** A run that changed something, failed, and holds its locks. */

@@ -6,11 +6,13 @@ import io.clusterrecovery.Confirmation;
 import io.clusterrecovery.ConsoleProgress;
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.Outcome;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.internal.shared.Presenter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -154,8 +156,13 @@ final class Recording {
    * @param next the command that continues the run; "" if there is none
    */
   int show(StoredRun run, Report report, String next) {
+    return show(report, RunJson.of(report.toJson(), run, next));
+  }
+
+  /** Shows a report, or this JSON in its place. Returns the exit status. */
+  int show(Report report, String json) {
     if (output.json) {
-      output.printJson(RunJson.of(report.toJson(), run, next));
+      output.printJson(json);
       tell(report.remaining());
     } else {
       output
@@ -171,11 +178,18 @@ final class Recording {
 
   /** Shows a report and, after a failure, how to continue. Returns the exit status. */
   int show(StoredRun run, Part part, Report report) {
+    RecoveryException failure = report.failure();
     String next =
-        report.failure() == null ? "" : part.again(run) + (held ? " --release-controllers" : "");
+        failure == null || LockProof.isLoss(failure)
+            ? ""
+            : part.again(run) + (held ? " --release-controllers" : "");
     int status = show(run, report, next);
     if (!next.isEmpty()) {
-      screen().println((held ? "The controllers wait. To continue:\n  " : "To continue: ") + next);
+      screen()
+          .println(
+              held
+                  ? "The controllers wait. To continue:\n  " + next
+                  : new WaysOn(run, part).text());
     }
     return status;
   }
@@ -242,7 +256,7 @@ final class Recording {
     screen.println(
         next.isEmpty()
             ? "INTERRUPTED before the run began. To start it, repeat the command."
-            : "INTERRUPTED. To continue: " + next);
+            : "INTERRUPTED. " + new WaysOn(run, part).text());
     screen.flush();
     List<String> tasks = RunHistory.read(part.journal(run)).remaining();
     tell(tasks);

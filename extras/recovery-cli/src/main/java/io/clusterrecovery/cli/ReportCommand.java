@@ -76,6 +76,12 @@ final class ReportCommand implements Callable<Integer> {
       facts.add(run.name(), run.name(), new StoredRunReport(run).headline());
     }
     output.print(facts);
+    for (StoredRun run : output.json ? List.<StoredRun>of() : runs) {
+      new StoredRunReport(run)
+          .waysOn()
+          .ifPresent(
+              ways -> output.out().printf("%nRun %s has not finished.%n%s%n", run.name(), ways));
+    }
   }
 
   private static Listed listed(StoredRun run) {

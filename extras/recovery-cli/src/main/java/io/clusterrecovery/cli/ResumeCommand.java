@@ -60,6 +60,12 @@ final class ResumeCommand implements Callable<Integer> {
           "If it still locks or fences a host, repeat 'recover rollback %s'. For a new recovery, use 'recover run'. It shows a new plan and asks."
               .formatted(run.name()));
     }
+    if (run.isTakenBack()) {
+      throw refused(
+          Code.RUN_ENDED,
+          "Run %s was abandoned, so its plan counts no more.".formatted(run.name()),
+          "To begin anew, repeat its command. That shows a new plan and asks.");
+    }
     if (!run.hasBegun()) {
       throw refused(
           Code.JOURNAL_UNUSABLE,
@@ -80,7 +86,8 @@ final class ResumeCommand implements Callable<Integer> {
       }
       return resume(run, recording, false);
     }
-    return recording.continuing(run.journal(), () -> resume(run, recording, withPlan));
+    return recording.continuing(
+        run.journal(), () -> resume(run, recording, withPlan || run.isAbandoned()));
   }
 
   private int resume(StoredRun run, Recording recording, boolean withPlan) throws Exception {
@@ -118,6 +125,7 @@ final class ResumeCommand implements Callable<Integer> {
 
   private int carryOut(StoredRun run, StoredRemedy recovery, Recording recording, RunbookPlan plan)
       throws IOException {
+    run.markResumed();
     if (!fresh.isEmpty()) {
       run.correctNewMasters(fresh);
     }

@@ -1,11 +1,15 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.StepRef;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.site.ClusterOperations;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +21,14 @@ import picocli.CommandLine.Option;
     name = "rollback",
     description = {
       "Put back what the restore of a run has replaced: etcd's old data. After a rewind, all members start again.",
+      "With --abandon, give any run up: that frees its locks, and changes no data.",
       "With --dns or --targets, put back what the run has changed in AWS instead.",
       "Shows the plan and asks before it changes anything."
     })
 final class RollbackCommand implements Callable<Integer> {
   @Mixin StoredRunOptions stored = new StoredRunOptions();
   @Mixin CloudRollback cloud = new CloudRollback();
+  @Mixin AbandonOptions abandon = new AbandonOptions();
   @Mixin SshOptions ssh = new SshOptions();
   @Mixin Acceptance acceptance = new Acceptance();
   @Mixin PlanDetail detail = new PlanDetail();
@@ -39,14 +45,48 @@ final class RollbackCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    StoredRun run = stored.run();
     Recording recording = new Recording(output, detail, false, false);
+    if (abandon.isWanted()) {
+      return abandon(recording);
+    }
+    StoredRun run = stored.run();
     if (cloud.isWanted()) {
       return rollBackCloud(run, recording);
     }
     return planOnly
         ? rollBack(run, recording)
         : recording.continuing(run.undoing(), () -> rollBack(run, recording));
+  }
+
+  private int abandon(Recording recording) throws Exception {
+    if (cloud.isWanted()) {
+      throw new IllegalArgumentException("--abandon does not go with --dns or --targets");
+    }
+    Optional<StoredRun> here = abandon.findRun(stored.name);
+    RunId id =
+        here.flatMap(run -> RunHistory.read(run.journal()).run())
+            .orElseGet(() -> new RunId(stored.name));
+    try (ClusterDescription cluster = abandon.describe(here, ssh)) {
+      RecoveryStep<Boolean> step =
+          ClusterOperations.of(cluster).masters(AbandonOptions.newMasters(here)).abandoning(id);
+      Runbook.Builder book = Runbook.named("abandon " + id).listener(recording.progress());
+      Optional.ofNullable(takeOver).ifPresent(book::takeOver);
+      StepRef<Boolean> undone = book.step(step.operation(), step);
+      RunbookPlan plan = output.await(book.build()::plan);
+      return planOnly
+          ? detail.show(plan, output)
+          : recording.decide(
+              plan,
+              acceptance,
+              () -> {
+                // The one step plans again, and loses nothing whatever it finds.
+                Report report = book.build().runJustPlanned(plan);
+                if (report.failure() == null && here.isPresent()) {
+                  here.get().markAbandoned(report.result(undone).orElseThrow());
+                }
+                return recording.show(report, report.toJson());
+              });
+    }
   }
 
   private int rollBackCloud(StoredRun run, Recording recording) throws Exception {

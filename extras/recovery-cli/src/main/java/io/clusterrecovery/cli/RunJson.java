@@ -27,6 +27,9 @@ final class RunJson {
   private static ObjectNode named(ObjectNode json, StoredRun run, String next) {
     return json.put("name", run.name())
         .put("folder", run.folder().toString())
-        .put("continueWith", next.isEmpty() ? null : next);
+        .put("continueWith", next.isEmpty() ? null : next)
+        .put(
+            "abandonWith",
+            next.startsWith(Recording.Part.RECOVERY.again(run)) ? WaysOn.abandon(run) : null);
   }
 }

@@ -72,7 +72,7 @@ final class StoredRemedy implements AutoCloseable {
       throw refused(
           Code.NOTHING_TO_ROLL_BACK,
           "Run %s has restored nothing.".formatted(run.name()),
-          "Resume it, or run 'recover diagnose' to see what is left to do.");
+          "Resume it, or give it up with '%s'.".formatted(WaysOn.abandon(run)));
     }
     try (ClusterDescription cluster = describe(run, command, ssh)) {
       if (cluster.hosts().stream()

@@ -33,6 +33,8 @@ record StoredRun(Path folder) {
   private static final String ASKED = "asked.properties";
   private static final String NEW_MASTERS = "new-masters";
   private static final String KEPT = "keep-cluster-of";
+  private static final String ABANDONED = "abandoned";
+  private static final String TAKEN_BACK = "taken-back";
   private static final String SITE = "site";
   private static final String REJOIN = "rejoin";
   private static final String FOLDER = "folder";
@@ -189,6 +191,25 @@ record StoredRun(Path folder) {
     return rollback.hasChanges()
         || rollback.state() == RunHistory.State.FINISHED
         || RunHistory.read(journal()).state() == RunHistory.State.ROLLED_BACK;
+  }
+
+  /** Records that somebody has given the run up, and whether that has taken its restore back. */
+  void markAbandoned(boolean undone) throws IOException {
+    write(undone ? TAKEN_BACK : ABANDONED, "");
+  }
+
+  boolean isAbandoned() {
+    return isTakenBack() || Files.exists(folder.resolve(ABANDONED));
+  }
+
+  /** {@return whether it was abandoned before its restore replaced any data} */
+  boolean isTakenBack() {
+    return Files.exists(folder.resolve(TAKEN_BACK));
+  }
+
+  /** Records that somebody has accepted a plan for the rest of an abandoned run. */
+  void markResumed() throws IOException {
+    Files.deleteIfExists(folder.resolve(ABANDONED));
   }
 
   /** Keeps the names and addresses that replace those of {@code --new}. */

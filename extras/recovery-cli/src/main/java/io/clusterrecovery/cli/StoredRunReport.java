@@ -28,6 +28,9 @@ record StoredRunReport(StoredRun run) {
     if (isRolledBack()) {
       return is(Part.ROLLBACK, State.FINISHED) ? "rolled back" : "rolled back in part";
     }
+    if (isAbandoned()) {
+      return "abandoned";
+    }
     return report(Part.RECOVERY, Form.TEXT)
         .flatMap(text -> text.lines().findFirst())
         .orElse(history(Part.RECOVERY).isPresent() && !run.hasBegun() ? "not begun" : "not ended");
@@ -42,6 +45,9 @@ record StoredRunReport(StoredRun run) {
 
   /** {@return the open tasks} After a rollback, those of the recovery would do harm. */
   List<String> remaining() {
+    if (isAbandoned() && run.isTakenBack()) {
+      return List.of();
+    }
     return history(last()).map(RunHistory::remaining).orElse(List.of());
   }
 
@@ -51,6 +57,16 @@ record StoredRunReport(StoredRun run) {
    * @throws IllegalArgumentException if the run, or its rollback, has not ended
    */
   String text() throws IOException {
+    if (isAbandoned()) {
+      return RemainingTasks.after(
+          "Run %s was abandoned%s."
+              .formatted(
+                  run.name(),
+                  run.isTakenBack()
+                      ? " before it replaced any data"
+                      : ". Its changes so far have stayed"),
+          remaining());
+    }
     Part last = last();
     String report = required(last, Form.TEXT).stripTrailing();
     String before = "";
@@ -65,7 +81,7 @@ record StoredRunReport(StoredRun run) {
         run.report(last, "html").isPresent()
             ? "\nAs a page: " + run.folder().resolve(last.files + ".html")
             : "";
-    String again = next().isEmpty() ? "" : "\nTo continue: " + next();
+    String again = next().isEmpty() ? "" : "\n" + new WaysOn(run, last).text();
     return RemainingTasks.after(
             before + StoredTexts.withoutTasks(report) + page, StoredTexts.tasksIn(report))
         + again;
@@ -77,6 +93,13 @@ record StoredRunReport(StoredRun run) {
    * @throws IllegalArgumentException as {@link #text}
    */
   String json() throws IOException {
+    if (isAbandoned()) {
+      ObjectNode whole = (ObjectNode) JSON.readTree(report(Part.RECOVERY, Form.JSON).orElse("{}"));
+      return whole
+          .put("abandoned", true)
+          .set("remaining", JSON.valueToTree(remaining()))
+          .toPrettyString();
+    }
     Part last = last();
     String report = required(last, Form.JSON);
     if (last == Part.RECOVERY) {
@@ -92,7 +115,19 @@ record StoredRunReport(StoredRun run) {
 
   /** {@return the command that continues the run or its rollback; "" if neither has stopped} */
   String next() {
-    return is(last(), State.STOPPED) ? last().again(run) : "";
+    return is(last(), State.STOPPED) && !isAbandoned() ? last().again(run) : "";
+  }
+
+  /** {@return how to go on with a run that has changed something, and has not finished} */
+  Optional<String> waysOn() {
+    return history(last())
+        .filter(
+            history -> !isAbandoned() && history.hasChanges() && history.state() != State.FINISHED)
+        .map(any -> new WaysOn(run, last()).text());
+  }
+
+  private boolean isAbandoned() {
+    return run.isAbandoned() && !isRolledBack() && !is(Part.RECOVERY, State.FINISHED);
   }
 
   private Part last() {
@@ -108,11 +143,13 @@ record StoredRunReport(StoredRun run) {
       run.requireBegun();
     }
     throw new IllegalArgumentException(
-        "%s %s has not ended. To continue: %s"
+        "%s %s has not ended. %s"
             .formatted(
                 part == Part.ROLLBACK ? "the rollback of run" : "run",
                 run.name(),
-                part.again(run)));
+                history(part).isPresent()
+                    ? new WaysOn(run, part).text()
+                    : "To continue: " + part.again(run)));
   }
 
   /** The report of an earlier attempt would deny what a later one has changed. */

@@ -1,6 +1,9 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunId;
+import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
@@ -44,6 +47,9 @@ record AdviceRemedies(
   record Accepted(boolean memberList, boolean withoutChecksum, OptionalLong days) {}
 
   Optional<Remedy> remedy(Advice advice, EtcdDiagnosis found) {
+    if (advice.action() == Advice.Action.ABANDON) {
+      return Optional.of(abandonment(advice));
+    }
     if (advice.needs() == Advice.Need.HOST
         || advice.needs() == Advice.Need.SNAPSHOT
         || !advice.commands().isEmpty()) {
@@ -57,7 +63,7 @@ record AdviceRemedies(
           Optional.of(restore(advice, QuorumRestorerBuilder::fromDatabaseCopy));
       case RESTORE_SNAPSHOT ->
           Optional.of(restore(advice, restorer -> fromSnapshot(restorer, accepted(advice, found))));
-      case CURE, START, WAIT, SWITCH_ON, DISCARD, RESUME -> Optional.empty();
+      case CURE, START, WAIT, SWITCH_ON, DISCARD, RESUME, ABANDON -> Optional.empty();
     };
   }
 
@@ -71,6 +77,24 @@ record AdviceRemedies(
         .filter(member -> member.etcd() == MemberHealth.Etcd.SERVING)
         .map(MemberHealth::name)
         .findFirst();
+  }
+
+  /** {@return the run of an advice to abandon one} */
+  static String runOf(Advice advice) {
+    return advice.commands().get(0).words().get(2);
+  }
+
+  private Remedy abandonment(Advice advice) {
+    RecoveryStep<Boolean> step = ClusterOperations.of(cluster).abandoning(new RunId(runOf(advice)));
+    return new Remedy(
+        "abandon " + runOf(advice),
+        name -> {
+          Runbook.Builder book = Runbook.named(name);
+          book.step(step.operation(), step);
+          return book;
+        },
+        cluster.connect(advice.hosts().get(0)),
+        Optional.empty());
   }
 
   private Remedy change(Advice advice, EtcdDiagnosis found) {
@@ -207,6 +231,9 @@ record AdviceRemedies(
           advice.commands().stream()
               .map(command -> command.words().stream().map(Quoting::ifNeeded).toList())
               .toList();
+      case ABANDON ->
+          recover(
+              "rollback", runOf(advice), List.of("--abandon"), List.of("--site", cluster.source()));
       case REMOVE -> recover("remove", List.of(hosts), List.of());
       case RESTORE_OWN_DATA -> recover("run", List.of("--own-data"), restoreOptions(advice));
       case RESTORE_DATABASE_COPY ->

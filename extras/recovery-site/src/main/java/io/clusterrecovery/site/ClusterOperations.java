@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
 import io.clusterrecovery.etcd.HistoryCheck;
@@ -131,6 +132,16 @@ public final class ClusterOperations {
             .limits()
             .given()
             .getOrDefault(WaitLimit.MACHINES, Duration.ofMinutes(20)));
+  }
+
+  /**
+   * {@return the step that gives an interrupted run up} It needs no journal, frees the run's locks,
+   * and moves no data of etcd. If the run's restore has not replaced the data yet, the step starts
+   * what that restore has stopped, and gives true. Name the run's new masters with {@link
+   * #masters}, because they may have locks too.
+   */
+  public RecoveryStep<Boolean> abandoning(RunId run) {
+    return cluster.masterNames().addTo(new Abandonment(cluster, requireNonNull(run, "run"), fresh));
   }
 
   /**

@@ -89,6 +89,7 @@ record FreshBackup(RecoverySite site, SiteSettings settings) {
     Stream<Master> left =
         cluster.hosts().stream()
             .map(ClusterHost::master)
+            .filter(old -> !site.deadHosts().all().contains(old))
             .filter(
                 old ->
                     !settings.lost().contains(old) && !settings.layout().retired().contains(old));

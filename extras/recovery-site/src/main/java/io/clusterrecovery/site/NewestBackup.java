@@ -98,9 +98,13 @@ final class NewestBackup {
     }
   }
 
-  /** Then the only advice is to finish the run. */
+  /** Then the only advice is to finish the run, or to abandon it. */
   private static boolean isLocked(EtcdDiagnosis found) {
-    return found.advice().stream().anyMatch(advice -> advice.action() == Advice.Action.RESUME);
+    return found.advice().stream()
+        .anyMatch(
+            advice ->
+                advice.action() == Advice.Action.RESUME
+                    || advice.action() == Advice.Action.ABANDON);
   }
 
   private static EtcdDiagnosis doubted(EtcdDiagnosis found, Refusal loss) {

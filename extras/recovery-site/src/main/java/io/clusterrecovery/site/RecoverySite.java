@@ -59,8 +59,11 @@ public final class RecoverySite implements AutoCloseable {
   private final SiteSettings settings;
   private final Map<Master, RemoteHost> hosts = new ConcurrentHashMap<>();
 
+  private final DeadHosts deadHosts;
+
   RecoverySite(SiteSettings settings) {
     this.settings = settings;
+    this.deadHosts = new DeadHosts(this, settings.layout().rejoining());
   }
 
   /** {@return a builder of the description of a site whose masters run on that platform} */
@@ -134,6 +137,10 @@ public final class RecoverySite implements AutoCloseable {
           .debug("there is no host for the lost " + master, e);
       return Optional.empty();
     }
+  }
+
+  DeadHosts deadHosts() {
+    return deadHosts;
   }
 
   WaitLimits limits() {

@@ -10,6 +10,7 @@ import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.etcd.EtcdStore;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberRetirer;
@@ -17,6 +18,7 @@ import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.SettlingStep;
@@ -34,6 +36,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -151,15 +154,24 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
             Stream.concat(settings.lost().stream(), layout().retired().stream())
                 .toArray(Master[]::new))
         .order(layout().stacked() ? settings.order() : RecoveryOrder.GROWTH_LAST)
-        .check(Preflight.of(mastersThere().map(site::host).toList()).build())
         .check(
-            new PlanCheck("check the hosts that join", "", plan -> checkJoining(restored, plan)));
+            ofLiving(
+                mastersThere().toList(),
+                all -> Preflight.of(all.stream().map(site::host).toList()).build()))
+        .check(
+            ofLiving(
+                layout().rejoining(),
+                all ->
+                    new PlanCheck(
+                        "check the hosts that join",
+                        "",
+                        plan -> checkJoining(all, restored, plan))));
     if (settings.givenOrder().isEmpty()) {
       recovery.startEarly();
     }
     if (!layout().rejoining().isEmpty()) {
       recovery
-          .after(RecoveryPart.RESTORE, Rejoin.TITLE, found -> rejoin())
+          .after(RecoveryPart.RESTORE, Rejoin.TITLE, found -> new Rejoin(site, settings, restored))
           .describe(Rejoin.TITLE, Rejoin.intent(layout().rejoining()));
     }
     boolean nodes = layout().stacked() && settings.masters().any();
@@ -168,13 +180,26 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (settings.masters().any() || layout().first().isPresent()) {
       settings.dns().ifPresent(UnusablePort::requireUsable);
       settings.balancer().ifPresent(UnusablePort::requireUsable);
-      settings.balancer().ifPresent(recovery::balancer);
+      settings.balancer().map(this::withoutDeadHosts).ifPresent(recovery::balancer);
     } else {
       recovery.optionalDnsAndBalancer();
-      settings.balancer().ifPresent(pool -> recovery.balancer(new LateTargets(pool, settings)));
+      settings
+          .balancer()
+          .ifPresent(pool -> recovery.balancer(new LateTargets(withoutDeadHosts(pool), settings)));
     }
 
     return recovery;
+  }
+
+  private TargetPool withoutDeadHosts(TargetPool pool) {
+    return layout().rejoining().isEmpty() ? pool : new LivingTargets(pool, site.deadHosts());
+  }
+
+  private <R> RecoveryStep<R> ofLiving(
+      List<Master> masters, Function<List<Master>, RecoveryStep<R>> check) {
+    return new ForwardingStep<>(
+        check.apply(masters),
+        run -> check.apply(site.deadHosts().toCheck(masters, run)).prepare(run));
   }
 
   private LostMastersRecoveryBuilder<RestoreResult> withNewMasters(
@@ -241,9 +266,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   /** Without a restore, the first plan forecasts the growth, and so judges the new hosts' data. */
-  private void checkJoining(boolean restored, Plan.Builder plan) {
-
-    for (Master master : layout().rejoining()) {
+  private void checkJoining(List<Master> rejoining, boolean restored, Plan.Builder plan) {
+    for (Master master : rejoining) {
       settings
           .platform()
           .rejoining()
@@ -276,7 +300,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
           "Let the fenced masters join again, such as with 'recover add': %s."
               .formatted(names(settings.remaining())));
     }
-    probeTunnels(plan);
+    probeTunnels(rejoining, plan);
     masterNames().addTo(plan);
     if (layout().stacked()) {
       layout().retired().forEach(master -> plan.remains(retirementTask(master)));
@@ -290,8 +314,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   /** The steps that need these tunnels are planned only after the first changes. */
-  private void probeTunnels(Plan.Builder plan) {
-    probeGrowth(layout().rejoining(), settings.platform()::rejoining, plan);
+  private void probeTunnels(List<Master> rejoining, Plan.Builder plan) {
+    probeGrowth(rejoining, settings.platform()::rejoining, plan);
     probeGrowth(settings.masters().there(), this::newStarter, plan);
     if (layout().hasKubernetes()) {
       ApiTunnel.probe(settings.kubernetes()).ifPresent(plan::refuse);
@@ -360,21 +384,13 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
 
   /** {@return that removal, which also fences the hosts that join again} */
   MemberRetirer fenceRejoining(MemberRetirer.Builder fencing) {
-    layout()
-        .rejoining()
+    site.deadHosts()
+        .leaveOutOf(layout().rejoining())
         .forEach(
             master ->
                 fencing.fenceIfUnlisted(
                     settings.memberName(master), settings.peerUrl(master), site.host(master)));
     return fencing.build();
-  }
-
-  private Rejoin rejoin() {
-    return new Rejoin(
-        fenceRejoining(retirer()),
-        site.expander(layout().rejoining())
-            .starter(settings.platform().rejoining().orElseThrow())
-            .build());
   }
 
   QuorumRestorer restorer() {
@@ -533,7 +549,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   private ControlPlane nodes(List<Master> masters, Instant restoredAt) {
     return controlPlane()
         .node(settings.survivor().name())
-        .nodes(layout().rejoining().stream().map(Master::name).toList())
+        .nodes(
+            site.deadHosts().leaveOutOf(layout().rejoining()).stream().map(Master::name).toList())
         .nodes(masters.stream().map(Master::name).toList())
         .heartbeatAfter(restoredAt)
         .build();

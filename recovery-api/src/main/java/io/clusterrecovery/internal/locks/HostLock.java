@@ -5,13 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.Fleet;
+import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.LockProof;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lock of one host, a file there that is changed by compare-and-set alone.
@@ -25,15 +31,38 @@ final class HostLock {
   static final String FILE = LockEntry.FILE;
   static final Duration LIMIT = Duration.ofSeconds(20);
 
+  private static final Duration LOOK_LIMIT = Duration.ofSeconds(15);
   private static final int OTHER = 10;
   private static final int NO_PROGRAM = 127;
   private static final String EMPTY_FILE = "?";
   private static final String SCRIPT = HostScripts.load(HostLock.class, "set-lock.sh");
 
   private final RemoteHost host;
+  private @Nullable String transport;
 
   HostLock(RemoteHost host) {
     this.host = host;
+  }
+
+  /** Reads the locks of these hosts at the same time, and does not wait for a host to return. */
+  static FleetResult<String> readAll(Collection<RemoteHost> hosts) {
+    return hosts.isEmpty()
+        ? new FleetResult<>(Map.of(), Map.of())
+        : Fleet.of(hosts)
+            .hostLimit(LOOK_LIMIT)
+            .build()
+            .observe("reading the lock", host -> new HostLock(host).seen());
+  }
+
+  RemoteHost host() {
+    return host;
+  }
+
+  /**
+   * {@return the transport's name for the host, if {@link #set} has shown that it carries proofs}
+   */
+  Optional<String> transport() {
+    return Optional.ofNullable(transport);
   }
 
   /** {@return what the lock says, empty if there is none} */
@@ -52,7 +81,8 @@ final class HostLock {
   Optional<String> set(String expected, String wanted) {
     List<String> arguments = List.of(expected, wanted, FILE);
     Command set = HostScripts.command("/bin/sh", "cluster-recovery", SCRIPT, arguments);
-    CommandResult result = host.run(set.asRoot().limit(LIMIT));
+    CommandResult result =
+        LockProof.setLock(host, set.asRoot().limit(LIMIT), name -> transport = name);
     if (result.succeeded()) {
       return Optional.empty();
     }

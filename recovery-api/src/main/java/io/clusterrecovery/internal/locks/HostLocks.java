@@ -2,9 +2,9 @@ package io.clusterrecovery.internal.locks;
 
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Fleet;
 import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
@@ -12,11 +12,13 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.LockProof;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.StillRunning;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +34,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>They are looked at for each plan and taken before the first change, in the order of the hosts'
  * names, so that of two operators who want the same hosts one gets them. A host that cannot be
- * reached has no lock, which is told.
+ * reached has no lock, which is told. {@link HeldLocks} proves them for each change.
  */
 public final class HostLocks {
-  private static final Duration LOOK_LIMIT = Duration.ofSeconds(15);
+
   private static final int TRIES = 5;
   private static final Set<Code> AWAY =
       Set.of(
@@ -72,10 +74,17 @@ public final class HostLocks {
   private final LockRules rules;
   private final Map<String, RemoteHost> unseen = new LinkedHashMap<>();
   private final Map<String, RemoteHost> wanted = new LinkedHashMap<>();
-  private final Map<String, Held> held = new LinkedHashMap<>();
+  private final HeldLocks held;
 
-  /** A lock as this run has set it. */
-  private record Held(RemoteHost host, String text) {}
+  /** The wanted hosts' locks at the last look, where those can be taken. */
+  private final Map<String, String> expected = new HashMap<>();
+
+  /** The hosts that did not answer when they were to be locked. */
+  private final Map<String, RemoteHost> missed = new HashMap<>();
+
+  private final Set<String> abandoned = new HashSet<>();
+  private @Nullable String runbook;
+  private @Nullable String restore;
 
   public HostLocks(RunId run, Terms terms, Clock clock) {
     this(run, null, terms, clock);
@@ -87,6 +96,11 @@ public final class HostLocks {
    * @param follows that run, or null; it cannot write its journal any more, so its locks are free
    */
   public HostLocks(RunId run, @Nullable RunId follows, Terms terms, Clock clock) {
+    this(run, follows, terms, clock, new HeldLocks());
+  }
+
+  private HostLocks(RunId run, @Nullable RunId follows, Terms terms, Clock clock, HeldLocks held) {
+    this.held = held;
     this.follows = follows;
     this.run = run;
     this.terms = terms;
@@ -97,9 +111,15 @@ public final class HostLocks {
             run, follows, operator.owner(), terms.takeOver(), terms.undone(), this::leftBehind);
   }
 
-  /** {@return locks of the same run that are held by themselves} */
+  /** {@return the locks of one operation of the same run, for {@link #during}} */
   public HostLocks another() {
-    return new HostLocks(run, follows, terms, clock);
+    return new HostLocks(run, follows, terms, clock, held);
+  }
+
+  /** Sets the name by which the locks tell others of the run. */
+  public synchronized HostLocks named(String runbook) {
+    this.runbook = runbook;
+    return this;
   }
 
   /** Has these hosts looked at with the first plan, and locked before the first change. */
@@ -111,19 +131,21 @@ public final class HostLocks {
   /** {@return the plan, with what the locks of those hosts have to say} */
   public synchronized Plan shownIn(Plan plan, List<RemoteHost> hosts) {
     lockAlso(hosts);
+    abandoned.addAll(PlanNotes.ABANDONS.in(plan));
     if (unseen.isEmpty() || cannotBeReached(plan) || Thread.currentThread().isInterrupted()) {
       return plan;
     }
     FleetResult<String> looks =
-        Fleet.of(unseen.values())
-            .hostLimit(LOOK_LIMIT)
-            .build()
-            .observe("reading the lock", host -> new HostLock(host).seen());
+        HostLock.readAll(
+            unseen.values().stream().filter(host -> held.ownText(host.name()).isEmpty()).toList());
     wanted.putAll(unseen);
-    unseen.clear();
     Map<String, LockAction> actions = new LinkedHashMap<>();
-    looks.results().forEach((host, seen) -> actions.put(host, rules.decide(host, seen)));
-    looks.results().forEach((host, seen) -> keep(host, seen, actions.get(host)));
+    unseen.forEach(
+        (name, host) ->
+            held.ownText(name)
+                .or(() -> Optional.ofNullable(looks.results().get(name)))
+                .ifPresent(seen -> actions.put(name, judge(host, seen))));
+    unseen.clear();
     if (plan.satisfied()) {
       seeAgain(actions);
       actions.forEach(this::adoptUndone);
@@ -132,11 +154,22 @@ public final class HostLocks {
   }
 
   /** What is held from before is given back by this run, also if it has nothing left to change. */
-  private void keep(String host, String seen, @Nullable LockAction action) {
-    RemoteHost there = wanted.get(host);
-    if (action instanceof LockAction.Keep && there != null) {
-      held.put(host, new Held(there, seen));
+  private LockAction judge(RemoteHost host, String seen) {
+    LockAction action = decide(host.name(), seen);
+    if (action instanceof LockAction.Keep && !held.has(host.name())) {
+      held.add(new HostLock(host), seen);
     }
+    if (!(action instanceof LockAction.Refuse)) {
+      expected.put(host.name(), seen);
+    }
+    return action;
+  }
+
+  private LockAction decide(String host, String seen) {
+    return LockEntry.parse(seen)
+        .filter(lock -> abandoned.contains(lock.run()))
+        .<LockAction>map(lock -> new LockAction.TakeOver(seen, lock.owner()))
+        .orElseGet(() -> rules.decide(host, seen));
   }
 
   /** A rollback frees the hosts of its run, also if it has nothing else to change. */
@@ -146,7 +179,7 @@ public final class HostLocks {
         && there != null
         && terms.undone() != null
         && terms.undone().equals(LockEntry.of(over.seen()).journal())) {
-      held.put(host, new Held(there, over.seen()));
+      held.add(new HostLock(there), over.seen());
     }
   }
 
@@ -166,63 +199,66 @@ public final class HostLocks {
   }
 
   /**
-   * Takes what was looked at and is not held yet; all of it, or nothing.
+   * Takes what was looked at and is not held yet; all of it, or nothing. For a plan without
+   * changes, it only takes the locks of an earlier attempt, which may be frozen and not dead.
    *
    * @param tell hears what is worth telling
    * @throws RefusedException if another has one of them; what this call had taken is given back
    */
-  public synchronized void take(Consumer<String> tell) {
+  public synchronized void take(Plan plan, Consumer<String> tell) {
     AT_WORK.add(run.value());
+    runbook = runbook == null ? plan.operation() : runbook;
+    PlanNotes.RESTORE.in(plan).forEach(kind -> restore = kind);
     List<RemoteHost> left =
         wanted.values().stream()
-            .filter(host -> !held.containsKey(host.name()))
+            .filter(host -> held.ownText(host.name()).isEmpty())
+            .filter(host -> !plan.changes().isEmpty() || held.has(host.name()))
             .sorted(Comparator.comparing(RemoteHost::name))
             .toList();
-    List<RemoteHost> taken = new ArrayList<>();
+    Map<String, String> replaced = new LinkedHashMap<>();
     try {
       for (RemoteHost host : left) {
-        if (taken(host, tell)) {
-          taken.add(host);
-        }
+        takeIfReached(host, tell).ifPresent(was -> replaced.put(host.name(), was));
       }
     } catch (RuntimeException e) {
-      taken.forEach(host -> giveBack(host.name(), tell));
+      replaced.forEach(
+          (host, was) -> held.giveBack(host, was).ifPresent(why -> tell.accept(stays(host, why))));
       throw e;
     } finally {
-      wanted.clear();
+      left.forEach(host -> wanted.remove(host.name()));
     }
   }
 
-  private boolean taken(RemoteHost host, Consumer<String> tell) {
+  /** {@return the text that the lock had before; empty if the host does not answer} */
+  private Optional<String> takeIfReached(RemoteHost host, Consumer<String> tell) {
     try {
-      return takenFrom(host, new HostLock(host).seen(), tell);
+      return Optional.of(takeOn(host, tell));
     } catch (RecoveryException e) {
       if (!AWAY.contains(e.code())) {
         throw e instanceof RefusedException ? e : refused(e.code(), e.found(), e.next(), e);
       }
+      missed.put(host.name(), host);
       tell.accept(LockShown.unlocked(host.name(), e));
-      return false;
+      return Optional.empty();
     }
   }
 
   /** What was seen may be another's a moment later, or nobody's, and is then decided anew. */
-  private boolean takenFrom(RemoteHost host, String first, Consumer<String> tell) {
-    String seen = first;
+  private String takeOn(RemoteHost host, Consumer<String> tell) {
+    HostLock lock = new HostLock(host);
+    String seen = Optional.ofNullable(expected.remove(host.name())).orElseGet(lock::seen);
     for (int i = 0; i < TRIES; i++) {
-      LockAction action = rules.decide(host.name(), seen);
+      LockAction action = decide(host.name(), seen);
       if (action instanceof LockAction.Refuse refuse) {
         throw new RefusedException(refuse.why(), null);
       }
-      if (action instanceof LockAction.Keep) {
-        held.put(host.name(), new Held(host, seen));
-        return false;
-      }
-      String mine = entry(action).text();
-      Optional<String> instead = new HostLock(host).set(seen, mine);
+      String mine = entry(action, seen).text();
+      Optional<String> instead = lock.set(seen, mine);
       if (instead.isEmpty()) {
-        held.put(host.name(), new Held(host, mine));
+        held.add(lock, mine);
+        missed.remove(host.name());
         LockShown.taken(host.name(), action).ifPresent(tell);
-        return true;
+        return seen;
       }
       seen = instead.get();
     }
@@ -233,16 +269,53 @@ public final class HostLocks {
     throw refused(Code.HOST_LOCKED, found, next);
   }
 
-  private LockEntry entry(LockAction action) {
-    String from = action instanceof LockAction.TakeOver over ? over.from() : null;
+  private LockEntry entry(LockAction action, String seen) {
+    Optional<LockEntry> earlier =
+        LockEntry.parse(seen).filter(any -> action instanceof LockAction.Keep);
+    String from =
+        action instanceof LockAction.TakeOver over
+            ? over.from()
+            : earlier.map(LockEntry::tookOverFrom).orElse(null);
     return new LockEntry(
         run.value(),
         operator.owner(),
         operator.machine(),
         operator.process(),
-        clock.now(),
+        earlier.map(LockEntry::since).orElseGet(clock::now),
         terms.journal(),
-        from);
+        from,
+        held.token(),
+        runbook,
+        restore);
+  }
+
+  /** Lets a step act. Its commands prove the locks, and a lost lock outweighs any other end. */
+  public <R> R proving(Supplier<R> act) {
+    R result;
+    try {
+      result = LockProof.during(held, act);
+    } catch (RuntimeException e) {
+      held.requireNoneLost();
+      throw e;
+    }
+    held.requireNoneLost();
+    return result;
+  }
+
+  /** Throws unless the run may make this change now. Locks a host that was away at first. */
+  public void prove(Change change, Consumer<String> tell) {
+    held.requireNoneLost();
+    synchronized (this) {
+      Optional.ofNullable(missed.get(change.on()))
+          .filter(host -> change.id().endsWith("@" + host.name()))
+          .ifPresent(host -> takeOn(host, tell));
+    }
+    held.prove(change);
+  }
+
+  /** Throws if a proof has failed. Asks no host. */
+  public void requireNoneLost() {
+    held.requireNoneLost();
   }
 
   /**
@@ -250,23 +323,31 @@ public final class HostLocks {
    * only after an {@link Error}, like a crash, and on hosts where a command still runs.
    */
   public <R> R during(Supplier<R> work, Consumer<String> tell) {
+    held.beginOperation();
+    boolean crashed = true;
     try {
       R result = work.get();
-      release(tell);
+      crashed = false;
       return result;
     } catch (RuntimeException e) {
+      crashed = false;
       keepWhereRunning(e, tell);
-      release(tell);
       throw e;
     } finally {
-      leave();
+      if (held.endOperation()) {
+        if (crashed) {
+          held.forgetAll();
+        }
+        release(tell);
+        leave();
+      }
     }
   }
 
   /** Leaves the lock on each host where this failure has left a command running. */
   public synchronized void keepWhereRunning(@Nullable Throwable failure, Consumer<String> tell) {
     for (String host : StillRunning.hostsIn(failure)) {
-      if (held.remove(host) != null) {
+      if (held.forget(host)) {
         tell.accept(
             "%s stays locked by %s, because a command may still run there."
                 .formatted(host, operator.owner()));
@@ -278,7 +359,7 @@ public final class HostLocks {
   public synchronized void release(Consumer<String> tell) {
     boolean interrupted = Thread.interrupted(); // it would end these calls too
     try {
-      List.copyOf(held.keySet()).forEach(host -> giveBack(host, tell));
+      held.release().forEach((host, why) -> tell.accept(stays(host, why)));
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();
@@ -291,30 +372,9 @@ public final class HostLocks {
     AT_WORK.remove(run.value());
   }
 
-  private void giveBack(String name, Consumer<String> tell) {
-    Held lock = held.remove(name);
-    if (lock == null) {
-      return;
-    }
-    try {
-      unlock(lock);
-    } catch (RecoveryException e) {
-      String line =
-          "The lock on %s could not be removed: %s The lock remains there and belongs to %s.";
-      tell.accept(line.formatted(name, e.found(), operator.owner()));
-    }
-  }
-
-  /** A lock that stays refuses the next run. The removal compares first, so it can be repeated. */
-  private static void unlock(Held lock) {
-    try {
-      new HostLock(lock.host()).set(lock.text(), "");
-    } catch (RecoveryException e) {
-      if (e.code() != Code.CONNECTION_LOST) {
-        throw e;
-      }
-      new HostLock(lock.host()).set(lock.text(), "");
-    }
+  private String stays(String host, RecoveryException why) {
+    return "The lock on %s could not be removed: %s The lock remains there and belongs to %s."
+        .formatted(host, why.found(), operator.owner());
   }
 
   private boolean leftBehind(LockEntry lock) {

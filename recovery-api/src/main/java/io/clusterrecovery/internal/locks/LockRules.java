@@ -69,8 +69,7 @@ record LockRules(
 
   private static String resume(LockEntry lock) {
     String next =
-        "Ask %1$s. If that run was interrupted, resume it. Only if nobody will ever resume it, take"
-            + " the lock over with %2$s.";
+        "Ask %1$s. If that run was interrupted, resume it or abandon it: 'recover diagnose' prints the commands. Only if nobody will ever resume it, take the lock over with %2$s.";
     return next.formatted(lock.owner(), Setting.TAKE_OVER.quoting(lock.owner()));
   }
 

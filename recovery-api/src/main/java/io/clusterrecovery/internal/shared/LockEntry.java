@@ -1,9 +1,12 @@
 package io.clusterrecovery.internal.shared;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.json.Json;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param since when it was taken
  * @param journal the file of the run's journal on that machine, or null for a run without one
  * @param tookOverFrom whose lock it took the place of by force, or null
+ * @param token differs for each attempt of a run; null in a lock of an earlier release
+ * @param runbook the name of the runbook or the operation; null likewise
+ * @param restore the kind of restore in words, such as "a rewind to a snapshot"; null likewise, and
+ *     for other runs
  */
 public record LockEntry(
     String run,
@@ -24,7 +31,10 @@ public record LockEntry(
     String process,
     Instant since,
     @Nullable String journal,
-    @Nullable String tookOverFrom) {
+    @Nullable String tookOverFrom,
+    @Nullable String token,
+    @Nullable String runbook,
+    @Nullable String restore) {
 
   /** The lock's place on a host. */
   public static final String FILE = "/var/lib/cluster-recovery/lock";
@@ -35,6 +45,38 @@ public record LockEntry(
     requireNonNull(machine, "machine");
     requireNonNull(process, "process");
     requireNonNull(since, "since");
+  }
+
+  /** A lock as earlier releases wrote it. */
+  public LockEntry(
+      String run,
+      String owner,
+      String machine,
+      String process,
+      Instant since,
+      @Nullable String journal,
+      @Nullable String tookOverFrom) {
+    this(run, owner, machine, process, since, journal, tookOverFrom, null, null, null);
+  }
+
+  /** {@return the lock of a host; empty if it has none, or a file that is no lock} */
+  public static Optional<LockEntry> readOn(RemoteHost host) {
+    return host.read(FILE).flatMap(bytes -> parse(new String(bytes, UTF_8)));
+  }
+
+  /** {@return the lock in a text; empty if the text is none} */
+  public static Optional<LockEntry> parse(String text) {
+    try {
+      return Optional.of(of(text));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** {@return the words after "The run is"} */
+  public Optional<String> purpose() {
+    return Optional.ofNullable(restore)
+        .or(() -> Optional.ofNullable(runbook).map("'%s'"::formatted));
   }
 
   public String text() {

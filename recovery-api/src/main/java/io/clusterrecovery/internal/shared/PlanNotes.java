@@ -41,6 +41,16 @@ public enum PlanNotes {
   TOOL_OF_RUNNING_ETCD("the restore tool comes from the running etcd", Reader.PROGRAM),
   /** The value of a fact which says that nothing is lost. */
   NO_LOSS("no loss: ", Reader.PROGRAM),
+  /** The kind of a restore in words, for the locks. */
+  RESTORE("kind of restore: ", Reader.PROGRAM),
+  /** Marks a rollback that has to move data back. It has no value. */
+  MOVES_DATA("the rollback moves data", Reader.PROGRAM),
+  /** The id of a run whose locks the step takes. */
+  ABANDONS("abandons the run ", Reader.PROGRAM),
+  /** See {@link OldData}: a member's state now, by its name. */
+  OLD_DATA("old data of ", Reader.PROGRAM),
+  /** Likewise, its state when the last attempt went on. */
+  OLD_DATA_BEFORE("earlier old data of ", Reader.PROGRAM),
   /** A master's name, by the name of its host. */
   MASTER("master of the host ", Reader.PROGRAM),
   /**

@@ -1,7 +1,9 @@
 package io.clusterrecovery.internal.shared;
 
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Testimony;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -73,5 +75,14 @@ public final class StoredTexts {
   /** {@return a member's evidence of a crash, as a link quotes it} */
   public static String withoutRestarts(String evidence) {
     return evidence.replaceFirst(", \\d+ restarts$", "");
+  }
+
+  /** {@return the revision of the survivor's data in the plan of a restore} */
+  public static Optional<Long> survivorRevision(Plan plan) {
+    Pattern note = Pattern.compile("^The survivor's own data is at revision (\\d+)");
+    return plan.notes().stream()
+        .flatMap(text -> note.matcher(text).results())
+        .map(found -> Long.valueOf(found.group(1)))
+        .findFirst();
   }
 }

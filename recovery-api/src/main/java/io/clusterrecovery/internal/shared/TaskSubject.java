@@ -14,6 +14,8 @@ public enum TaskSubject {
   UNFENCED_HOST,
   /** A host that a rollback has left out. Closed when the rollback reaches it. */
   NOT_ROLLED_BACK,
+  /** A master that has died before it joined again. */
+  NOT_REJOINED,
   MISSING_MASTERS("Add new masters in place of "),
   OLD_MEMBERS("Stop these members of the old cluster: "),
   API_PORT("Close port "),

@@ -16,6 +16,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Report;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.TestStep;
@@ -23,6 +24,7 @@ import io.clusterrecovery.World;
 import io.clusterrecovery.internal.journal.JournalFiles;
 import io.clusterrecovery.internal.shared.LockEntry;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -292,6 +294,68 @@ class RunbookLockTest {
                                     .carryOut(changing(survivor)))
                         .isInstanceOf(RefusedException.class)
                         .hasMessageContaining("locked by alice")));
+    assertThat(survivor.lock).isEmpty();
+  }
+
+  @Test
+  void change_lockIsGoneWithinTheStep_neitherActsNorCleansUp() {
+    List<String> done = new ArrayList<>();
+    Runbook.Builder book = book("alice", "journal");
+    book.step(
+        "first",
+        TestStep.acting(
+            run -> {
+              run.change(TestStep.FIRST, () -> other.lock = "");
+              try {
+                run.change(TestStep.SECOND, () -> done.add("second"));
+              } finally {
+                run.change(TestStep.FIRST, () -> done.add("undo"));
+              }
+              return "";
+            }));
+
+    Report report = book.build().run();
+
+    assertThat(done).isEmpty();
+    assertThat(report.failure()).hasMessageContaining("somebody has removed it");
+    assertThat(report.remaining()).isEmpty();
+  }
+
+  @Test
+  void change_sameRunWasResumedElsewhere_stops() {
+    Runbook.Builder second = book("alice", "copy").runId(new RunId("same"));
+    second.step(
+        "first",
+        TestStep.acting(
+            run -> {
+              run.change(TestStep.FIRST, () -> {});
+              throw new IllegalStateException("broken");
+            }));
+    Runbook.Builder first = book("alice", "journal").runId(new RunId("same"));
+    first.step(
+        "first",
+        TestStep.acting(
+            run -> {
+              run.change(TestStep.FIRST, () -> second.build().run());
+              run.change(TestStep.SECOND, () -> {});
+              return "";
+            }));
+
+    assertThat(first.build().run().failure()).hasMessageContaining("no longer owns the lock");
+  }
+
+  @Test
+  void carryOut_twoOperationsShareAContext_holdTheLockUntilTheLastEnds() {
+    RunContext shared = RunContext.builder().owner("alice").build();
+
+    shared.carryOut(
+        new Changing(
+            survivor,
+            () -> {
+              shared.carryOut(changing(survivor));
+              assertThat(survivor.lock).isNotEmpty();
+            }));
+
     assertThat(survivor.lock).isEmpty();
   }
 

@@ -49,7 +49,10 @@ record DataCopies(Map<String, Set<String>> objects) {
         .filter(host -> !emptied.contains(host))
         .forEach(host -> lost.removeAll(objectsOf(host)));
     String prose = Screen.unwrap(paragraph);
-    boolean stated = STATED.matcher(prose).find() && !prose.contains("loses nothing");
+    boolean stated =
+        STATED.matcher(prose).find()
+            && !prose.contains("loses nothing")
+            && !prose.contains("keeps all data");
     return !lost.isEmpty() && !(mayChoose && stated);
   }
 

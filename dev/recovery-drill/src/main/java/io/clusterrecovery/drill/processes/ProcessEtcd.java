@@ -160,6 +160,7 @@ final class ProcessEtcd implements RestoreMethod, MemberStarter {
           acting.change(restore, () -> restoreBeside(order, aside, raises));
           order.gate().pass(acting);
         }
+        order.gate().passBeforeStart(acting);
         acting.change(start, () -> startRestored(order, aside, inPlace));
       }
     };

@@ -71,6 +71,9 @@ public final class JetcdClient implements EtcdClient {
             .target(way.target())
             .authority(way.authority())
             .connectTimeout(limit)
+            // etcd answers pings on an idle connection with "too_many_pings" (PermitWithoutStream
+            // in server/embed/etcd.go).
+            .keepaliveWithoutCalls(false)
             .retryMaxAttempts(0)
             // Nothing is retried here; all the same it has to be longer than a pause between
             // retries.

@@ -103,7 +103,7 @@ public record ClusterObserver(
         BackupPosition.NONE,
         reports
             .locks()
-            .withRollbacksOn(reports.all().stream().map(one -> one.host().host()).toList()));
+            .withRestoresOn(reports.all().stream().map(one -> one.host()).toList(), method));
   }
 
   /** Only the hosts with an expired certificate are asked. */

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
+import static java.util.stream.Collectors.joining;
 
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * The rules go from the least loss to the most, and the first that applies wins.
  *
  * <ol>
- *   <li>A run holds a lock: finish that run ({@link RunLocks}).
+ *   <li>A run holds a lock: finish or abandon that run ({@link RunLocks}).
  *   <li>Two histories: a person chooses ({@link ChoiceRules}).
  *   <li>This machine could not ask a host: mend the way there.
  *   <li>A cause that no restore cures: its cure ({@link CureRules}).
@@ -36,6 +37,9 @@ import java.util.stream.Stream;
  * </ol>
  */
 public final class DiagnosisRules {
+  /** No more can be proven: a majority that was restored by hand hides that a member is ahead. */
+  static final String KEEPS_SERVED = "This keeps all data that etcd serves.";
+
   private final ClusterLook seen;
   private final Roster roster;
   private final boolean onlySnapshots;
@@ -57,7 +61,7 @@ public final class DiagnosisRules {
 
   private EtcdDiagnosis decide() {
     List<MemberHealth> members = roster.looks().stream().map(roster::health).toList();
-    List<Advice> finishing = seen.locks().advice();
+    List<Advice> finishing = seen.locks().advice(Roster.names(roster.those(MemberLook::quorum)));
     Optional<ChoiceRules.Choice> choice = new ChoiceRules(seen, roster).choice();
     if (choice.isPresent()) {
       return new EtcdDiagnosis(
@@ -241,11 +245,12 @@ public final class DiagnosisRules {
     }
     List<MemberLook> crashing =
         down.stream().filter(look -> look.process() == ProcessState.CRASHES).toList();
+    String loss = roster.hasQuorum() ? KEEPS_SERVED : "This loses nothing.";
     String text =
         crashing.isEmpty()
-            ? "Start etcd on %s. This loses nothing.".formatted(words(down))
-            : "etcd crashes on %s, and the SDK finds no damage there. Read its log %s, and fix the cause, unless you have done that. Then start etcd. This loses nothing."
-                .formatted(words(crashing), crashing.get(0).service().controls().log());
+            ? "Start etcd on %s. %s".formatted(words(down), loss)
+            : "etcd crashes on %s, and the SDK finds no damage there. Read its log %s, and fix the cause, unless you have done that. Then start etcd. %s"
+                .formatted(words(crashing), crashing.get(0).service().controls().log(), loss);
     return List.of(starting(text, down, crashing.isEmpty() ? Need.NOTHING : Need.REPAIR));
   }
 
@@ -311,8 +316,8 @@ public final class DiagnosisRules {
               ? Advices.of(
                   Action.REPLACE,
                   Advices.ifGone(silent, vouched)
-                      + "let a new host take %s place. This loses nothing."
-                          .formatted(silent.size() == 1 ? "its" : "each one's"),
+                      + "let a new host take %s place. %s"
+                          .formatted(silent.size() == 1 ? "its" : "each one's", KEEPS_SERVED),
                   Roster.names(silent),
                   Need.HOST)
               : Advices.of(
@@ -361,7 +366,7 @@ public final class DiagnosisRules {
                         && !look.hasRemoved(look))
             .toList();
     return dropped.isEmpty()
-        ? "This loses nothing."
+        ? KEEPS_SERVED
         : "If somebody has forced a new cluster without %s, the writes that only the old data has do not come back."
             .formatted(words(dropped));
   }

@@ -79,7 +79,7 @@ record HostReports(List<Report> all) {
   RunLocks locks() {
     Map<String, String> locks = new HashMap<>();
     all.forEach(report -> report.lock().ifPresent(text -> locks.put(report.host().name(), text)));
-    return new RunLocks(locks, Set.of());
+    return new RunLocks(locks, Map.of());
   }
 
   List<KeyHashes.Member> serving() {

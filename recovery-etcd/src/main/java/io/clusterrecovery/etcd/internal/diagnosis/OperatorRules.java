@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
+import static java.util.stream.Collectors.joining;
 
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
@@ -65,7 +66,7 @@ record OperatorRules(ClusterLook seen, Roster roster, EtcdOperator operator) {
   private Advice newHosts(String beginning, List<MemberLook> gone) {
     return Advices.of(
         Action.REPLACE,
-        "%s a new host take %s place. This loses nothing. %s"
+        "%s a new host take %s place. This keeps all data that etcd serves. %s"
             .formatted(beginning, gone.size() == 1 ? "its" : "each one's", operator.newHostNote()),
         Roster.names(gone),
         Need.HOST);

@@ -5,40 +5,43 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.restore.RestoreRollback;
+import io.clusterrecovery.etcd.internal.restore.RestoreProgress;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.LockEntry;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The locks that runs hold on the hosts. They refuse every other remedy, and a cure by hand can
  * spoil a run that is half done.
  *
  * @param byHost the text of each lock, by the name of its host
- * @param undone the ids of runs that were rolled back; a host that was away then still has the lock
+ * @param restores the restores of those runs, by the runs' ids
  */
-public record RunLocks(Map<String, String> byHost, Set<String> undone) {
-  static final RunLocks NONE = new RunLocks(Map.of(), Set.of());
+public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores) {
+  static final RunLocks NONE = new RunLocks(Map.of(), Map.of());
 
   /** The journals of {@code recover} (docs/stored-data.md). Its usual folder need not be typed. */
   private static final Pattern OF_RECOVER =
       Pattern.compile(
           "(?:.*/cluster-recovery/runs/)?(?<run>(?:/.*/)?\\d{8}-\\d{6}(?:-[0-9a-f]{6})?)/(?<rollback>rollback-)?journal");
+
+  /** A restore, and the name of its host. */
+  record Restore(String survivor, RestoreProgress progress) {}
 
   /** The hosts that one run has locked; the entry is empty if it cannot be parsed. */
   private record Held(Optional<LockEntry> entry, List<String> hosts) {}
@@ -49,28 +52,27 @@ public record RunLocks(Map<String, String> byHost, Set<String> undone) {
   }
 
   /**
-   * {@return these locks with the rollbacks that these hosts record} Asks only if there is a lock.
+   * {@return these locks with the restores that these hosts record} Asks only if there is a lock.
    */
-  RunLocks withRollbacksOn(List<RemoteHost> hosts) {
-    return byHost.isEmpty()
-        ? this
-        : new RunLocks(
-            byHost,
-            Concurrently.map(hosts, RunLocks::undoneOn).stream()
-                .flatMap(List::stream)
-                .map(RunId::value)
-                .collect(Collectors.toSet()));
+  RunLocks withRestoresOn(List<HostToObserve> hosts, RestoreMethod method) {
+    Map<String, Restore> found = new HashMap<>();
+    for (LockEntry lock : runs().stream().flatMap(run -> run.entry().stream()).toList()) {
+      Concurrently.map(hosts, host -> restoreOn(host, method, lock.run()))
+          .forEach(restore -> restore.ifPresent(one -> found.put(lock.run(), one)));
+    }
+    return new RunLocks(byHost, found);
   }
 
-  private static List<RunId> undoneOn(RemoteHost host) {
+  private static Optional<Restore> restoreOn(HostToObserve host, RestoreMethod method, String run) {
     try {
-      return RestoreRollback.undoneOn(host);
+      return RestoreProgress.on(host.host(), method, run)
+          .map(progress -> new Restore(host.name(), progress));
     } catch (RecoveryException e) {
       if (e.code() == Code.INTERRUPTED) {
         throw e;
       }
-      // The advice is then a resume, which refuses a run that was rolled back.
-      return List.of();
+      // This only decides the order of the advice. Each command looks for itself.
+      return Optional.empty();
     }
   }
 
@@ -83,14 +85,26 @@ public record RunLocks(Map<String, String> byHost, Set<String> undone) {
                     Cause.Kind.UNFINISHED_RUN,
                     run.hosts().get(0),
                     evidence(run),
-                    cure(run),
+                    "If that run still works, wait for it. If not, continue it or abandon it; 'recover diagnose' prints the commands.",
                     List.of()))
         .toList();
   }
 
-  /** {@return one advice for each run} */
-  List<Advice> advice() {
-    return runs().stream().map(this::finish).toList();
+  /**
+   * {@return the ways to end each run, the least loss first}
+   *
+   * @param serving the hosts whose members have quorum
+   */
+  List<Advice> advice(List<String> serving) {
+    return runs().stream()
+        .flatMap(
+            run ->
+                run
+                    .entry()
+                    .map(lock -> waysToEnd(lock, run.hosts(), serving))
+                    .orElseGet(() -> List.of(removeFile(run)))
+                    .stream())
+        .toList();
   }
 
   private List<Held> runs() {
@@ -98,7 +112,7 @@ public record RunLocks(Map<String, String> byHost, Set<String> undone) {
     new TreeMap<>(byHost)
         .forEach(
             (host, text) -> {
-              Optional<LockEntry> entry = parse(text);
+              Optional<LockEntry> entry = LockEntry.parse(text);
               runs.computeIfAbsent(
                       entry.map(LockEntry::run), run -> new Held(entry, new ArrayList<>()))
                   .hosts()
@@ -107,67 +121,127 @@ public record RunLocks(Map<String, String> byHost, Set<String> undone) {
     return List.copyOf(runs.values());
   }
 
-  private static Optional<LockEntry> parse(String text) {
-    try {
-      return Optional.of(LockEntry.of(text));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
-  }
-
-  private static String evidence(Held run) {
+  private String evidence(Held run) {
     String hosts = MemberName.inWords(run.hosts());
     return run.entry()
         .map(
             lock ->
-                "A run of %s has locked %s since %s."
-                    .formatted(lock.owner(), hosts, lock.since().truncatedTo(ChronoUnit.SECONDS)))
+                "A run of %s has locked %s since %s.%s"
+                    .formatted(
+                        lock.owner(),
+                        hosts,
+                        lock.since().truncatedTo(ChronoUnit.SECONDS),
+                        purpose(lock).map(" It is %s."::formatted).orElse("")))
         .orElse("The lock file on %s cannot be read.".formatted(hosts));
   }
 
-  private Advice finish(Held run) {
-    List<HostCommand> commands = run.entry().flatMap(this::command).stream().toList();
+  /** The locks of earlier releases do not say it. */
+  private Optional<String> purpose(LockEntry lock) {
+    return lock.purpose()
+        .or(
+            () ->
+                Optional.ofNullable(restores.get(lock.run()))
+                    .map(restore -> "a restore or a rewind on " + restore.survivor()));
+  }
+
+  private static Advice removeFile(Held run) {
+    return Advices.of(
+        Advice.Action.RESUME,
+        "Find out who wrote %s on %s. If no run uses that file, remove it."
+            .formatted(LockEntry.FILE, MemberName.inWords(run.hosts())),
+        run.hosts(),
+        Advice.Need.REPAIR);
+  }
+
+  private List<Advice> waysToEnd(LockEntry lock, List<String> hosts, List<String> serving) {
+    if (lock.journal() == null) {
+      return List.of(
+          abandon(
+              "Wait until that run has ended. If nothing of it is active any more, abandon it.",
+              lock,
+              hosts));
+    }
+    Restore restore = restores.get(lock.run());
+    RestoreProgress progress = restore == null ? null : restore.progress();
+    Advice otherwise =
+        abandon("If that is not possible or not wanted, abandon the run.", lock, hosts);
+    if (progress == RestoreProgress.UNDONE) {
+      return List.of(
+          goOn(
+              "That run was rolled back, but not on all hosts. Repeat its rollback %s.",
+              true, lock, hosts),
+          otherwise);
+    }
+    if (restore != null && !hosts.contains(restore.survivor())) {
+      return List.of(
+          abandon(
+              "That run has ended on %s, and has left this lock behind. Abandon it."
+                  .formatted(restore.survivor()),
+              lock,
+              hosts));
+    }
+    if (!serving.isEmpty()
+        && (progress == RestoreProgress.NOT_MOVED || (restore == null && lock.restore() != null))) {
+      return List.of(
+          abandon(
+              "etcd serves, and that run would replace its data. If the run still works, ask its owner. If it has stopped, abandon it.",
+              lock,
+              hosts),
+          goOn(
+              "Only if you still want the data replaced, continue the run %s. If that loses more than was accepted, it shows the loss and asks.",
+              false, lock, hosts));
+    }
+    if (restore != null
+        && progress == RestoreProgress.MOVED
+        && !List.of(restore.survivor()).containsAll(serving)) {
+      return List.of(
+          goOn(
+              "The old cluster serves, and that run has replaced the data of one member. To keep the old cluster's writes, roll the run back %s.",
+              true, lock, hosts),
+          otherwise);
+    }
+    return List.of(
+        goOn(
+            "Finish that run first. If it still works, wait for it. If it has stopped, continue it %s.",
+            false, lock, hosts),
+        otherwise);
+  }
+
+  private static Advice abandon(String when, LockEntry lock, List<String> hosts) {
+    return Advices.onHosts(
+        Advice.Action.ABANDON,
+        when + " That changes no data, frees the locks, and works on any machine.",
+        hosts,
+        List.of(
+            new HostCommand(
+                lock.machine(), List.of("recover", "rollback", lock.run(), "--abandon"))),
+        Advice.Need.CHOICE);
+  }
+
+  /** The text has a place for the machine that began the run. */
+  private static Advice goOn(String text, boolean back, LockEntry lock, List<String> hosts) {
+    List<HostCommand> commands =
+        Stream.ofNullable(lock.journal())
+            .map(OF_RECOVER::matcher)
+            .filter(Matcher::matches)
+            .map(
+                path ->
+                    new HostCommand(
+                        lock.machine(),
+                        List.of(
+                            "recover",
+                            back || path.group("rollback") != null ? "rollback" : "resume",
+                            path.group("run"))))
+            .toList();
+    String where =
+        "on the machine "
+            + lock.machine()
+            + (commands.isEmpty() ? ", with its program and the journal " + lock.journal() : "");
     return Advices.onHosts(
         Advice.Action.RESUME,
-        cure(run),
-        run.hosts(),
+        text.formatted(where),
+        hosts,
         commands,
         commands.isEmpty() ? Advice.Need.REPAIR : Advice.Need.NOTHING);
-  }
-
-  private String cure(Held run) {
-    String remove = "remove %s on %s".formatted(LockEntry.FILE, MemberName.inWords(run.hosts()));
-    return run.entry()
-        .filter(lock -> lock.journal() != null)
-        .map(
-            lock ->
-                (undone.contains(lock.run())
-                        ? "That run was rolled back, but not on all hosts. Repeat its rollback on the machine %s%s. Only if that is not possible, %s."
-                        : "Finish that run first. If it still works, wait for it. If it has stopped, continue it on the machine %s%s. Only if it can be neither continued nor rolled back, %s.")
-                    .formatted(
-                        lock.machine(),
-                        command(lock).isPresent()
-                            ? ""
-                            : ", with its program and the journal " + lock.journal(),
-                        remove))
-        .orElse(
-            "Wait until the run with that lock has ended. If nothing of it is active any more, %s."
-                .formatted(remove));
-  }
-
-  private Optional<HostCommand> command(LockEntry lock) {
-    return Optional.ofNullable(lock.journal())
-        .map(OF_RECOVER::matcher)
-        .filter(Matcher::matches)
-        .map(
-            path ->
-                new HostCommand(
-                    lock.machine(),
-                    List.of(
-                        "recover",
-                        path.group("rollback") == null && !undone.contains(lock.run())
-                            ? "resume"
-                            : "rollback",
-                        path.group("run"))));
   }
 }

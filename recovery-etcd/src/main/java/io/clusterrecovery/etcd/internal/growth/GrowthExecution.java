@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
@@ -134,8 +135,13 @@ public final class GrowthExecution {
     if (growth.stage() == Stage.NEW) {
       growth.start().awaitReady();
     }
-    growth.start().clearing().ifPresent(c -> run.change(c, growth.start()::clear));
     List<MembershipAction> left = new ArrayList<>(growth.actions());
+    Optional<Change> clearing = growth.start().clearing();
+    if (clearing.isPresent()) {
+      // Somebody may have let this host join since the plan.
+      requireNext(left.get(0), observer().reports());
+      run.change(clearing.get(), growth.start()::clear);
+    }
     if (left.get(0) instanceof MembershipAction.Add add) {
       List<VoterReport> reports = observer().reports();
       requireNext(add, reports);

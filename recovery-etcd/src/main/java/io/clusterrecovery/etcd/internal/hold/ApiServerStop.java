@@ -41,8 +41,7 @@ public final class ApiServerStop {
             .distinct()
             .toList();
     if (!units.isEmpty()) {
-      List<String> arguments =
-          new ArrayList<>(List.of("stop", RunFolder.of(run.runId()) + "/stopped-api-servers"));
+      List<String> arguments = new ArrayList<>(List.of("stop", fileOf(run.runId())));
       arguments.addAll(units);
       runScript(host, "stopping the API server", SCRIPT, arguments.toArray(String[]::new));
     }
@@ -61,5 +60,14 @@ public final class ApiServerStop {
   /** Likewise, but only the API servers that one run has stopped. */
   public static void undo(RemoteHost host, RunId run) {
     runScript(host, "starting the API server", SCRIPT, "start", RunFolder.of(run));
+  }
+
+  /** {@return whether that run has stopped API servers on a host} */
+  public static boolean isBy(RunId run, RemoteHost host) {
+    return host.read(fileOf(run)).isPresent();
+  }
+
+  private static String fileOf(RunId run) {
+    return RunFolder.of(run) + "/stopped-api-servers";
   }
 }

@@ -8,6 +8,7 @@ import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostLogin;
+import io.clusterrecovery.internal.shared.LockEntry;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,7 +22,7 @@ public record LostHost(RemoteHost host, boolean uncheckedAccepted) {
   static final Duration LOGIN_LIMIT = Duration.ofSeconds(10);
 
   /**
-   * {@return whether the host answers, and that run has changed something there}
+   * {@return whether the host answers, and that run has locked it or changed something there}
    *
    * @param plan gets the reason, if the host is not simply silent and the login fails
    */
@@ -31,9 +32,10 @@ public record LostHost(RemoteHost host, boolean uncheckedAccepted) {
         .filter(look -> look.reach() != FailedLook.Reach.SILENT)
         .ifPresent(look -> look.tell(host.name(), plan));
     return failed.isEmpty()
-        && HostCommands.holds(
-            host,
-            "the search for the run's folder",
-            Command.of("test", "-d", RunFolder.of(run)).asRoot());
+        && (HostCommands.holds(
+                host,
+                "the search for the run's folder",
+                Command.of("test", "-d", RunFolder.of(run)).asRoot())
+            || LockEntry.readOn(host).filter(lock -> lock.run().equals(run.value())).isPresent());
   }
 }

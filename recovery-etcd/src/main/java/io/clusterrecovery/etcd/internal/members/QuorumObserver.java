@@ -134,6 +134,39 @@ public record QuorumObserver(
     return sameMembers ? seen : observe(known, known, () -> own);
   }
 
+  /**
+   * {@return those of these members whose peer port or endpoint answers now} Takes 3 seconds at
+   * most, and asks only the survivor's host.
+   */
+  public List<EtcdMember> findRunning(List<EtcdMember> others) {
+    Supplier<List<Boolean>> endpoints =
+        Concurrently.supply(
+            () ->
+                Concurrently.map(
+                    others, member -> Patience.SHORT.ask(() -> answersAtEndpoint(member), false)));
+    Map<URI, PeerPort> ports = PeerPorts.ask(survivor, others);
+    List<Boolean> answered = endpoints.get();
+    return others.stream()
+        .filter(
+            member ->
+                PeerPorts.of(member, ports) == PeerPort.OPEN
+                    || answered.get(others.indexOf(member)))
+        .toList();
+  }
+
+  private boolean answersAtEndpoint(EtcdMember member) {
+    return Concurrently.map(
+            member.clientUrls(),
+            url -> {
+              try (EtcdClient client = cluster.connect(url)) {
+                return client.status().memberId().equals(member.id());
+              } catch (EtcdCallException e) {
+                return false;
+              }
+            })
+        .contains(true);
+  }
+
   /** No member's name has a space, so each one is asked as another member. */
   private QuorumObserver withoutSurvivor() {
     return new QuorumObserver(

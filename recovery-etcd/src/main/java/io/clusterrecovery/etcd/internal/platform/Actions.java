@@ -2,8 +2,10 @@ package io.clusterrecovery.etcd.internal.platform;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -11,11 +13,44 @@ import java.util.stream.Stream;
  * Changes in their order, with the code that makes them. A plan and its run come from the same
  * value, so they cannot differ.
  */
-public record Actions(List<Change> changes, Consumer<RunContext> act) {
+public final class Actions {
+  private static final Runnable NO_CHECK = () -> {};
   public static final Actions NONE = unplanned(run -> {});
 
+  private final List<Change> changes;
+
+  /** Also takes a check for the first change. */
+  private final BiConsumer<RunContext, Runnable> act;
+
+  public Actions(List<Change> changes, Consumer<RunContext> act) {
+    this(
+        changes,
+        (run, check) -> {
+          check.run();
+          act.accept(run);
+        });
+  }
+
+  private Actions(List<Change> changes, BiConsumer<RunContext, Runnable> act) {
+    this.changes = changes;
+    this.act = act;
+  }
+
   public static Actions of(Change change, Consumer<RunContext> act) {
-    return new Actions(List.of(change), run -> run.change(change, () -> act.accept(run)));
+    return new Actions(
+        List.of(change),
+        (run, check) ->
+            run.change(
+                change,
+                () -> {
+                  try {
+                    check.run();
+                  } catch (RecoveryException e) {
+                    run.markUndone(change);
+                    throw e;
+                  }
+                  act.accept(run);
+                }));
   }
 
   /**
@@ -25,9 +60,39 @@ public record Actions(List<Change> changes, Consumer<RunContext> act) {
     return new Actions(List.of(), act);
   }
 
+  public List<Change> changes() {
+    return changes;
+  }
+
+  public Consumer<RunContext> act() {
+    return run -> act.accept(run, NO_CHECK);
+  }
+
   public Actions then(Actions next) {
     return new Actions(
-        Stream.concat(changes.stream(), next.changes.stream()).toList(), act.andThen(next.act));
+        Stream.concat(changes.stream(), next.changes.stream()).toList(),
+        (run, check) -> {
+          act.accept(run, changes.isEmpty() ? NO_CHECK : check);
+          next.act.accept(run, changes.isEmpty() ? check : NO_CHECK);
+        });
+  }
+
+  /**
+   * {@return these actions with a check inside the first change, after its question and its journal
+   * entry}
+   */
+  public Actions checkedBy(Consumer<RunContext> check) {
+    return changes.isEmpty()
+        ? this
+        : new Actions(
+            changes,
+            (run, outer) ->
+                act.accept(
+                    run,
+                    () -> {
+                      outer.run();
+                      check.accept(run);
+                    }));
   }
 
   public Actions onlyIf(boolean needed) {
@@ -37,6 +102,6 @@ public record Actions(List<Change> changes, Consumer<RunContext> act) {
   /** Adds the changes to a plan, and returns the code that makes them. */
   public Consumer<RunContext> addTo(Plan.Builder plan) {
     changes.forEach(plan::change);
-    return act;
+    return act();
   }
 }

@@ -16,6 +16,10 @@ import io.clusterrecovery.internal.shared.HostScripts;
  * keeps its owner, mode and label.
  */
 public final class DataDirectoryScripts {
+  /** The beginning of each script that moves data which etcd may have run on. */
+  public static final String REQUIRE_CLOSED =
+      HostScripts.text(DataDirectoryScripts.class, "require-closed.sh");
+
   /**
    * Proves that there is restored data, and gives it the owner of the data directory and the
    * SELinux label of the old data.
@@ -27,7 +31,8 @@ public final class DataDirectoryScripts {
    * Moves data to a new numbered folder with a manifest, unless that was done. Arguments: data
    * directory, where it goes, what it is, and what must be there to take its place, if anything.
    */
-  static final String MOVE = HostScripts.load(DataDirectoryScripts.class, "move-aside.sh");
+  static final String MOVE =
+      REQUIRE_CLOSED + HostScripts.load(DataDirectoryScripts.class, "move-aside.sh");
 
   /**
    * Copies the data to a folder with a manifest, unless that was done. Arguments: data directory,
@@ -53,7 +58,8 @@ public final class DataDirectoryScripts {
    * Moves the restored data in by one rename: either it is there, or nothing is. What was found
    * before is always on record, so that an interrupted attempt knows whose data is in place.
    */
-  static final String MOVE_IN = HostScripts.load(DataDirectoryScripts.class, "move-in.sh");
+  static final String MOVE_IN =
+      REQUIRE_CLOSED + HostScripts.load(DataDirectoryScripts.class, "move-in.sh");
 
   /** Writes down how a unit is, unless that was done. Arguments: unit, file. */
   private static final String NOTE_UNIT =

@@ -5,8 +5,8 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.RestoreMethod.Gate;
 
 /**
- * The order of a restore. All slow work comes before the gate, because lost members can return at
- * any time. Nothing destructive comes before it.
+ * The order of a restore. Lost members can return at any time. So the gate comes directly before
+ * the first destructive change, and looks once more directly before the start.
  *
  * @param stage prepares the new data, and leaves etcd and its data alone
  * @param stop stops etcd, and keeps it from starting
@@ -22,7 +22,12 @@ public record RestoreSequence(Actions stage, Actions stop, Actions replace, Acti
    */
   public Actions remaining(Gate gate, boolean inPlace) {
     Actions proof = new Actions(gate.changes(), run -> gate.pass(run, stop.changes()));
-    return inPlace ? start : stage.then(proof).then(stop).then(replace).then(start);
+    return stage
+        .then(proof)
+        .then(stop)
+        .then(replace)
+        .onlyIf(!inPlace)
+        .then(start.checkedBy(gate::passBeforeStart));
   }
 
   /** {@return a change of a restore} Journals of earlier releases hold these ids. */

@@ -56,6 +56,7 @@ final class FenceUndo {
       RestoreSettings settings, RunId undone, boolean restored, RunContext run, Plan.Builder plan) {
     FenceUndo undo = new FenceUndo(settings, undone, plan);
     undo.findHosts();
+    undo.starting.values().forEach(run::lockAlso);
     undo.keepSuperseded(restored);
     undo.keepOtherFences();
     undo.keepEmptied();
@@ -195,7 +196,8 @@ final class FenceUndo {
     return acting -> {
       unfences.forEach(unfence -> unfence.accept(acting));
       for (RemoteHost host : answering) {
-        if (settings.rewind()) {
+        // On another machine, nobody knows whether the run was a rewind.
+        if (settings.rewind() || ApiServerStop.isBy(undone, host)) {
           ApiServerStop.undo(host, undone);
         }
         if (settings.apiHosts().contains(host)) {

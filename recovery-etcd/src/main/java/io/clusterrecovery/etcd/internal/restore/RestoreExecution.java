@@ -36,6 +36,7 @@ record RestoreExecution(
     RestoreSettings settings,
     RestoreSource source,
     RestoreCheckpoint memory,
+    OldDataWatch oldData,
     SafetySnapshots safety,
     PlannedGate gate,
     Restoration restoration,
@@ -52,9 +53,10 @@ record RestoreExecution(
     if (settings.rewind()) {
       wayBack.begin();
     }
+    oldData.record(run);
     memory.keep(run);
     Optional<SafetySnapshot> before =
-        settings.rewind() ? Optional.empty() : Optional.of(safety.before(run));
+        settings.rewind() ? Optional.empty() : Optional.of(safety.before(oldData, run));
     RestoreMarker.begin(settings.survivor(), run.runId());
     VerifiedEtcd verified = restoreAndVerify(run);
     revisions.resolveIfBumped(verified, run);
@@ -131,7 +133,11 @@ record RestoreExecution(
   private RecoveryException withDataState(RecoveryException e, RunContext run) {
     String found = FailureText.of(e) + ". " + state();
     String next =
-        e.next() + " " + (e.code() == Code.QUORUM_IS_THERE ? ROLL_BACK : UnfinishedRestore.NEXT);
+        e.code() == Code.LOST_MEMBER_ALIVE && (gate.isPassed() || restoration.inPlace())
+            ? e.next()
+            : e.next()
+                + " "
+                + (e.code() == Code.QUORUM_IS_THERE ? ROLL_BACK : UnfinishedRestore.NEXT);
     if (e instanceof TimedOutException t) {
       return new TimedOutException(
           t.waitingFor(), t.limit(), found, run.changed(), t.unknown(), next, e);

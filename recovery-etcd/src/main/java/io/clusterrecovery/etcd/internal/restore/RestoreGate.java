@@ -29,6 +29,7 @@ final class RestoreGate implements PlannedGate {
   private final Supplier<Optional<EndpointStatus>> survivor;
   private final List<Consumer<RunContext>> fences = new ArrayList<>();
   private final List<Change> changes = new ArrayList<>();
+  private final Consumer<RunContext> beforeStart;
   private boolean passed;
 
   /**
@@ -36,11 +37,14 @@ final class RestoreGate implements PlannedGate {
    *
    * @param voters asks all members at the same time, which takes some seconds
    * @param survivor asks the survivor's etcd; empty if it does not answer
+   * @param beforeStart throws if another member runs again
    */
   RestoreGate(
       GateRules rules,
       Supplier<QuorumObservation> voters,
-      Supplier<Optional<EndpointStatus>> survivor) {
+      Supplier<Optional<EndpointStatus>> survivor,
+      Consumer<RunContext> beforeStart) {
+    this.beforeStart = beforeStart;
     this.rules = rules;
     this.voters = voters;
     this.survivor = survivor;
@@ -53,6 +57,11 @@ final class RestoreGate implements PlannedGate {
     fences.forEach(fence -> fence.accept(run));
     require(rules.beforeStop(seen, survivor.get()));
     passed = true;
+  }
+
+  @Override
+  public void passBeforeStart(RunContext run) {
+    beforeStart.accept(run);
   }
 
   private static void require(List<Refusal> refusals) {

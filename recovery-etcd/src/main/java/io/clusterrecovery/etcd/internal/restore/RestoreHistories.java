@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.Concurrently;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -116,6 +117,14 @@ final class RestoreHistories {
         || seen.named(host.name())
             .map(member -> member.host().isReached())
             .orElse(!host.isSilent());
+  }
+
+  /** {@return the revision of each host's data, by the name of its member} */
+  Map<String, Long> revisions() {
+    return answers().stream()
+        .collect(
+            Collectors.toMap(
+                HostHistory::name, host -> host.history().map(MemberHistory::revision).orElse(0L)));
   }
 
   /** {@return the ids of the members whose data was compared, also of those that nobody lists} */

@@ -110,6 +110,8 @@ public final class RestorePlanner {
   }
 
   public Prepared<RestoreResult> prepared() {
+    plan.note(PlanNotes.RESTORE.of(settings.words()));
+    MemberFence.lockAgain(settings, run);
     return prepared(() -> new RestoreHistories(settings, run));
   }
 
@@ -189,7 +191,8 @@ public final class RestorePlanner {
         new RestoreGate(
             new GateRules(seen, source.tellsVoters(), settings.others().witnessRequired()),
             () -> seen,
-            observer::survivorStatus);
+            observer::survivorStatus,
+            acting -> {});
     LossConfirmation.tell(
         seen.members(),
         MemberFence.addAll(settings, seen, gate, run, plan),
@@ -321,7 +324,8 @@ public final class RestorePlanner {
             new RestoreGate(
                 new GateRules(seen, votersKnown, settings.others().witnessRequired()),
                 again,
-                observer::survivorStatus);
+                observer::survivorStatus,
+                acting -> RunningOldMembers.requireNoneBack(settings, seen, acting));
     PlannedGate gate =
         settings.rewind()
             ? new RewindGate(
@@ -376,6 +380,11 @@ public final class RestorePlanner {
     if (!restoration.inPlace() || histories.hasNewWord()) {
       histories.tell(source, seen, plan);
     }
+    OldDataWatch old =
+        restoration.inPlace()
+            ? OldDataWatch.ofOthers(settings, seen, data, run)
+            : OldDataWatch.of(settings, seen, own, data, histories.revisions(), run);
+    old.tell(restoration.inPlace() || source instanceof RestoreSource.FromSnapshot, plan);
     SafetySnapshots safety =
         new SafetySnapshots(settings, seen.status().isPresent() && !restoration.inPlace());
     safety.describe(Math.max(source.size(), own.size()), plan);
@@ -385,6 +394,7 @@ public final class RestorePlanner {
             settings,
             source,
             memory,
+            old,
             safety,
             gate,
             restoration,

@@ -59,7 +59,7 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
     if (restoration.inPlace()) {
       EndedRestore.of(RestoreRecord.readAll(settings.survivor()), run)
           .map(EndedRestore::refusal)
-          .or(() -> RunningOldMembers.refusalToStart(settings, seen))
+          .or(() -> RunningOldMembers.refusalToStart(settings, seen, run))
           .ifPresent(refusals::add);
       return refusals;
     }

@@ -24,6 +24,8 @@ import io.clusterrecovery.etcd.internal.restore.RestoreMarker.Undoing;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -38,14 +40,6 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
   public RestoreRollback(RestoreSettings settings, Optional<RunId> wanted) {
     this.settings = settings;
     this.wanted = wanted;
-  }
-
-  /** {@return the runs whose restore on a host was rolled back, wholly or in part} */
-  public static List<RunId> undoneOn(RemoteHost host) {
-    return RestoreMarker.on(host).stream()
-        .filter(marker -> marker.undoing() != Undoing.NOT)
-        .map(RestoreMarker::run)
-        .toList();
   }
 
   @Override
@@ -106,6 +100,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     Consumer<RunContext> unfence =
         FenceUndo.prepare(settings, undone, undo.stage() == Undo.Stage.RESTORED, run, plan);
     if (undo.stage() != Undo.Stage.NOT_MOVED) {
+      plan.note(PlanNotes.MOVES_DATA.of(""));
       laterRestore(trace, run).ifPresent(plan::refuse);
     }
     if (undo.stage() == Undo.Stage.RESTORED) {
@@ -116,6 +111,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     return new Prepared<>(
         plan.build(),
         acting -> {
+          requireSameStage(undone, undo, acting);
           requireNothingLost(trace, undo);
           RestoreMarker.undoing(settings.survivor(), undone);
           undo.act().accept(acting);
@@ -147,6 +143,24 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
                     "The later run %s has replaced etcd's data on %s again."
                         .formatted(later.run(), host.name()),
                     "Keep that data, or roll that run back first."));
+  }
+
+  /** The other run may have gone on until this one took its locks. */
+  private void requireSameStage(RunId undone, Undo planned, RunContext run) {
+    RemoteHost host = settings.survivor();
+    Undo now =
+        ReadOnlyWork.run(
+            () ->
+                settings
+                    .method()
+                    .prepareUndo(host, undone, run, Plan.of(operation(), host.name())));
+    if (now.stage() != planned.stage()) {
+      throw refused(
+          Code.PLAN_DRIFTED,
+          "Run %s has moved etcd's data on %s since this plan was made."
+              .formatted(undone, host.name()),
+          "Make a new plan and read it.");
+    }
   }
 
   private boolean mayBeKubernetes() {

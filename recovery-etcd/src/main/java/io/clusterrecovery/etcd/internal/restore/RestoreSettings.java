@@ -191,7 +191,9 @@ public record RestoreSettings(
     return all;
   }
 
-  /** The hosts to lock. Those of lost members are left out: they may be other machines by now. */
+  /**
+   * The hosts to lock. {@link MemberFence} adds those of lost members where it finds the member.
+   */
   public List<RemoteHost> hosts() {
     return Stream.of(List.of(survivor()), memberHosts().values(), apiHosts())
         .flatMap(Collection::stream)
@@ -206,6 +208,14 @@ public record RestoreSettings(
             given -> kind.emptyHost() && given.getValue().host().name().equals(survivor().name()))
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
+  }
+
+  /** {@return the kind of the restore, for people who find its lock} */
+  String words() {
+    return rewind()
+        ? "a rewind, which discards every write after its snapshot"
+        : "a restore of %s on %s"
+            .formatted(snapshot.isPresent() ? "a snapshot" : "the member's own data", memberName());
   }
 
   boolean rewind() {

@@ -142,14 +142,21 @@ final class RewindGate implements PlannedGate {
     RewindSnapshot snapshot = new RewindSnapshot(settings, run);
     snapshot.renew(before, givenUp);
     fences.forEach(fence -> fence.accept(run));
+    OldDataWatch.recordStopped(settings, run);
     snapshot.report();
     QuorumObservation stopped = run.await(RestoreGate.LOOK, () -> Poll.done(withSurvivor()));
     new RestoreGate(
             new GateRules(stopped, true, settings.others().witnessRequired()),
             this::withSurvivor,
-            settings.observer(Patience.FULL)::survivorStatus)
+            settings.observer(Patience.FULL)::survivorStatus,
+            this::passBeforeStart)
         .pass(run);
     passed = true;
+  }
+
+  @Override
+  public void passBeforeStart(RunContext run) {
+    RunningOldMembers.requireNoneBack(settings, planned, run);
   }
 
   /** In a cluster of one, only the survivor's own host can show that quorum is gone. */

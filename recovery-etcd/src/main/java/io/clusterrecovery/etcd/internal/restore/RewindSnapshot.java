@@ -111,6 +111,7 @@ final class RewindSnapshot {
         files.replaceBefore(
             EtcdEndpoints.of(settings.etcd()).preferring(List.of(source.getKey())).asCluster(),
             run);
+    OldDataWatch.recordUpTo(saved.contents().revision(), run);
     Path kept = files.protect(saved.file());
     run.once(
         SAVED + (attempts() + 1),

@@ -1,20 +1,28 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
+import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What follows when {@link OldMembers} still run after a restore: there may be two clusters. A
@@ -23,10 +31,20 @@ import java.util.Optional;
 final class RunningOldMembers {
   private static final String SEEN = "oldMembersSeen";
   private static final String STOPPED = "oldMembersStopped";
-  private static final String DECIDE =
-      "Decide which cluster to keep. For the restored one, stop etcd and the API server on those"
-          + " hosts for good, then resume the run. For the old one, ";
-  private static final String DECIDE_OR_STOP = DECIDE + "stop both on the survivor.";
+  private static final String MAJORITY = "oldMajorityReturned";
+  private static final String GIVE_UP =
+      "To give those writes up, stop etcd and the API server on those hosts for good, then resume the run.";
+
+  /**
+   * A member exits when a cluster with its id says that it was removed (etcd, {@code
+   * errMemberRemoved} in rafthttp). Its data stays as it was.
+   */
+  private static final String DECIDE_OR_STOP =
+      "Decide which cluster to keep. For the old one with its later writes, stop etcd and the API server on the survivor, and start etcd on those hosts if it has ended there. "
+          + GIVE_UP;
+
+  private static final Wait LOOK =
+      Wait.named("the other members are still down", Duration.ofMinutes(1));
 
   private RunningOldMembers() {}
 
@@ -51,7 +69,10 @@ final class RunningOldMembers {
 
   static RecoveryException failure(List<String> seen, RunContext run) {
     return run.failure(
-        Code.LOST_MEMBER_ALIVE, found(String.join("; ", seen)), DECIDE_OR_STOP, null);
+        Code.LOST_MEMBER_ALIVE,
+        found("have tried to connect to it", String.join("; ", seen)),
+        DECIDE_OR_STOP,
+        null);
   }
 
   /**
@@ -74,30 +95,70 @@ final class RunningOldMembers {
     return running.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new Refusal(Code.LOST_MEMBER_ALIVE, found(MemberName.labels(running)), DECIDE_OR_STOP));
+            new Refusal(
+                Code.LOST_MEMBER_ALIVE,
+                found("still run", MemberName.labels(running)),
+                DECIDE_OR_STOP));
   }
 
   /**
    * {@return why a resumed run must not start etcd on the restored data} An earlier attempt has
    * passed the gate, and members may have returned since.
    */
-  static Optional<Refusal> refusalToStart(RestoreSettings settings, QuorumObservation seen) {
-    List<EtcdMember> alive =
-        seen.othersAlive().stream()
-            .filter(m -> !m.peerUrls().contains(settings.peerUrl()))
+  static Optional<Refusal> refusalToStart(
+      RestoreSettings settings, QuorumObservation seen, RunContext run) {
+    return seen.status().isPresent()
+        ? Optional.empty()
+        : refusalToStart(settings, seen, seen.othersAlive(), run);
+  }
+
+  /** The last look before restored data starts. The gate's proof may be minutes old by then. */
+  static void requireNoneBack(RestoreSettings settings, QuorumObservation planned, RunContext run) {
+    List<EtcdMember> others =
+        planned.members().stream()
+            .filter(m -> m.standing() != MemberEvidence.Standing.SURVIVOR)
+            .map(MemberEvidence::member)
             .toList();
-    if (seen.status().isPresent() || alive.isEmpty()) {
+    List<EtcdMember> running =
+        run.await(
+            LOOK,
+            () ->
+                Poll.done(
+                    ReadOnlyWork.run(() -> settings.observer(Patience.FULL).findRunning(others))));
+    Optional<Refusal> refusal = refusalToStart(settings, planned, running, run);
+    if (refusal.isPresent()) {
+      throw new RefusedException(refusal.get(), null);
+    }
+  }
+
+  private static Optional<Refusal> refusalToStart(
+      RestoreSettings settings, QuorumObservation seen, List<EtcdMember> running, RunContext run) {
+    List<EtcdMember> alive =
+        running.stream().filter(m -> !m.peerUrls().contains(settings.peerUrl())).toList();
+    if (alive.isEmpty()) {
       return Optional.empty();
     }
+    if (2 * alive.stream().filter(EtcdMember::votes).count()
+        > seen.members().stream().filter(m -> m.member().votes()).count()) {
+      run.once(
+          MAJORITY, () -> alive.stream().map(MemberName::given).collect(Collectors.joining("\n")));
+    }
+    String keep =
+        settings.kind().emptyHost()
+            ? "abandon this run, and switch its host off"
+            : "roll this run back now";
     return Optional.of(
         new Refusal(
             Code.LOST_MEMBER_ALIVE,
             "The restored data is in place, but members of the old cluster run again: %s. A start could make two clusters."
                 .formatted(MemberName.labels(alive)),
-            DECIDE
-                + (settings.kind().emptyHost()
-                    ? "leave this run unfinished."
-                    : "roll this run back.")));
+            "To keep their writes, %s: a reboot could start the restored data. %s"
+                .formatted(keep, GIVE_UP)));
+  }
+
+  /** {@return the members that this run has seen running again, if they were enough for quorum} */
+  static List<String> returnedMajority(RunContext run) {
+    return run.remembered(MAJORITY).stream().flatMap(String::lines).toList();
   }
 
   /** From now on, new members may have the addresses of the old ones. */
@@ -110,8 +171,8 @@ final class RunningOldMembers {
             });
   }
 
-  private static String found(String members) {
-    return "etcd is restored, but members of the old cluster still run: %s. Two clusters may take writes."
-        .formatted(members);
+  private static String found(String sign, String members) {
+    return "etcd is restored, but members of the old cluster %s: %s. Two clusters may take writes."
+        .formatted(sign, members);
   }
 }

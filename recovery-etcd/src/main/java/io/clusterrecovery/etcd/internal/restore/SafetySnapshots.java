@@ -105,7 +105,7 @@ final class SafetySnapshots {
   }
 
   /** What etcd cannot give is kept all the same: its data is moved, never removed. */
-  SafetySnapshot before(RunContext run) {
+  SafetySnapshot before(OldDataWatch old, RunContext run) {
     if (settings.forces(Setting.WITHOUT_SAFETY_SNAPSHOTS)) {
       return none(SWITCHED_OFF + "; " + MOVED);
     }
@@ -113,7 +113,11 @@ final class SafetySnapshots {
       return none("etcd did not answer; " + MOVED);
     }
     try {
-      return taken("before", run, "the survivor before the restore");
+      // The snapshot of an earlier attempt lacks the later writes.
+      return taken(
+          old.hasMoved() ? "before-" + old.now().highest() : "before",
+          run,
+          "the survivor before the restore");
     } catch (RefusedException e) {
       if (OURS.contains(e.code())) {
         throw e;

@@ -2,6 +2,7 @@
 set -eu
 [ -z "${4:-}" ] || [ -e "$4" ] || { echo "there is nothing to move in" >&2; exit 1; }
 [ -e "$1/member" ] || exit 0
+require_closed "$1"
 n=1
 while [ -e "$2-$n" ]; do n=$((n + 1)); done
 umask 077

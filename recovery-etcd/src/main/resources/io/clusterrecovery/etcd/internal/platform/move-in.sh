@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 set -eu
 [ ! -e "$1/member" ] || { echo "other data came in between" >&2; exit 1; }
+require_closed "$2"
 if ! [ -e "$3-1" ]; then
   umask 077
   mkdir -p "$3-1"

@@ -27,6 +27,7 @@ import io.clusterrecovery.etcd.internal.history.PastRestore;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Operator;
+import io.clusterrecovery.etcd.internal.restore.RestoreProgress;
 import io.clusterrecovery.etcd.internal.status.MemberStatus;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.status.StatusObservation;
@@ -528,16 +529,23 @@ class DiagnosisRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "damaged, r0, /s/cluster-recovery/runs/20260101-120000-9b1fa0/journal, recover resume 20260101-120000-9b1fa0",
-    "damaged, r0, /s/cluster-recovery/runs/20260101-120000/journal, recover resume 20260101-120000",
-    "foreign, r0, /own/20260101-120000/journal, recover resume /own/20260101-120000",
-    "full, r0, /s/cluster-recovery/runs/20260101-120000/rollback-journal, recover rollback 20260101-120000",
-    "stopped, r1, /s/cluster-recovery/runs/20260101-120000/journal, recover rollback 20260101-120000",
-    "serves, r0, /program/journal, ''",
-    "stopped, r0, , ''"
+    "damaged, a, VERIFIED, /s/cluster-recovery/runs/20260101-120000-9b1fa0/journal, resume 20260101-120000-9b1fa0; abandon",
+    "damaged, , , /s/cluster-recovery/runs/20260101-120000/journal, resume 20260101-120000; abandon",
+    "foreign, , , /own/20260101-120000/journal, resume /own/20260101-120000; abandon",
+    "full, , , /s/cluster-recovery/runs/20260101-120000/rollback-journal, rollback 20260101-120000; abandon",
+    "stopped, a, UNDONE, /own/20260101-120000/journal, rollback /own/20260101-120000; abandon",
+    "serves, a, NOT_MOVED, /own/20260101-120000/journal, abandon; resume /own/20260101-120000",
+    "stopped, c, MOVED, /own/20260101-120000/journal, rollback /own/20260101-120000; abandon",
+    "stopped, b, VERIFIED, /own/20260101-120000/journal, abandon",
+    "serves, , , /program/journal, abandon",
+    "stopped, , , , abandon"
   })
-  void decide_runHoldsLocks_advisesOnlyToFinishIt(
-      String state, String undone, @Nullable String journal, String command) {
+  void decide_runHoldsLocks_advisesOnlyToEndIt(
+      String state,
+      @Nullable String survivor,
+      RestoreProgress progress,
+      @Nullable String journal,
+      String commands) {
     String lock = new LockEntry("r1", "alice", "laptop", "7", Instant.EPOCH, journal, null).text();
 
     EtcdDiagnosis found =
@@ -550,15 +558,22 @@ class DiagnosisRulesTest {
                 false,
                 Optional.empty(),
                 BackupPosition.NONE,
-                new RunLocks(Map.of("a", lock, "c", lock), Set.of(undone))));
+                new RunLocks(
+                    Map.of("a", lock, "c", lock),
+                    survivor == null
+                        ? Map.of()
+                        : Map.of("r1", new RunLocks.Restore(survivor, progress)))));
 
     assertThat(found.causes().get(0).evidence()).contains("run of alice has locked a and c");
-    assertThat(found.advice()).extracting(Advice::action).containsExactly(Advice.Action.RESUME);
+    assertThat(found.advice())
+        .extracting(Advice::action)
+        .isSubsetOf(Advice.Action.RESUME, Advice.Action.ABANDON);
     assertThat(
-            found.advice().get(0).commands().stream()
-                .flatMap(one -> one.words().stream())
-                .collect(Collectors.joining(" ")))
-        .isEqualTo(command);
+            found.advice().stream()
+                .flatMap(advice -> advice.commands().stream())
+                .map(one -> String.join(" ", one.words()).replace("recover ", ""))
+                .collect(Collectors.joining("; ")))
+        .isEqualTo(commands.replace("abandon", "rollback r1 --abandon"));
   }
 
   @Test

@@ -149,7 +149,8 @@ class RestoreGateTest {
             () -> {
               done.add("ask");
               return survivor;
-            });
+            },
+            unused -> {});
     gate.addFence(
         unused -> {
           done.add("fence");

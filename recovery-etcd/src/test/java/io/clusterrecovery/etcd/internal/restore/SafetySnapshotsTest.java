@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.SafetySnapshot;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.members.Witnesses;
+import io.clusterrecovery.internal.shared.OldData;
 import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.nio.file.Files;
@@ -32,7 +33,8 @@ class SafetySnapshotsTest {
 
   @Test
   void before_etcdThatDoesNotGiveIt_goesOnByTheDataThatIsMoved() {
-    SafetySnapshot none = of(folder, true, false).before(RUN);
+    SafetySnapshot none =
+        of(folder, true, false).before(new OldDataWatch(OldData.NONE, OldData.NONE), RUN);
 
     assertThat(none.file()).isEmpty();
     assertThat(none.words()).contains("the old data is kept as the safety copy");
@@ -41,14 +43,21 @@ class SafetySnapshotsTest {
 
   @Test
   void before_etcdThatDoesNotAnswer_isNotAsked() {
-    assertThat(of(folder, false, false).before(RUN).words()).contains("etcd did not answer");
+    assertThat(
+            of(folder, false, false)
+                .before(new OldDataWatch(OldData.NONE, OldData.NONE), RUN)
+                .words())
+        .contains("etcd did not answer");
   }
 
   @Test
   void before_folderThatCannotBeMade_isRefusedSinceNothingIsChangedYet() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
 
-    assertThatThrownBy(() -> of(file.resolve("in"), true, false).before(RUN))
+    assertThatThrownBy(
+            () ->
+                of(file.resolve("in"), true, false)
+                    .before(new OldDataWatch(OldData.NONE, OldData.NONE), RUN))
         .isInstanceOfSatisfying(
             RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.FILE_UNWRITABLE));
   }

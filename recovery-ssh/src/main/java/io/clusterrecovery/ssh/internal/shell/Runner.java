@@ -6,6 +6,7 @@ import io.clusterrecovery.PrintedLine;
 import io.clusterrecovery.PrintedLine.Stream;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.TimedOutException;
+import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.StillRunning;
@@ -125,8 +126,13 @@ public final class Runner {
   }
 
   private Finished run(Task task, Starting starting, Awaiting awaiting) {
-    return QuickLook.runCommand(
-        failures.host(), task.command().limit(), limit -> run(task, starting, awaiting, limit));
+    Optional<LockProof> proof = LockProof.of(failures.host(), task.command());
+    Task sent = proof.map(task::proving).orElse(task);
+    Finished finished =
+        QuickLook.runCommand(
+            failures.host(), task.command().limit(), limit -> run(sent, starting, awaiting, limit));
+    proof.ifPresent(lock -> lock.requirePassed(finished.status(), finished.err()::text));
+    return finished;
   }
 
   private Finished run(Task task, Starting starting, Awaiting awaiting, Duration limit) {

@@ -2,6 +2,7 @@ package io.clusterrecovery.ssh.internal.shell;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.LockProof;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,5 +23,9 @@ record Task(String what, Command command, boolean reads) {
     Secret input = stdin == null ? null : Secret.of(stdin);
     Command command = new Command(arguments, Map.of(), null, Command.RunAs.ROOT, input, limit);
     return new Task(what, command, stdin != null);
+  }
+
+  Task proving(LockProof proof) {
+    return new Task(what, proof.addTo(command), reads);
   }
 }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
+import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 
 /** What is done to a master of OpenShift 4 around its recovery scripts, each safe to repeat. */
 final class OpenShift4HostScripts {
@@ -48,10 +49,12 @@ final class OpenShift4HostScripts {
    * goes.
    */
   static final String MOVE_DATA =
-      SAME_MOUNT
+      DataDirectoryScripts.REQUIRE_CLOSED
+          + SAME_MOUNT
           + """
           set -eu
           [ ! -e "$2/member" ] && [ ! -e "$2/none" ] || exit 0
+          require_closed "$1"
           umask 077
           mkdir -p "$2"
           if [ ! -e "$1/member" ]; then
@@ -80,8 +83,10 @@ final class OpenShift4HostScripts {
    * stays.
    */
   static final String TIDY =
-      """
+      DataDirectoryScripts.REQUIRE_CLOSED
+          + """
       set -eu
+      require_closed "$1"
       n=1
       while [ -e "$3/leftovers-$n" ]; do n=$((n + 1)); done
       umask 077

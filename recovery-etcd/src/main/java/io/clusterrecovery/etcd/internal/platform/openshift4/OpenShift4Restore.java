@@ -116,14 +116,14 @@ public final class OpenShift4Restore implements Restoration {
     List<OpenShift4Action> now =
         settles() ? actions.subList(0, actions.indexOf(USUAL_POD)) : actions;
     int stop = now.indexOf(STOP);
+    int start =
+        (int) now.stream().takeWhile(action -> action != START && action != USUAL_POD).count();
+    Actions starting = of(now.subList(start, now.size()));
     if (inPlace || stop < 0) {
-      return of(now);
+      return of(now.subList(0, start)).then(starting.checkedBy(order.gate()::passBeforeStart));
     }
     return new RestoreSequence(
-            of(now.subList(0, stop)),
-            of(List.of(STOP)),
-            of(now.subList(stop + 1, now.size())),
-            Actions.NONE)
+            of(now.subList(0, stop)), of(List.of(STOP)), of(now.subList(stop + 1, start)), starting)
         .remaining(order.gate(), false);
   }
 

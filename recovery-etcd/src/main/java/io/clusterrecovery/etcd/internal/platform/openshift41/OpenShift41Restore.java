@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
+import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.RestoredRevision;
 import io.clusterrecovery.etcd.internal.platform.SnapshotStaging;
@@ -143,6 +144,11 @@ public final class OpenShift41Restore implements Restoration {
       switch (action) {
         case RUN_SCRIPT -> runScript(run);
         case UPLOAD -> upload(run);
+        case PUT_RIGHT ->
+            Actions.of(change(action), any -> putRight())
+                .checkedBy(order.gate()::passBeforeStart)
+                .act()
+                .accept(run);
         case KEEP -> {
           requireAsWanted(run);
           run.change(change(action), this::keep);
@@ -161,7 +167,7 @@ public final class OpenShift41Restore implements Restoration {
           OpenShift41HostScripts.archiveAssets(host, runFolder + "/assets-before");
       case END_ETCD ->
           HostCommands.runScript(host, "stopping etcd", OpenShift41HostScripts.END_ETCD);
-      case PUT_RIGHT -> putRight();
+
       default -> throw new IllegalStateException(action + " is no single act");
     }
   }

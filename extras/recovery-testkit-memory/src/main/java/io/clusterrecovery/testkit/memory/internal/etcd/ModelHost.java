@@ -17,6 +17,8 @@ import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdConnector;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,8 +43,19 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, EtcdC
 
   /** Has something done there that takes a moment. */
   <T> T does(String what, Function<Machine, T> act) {
+    return does(what, Command.of(what).asRoot(), act);
+  }
+
+  private <T> T does(String what, Command command, Function<Machine, T> act) {
+    Optional<LockProof> proof = LockProof.of(name(), command);
     return world.call(
-        machine, what, new Ends(LIMIT, unreachable(), broken()), at -> Optional.of(act.apply(at)));
+        machine,
+        what,
+        new Ends(LIMIT, unreachable(), broken()),
+        at -> {
+          proof.ifPresent(lock -> lock.requireIn(at.files.getOrDefault(LockEntry.FILE, "")));
+          return Optional.of(act.apply(at));
+        });
   }
 
   /** Starts slow work there, and waits as long as that takes. */
@@ -70,7 +83,9 @@ record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, EtcdC
   public CommandResult run(Command command) {
     String name = HostScripts.nameOf(command);
     Function<Machine, CommandResult> answer = at -> ModelShell.run(world, at, command);
-    return name.equals(HealthAnswers.PREFLIGHT) ? atOnce(name, answer) : does(name, answer);
+    return name.equals(HealthAnswers.PREFLIGHT)
+        ? atOnce(name, answer)
+        : does(name, command, answer);
   }
 
   @Override

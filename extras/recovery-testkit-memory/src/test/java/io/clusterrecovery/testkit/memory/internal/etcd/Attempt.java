@@ -12,11 +12,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
@@ -70,17 +72,31 @@ final class Attempt {
   boolean struck;
   boolean hasMissedRead;
 
+  /** Whether somebody else has acted while it was frozen. */
+  boolean overtaken;
+
   private final StorySite site;
   private final World world;
   private final Step step;
   private final List<Attempt> earlier;
   private final int faultsBefore;
+  private final Predicate<Attempt> freeze;
+
+  /** The keys that clients had written when it ended. */
+  private Set<String> writtenAfter;
 
   /** The plan that was accepted for this very attempt; null without one. */
   private RunbookPlan accepted;
 
   /** The step gives the fault within this attempt. */
-  Attempt(StorySite site, TypedCommand command, Kind kind, Step step, List<Attempt> earlier) {
+  Attempt(
+      StorySite site,
+      TypedCommand command,
+      Kind kind,
+      Step step,
+      List<Attempt> earlier,
+      Predicate<Attempt> freeze) {
+    this.freeze = freeze;
     this.site = site;
     this.world = site.world;
     this.command = command;
@@ -107,6 +123,15 @@ final class Attempt {
     return ofCommand().filter(this::hasSameGoal).map(one -> one.accepted).filter(Objects::nonNull);
   }
 
+  /** {@return the keys that were written after the last attempt whose plan was accepted} */
+  Set<String> writtenSinceAcceptance() {
+    Set<String> keys = new HashSet<>(writtenBefore);
+    ofCommand()
+        .filter(one -> hasSameGoal(one) && one.accepted != null)
+        .forEach(one -> keys.removeAll(one.writtenAfter));
+    return keys;
+  }
+
   private Stream<Attempt> ofCommand() {
     return Stream.concat(earlier.stream(), Stream.of(this))
         .filter(one -> one.command.equals(command));
@@ -131,6 +156,7 @@ final class Attempt {
   /** {@return whether it works under an accepted plan, with no fault since but a kill} */
   boolean mustSucceed() {
     return !hasMissedRead
+        && series().stream().noneMatch(one -> one.overtaken)
         && (accepted != null || kind == Kind.RESUME)
         && series().stream()
             .anyMatch(one -> one.accepted != null && one.faultsBefore == site.faults.size());
@@ -169,7 +195,8 @@ final class Attempt {
       world.tell("done: " + report.remaining());
       world.tell(report.summary());
     }
-    hasMissedRead = world.failingReads.hasFailed();
+    hasMissedRead |= world.failingReads.hasFailed();
+    writtenAfter = world.written();
     oracle.judge();
   }
 
@@ -199,6 +226,8 @@ final class Attempt {
       throw new RefusedException(plan.refusals());
     }
     accepted = plan;
+    failure = null;
+    report = null;
     oracle.acceptPlan();
     strike();
     run(() -> book.isBegun() ? book.resume(plan) : book.run(plan));
@@ -227,7 +256,13 @@ final class Attempt {
                 throw new Kill();
               }
               world.tell("meanwhile: " + fault);
-              oracle.strike(fault);
+              if (fault.is("freeze")) {
+                hasMissedRead = world.failingReads.hasFailed();
+                overtaken = freeze.test(this);
+                oracle.wake();
+              } else {
+                oracle.strike(fault);
+              }
             });
   }
 

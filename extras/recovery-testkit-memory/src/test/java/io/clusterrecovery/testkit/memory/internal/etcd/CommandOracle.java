@@ -1,5 +1,6 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,10 +38,17 @@ final class CommandOracle {
    */
   private final Map<Machine, Data> silenced = new HashMap<>();
 
-  /** The clusters of lost hosts that have returned after the gate, which no check can prevent. */
+  /** The clusters of lost hosts that have returned when the restored etcd ran already. */
   private final Set<Integer> returned = new HashSet<>();
 
+  /** The voters that served when the attempt woke, with their hosts at that time. */
+  private final Map<Machine, HostRecord> votersAtWake = new HashMap<>();
+
   private boolean pastGate;
+  private boolean started;
+
+  /** Whether the old cluster has come back between the gate and the start. */
+  private boolean returnedInTime;
 
   /** The hosts as a refusal must leave them. */
   private Map<Machine, HostRecord> unchanged;
@@ -126,8 +134,12 @@ final class CommandOracle {
   }
 
   private void acceptStarted(int life, Step fault) {
-    if (pastGate && step.hosts("lost").containsAll(fault.hosts())) {
+    if (started && !Collections.disjoint(step.hosts("lost"), fault.hosts())) {
       returned.add(life);
+      world.rivals.add(life);
+    } else if (pastGate && !started && !Collections.disjoint(step.hosts("lost"), fault.hosts())) {
+      // No check can prevent the stop of the survivor now, but one must prevent the start.
+      returnedInTime = true;
       world.rivals.add(life);
     } else {
       served.add(life);
@@ -142,13 +154,41 @@ final class CommandOracle {
   void beginChange(String id, Runnable strike) {
     pastGate |= id.startsWith("fence@") || id.startsWith("restore/stop@");
     strike.run();
+    started |= id.startsWith("restore/start@");
     if (!id.equals("backup")) {
       // The run has to verify this change, and then finds what a fault has broken.
       silenced.clear();
     }
   }
 
+  /** Another person's work is not this attempt's to stop, whatever its own plan has said. */
+  void wake() {
+    if (!attempt.overtaken) {
+      acceptPlan();
+      return;
+    }
+    served.clear();
+    served.addAll(world.etcd().taking());
+    mayStop.clear();
+    world.machines().stream()
+        .filter(at -> world.etcd().reads(at) && StorySite.isVoter(at))
+        .forEach(at -> votersAtWake.put(at, HostRecord.of(at)));
+  }
+
   void judge() {
+    if (attempt.overtaken) {
+      votersAtWake.forEach(
+          (at, was) ->
+              world.require(
+                  world.etcd().reads(at) && was.isStillOn(at),
+                  "the woken run has stopped a voter: " + at.name()));
+      requireStillServing();
+      return;
+    }
+    if (started && world.etcd().reads(target)) {
+      world.require(!returnedInTime, "restored data has started beside returned members");
+      loss.requireLaterWritesKept();
+    }
     requireVotersKeepTheirNames();
     requireOtherFencesHold();
     requireStillServing();

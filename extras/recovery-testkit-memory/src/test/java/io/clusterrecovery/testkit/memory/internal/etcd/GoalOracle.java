@@ -23,6 +23,7 @@ final class GoalOracle {
   private static final String UNFENCED = "Stop etcd and the API server on %s for good";
   private static final String LEFT_OUT = "When host-%s answers again, repeat this rollback";
   private static final String LEFT_STOPPED = "Let %s join again;";
+  private static final String DEAD = "Let %s join again, or add a new master";
   private static final String WATCHERS = "Restart the programs that watch this etcd.";
   private static final String SITE_FILE = "Correct 'masters' in your site file";
   private static final Pattern GONE =
@@ -62,7 +63,8 @@ final class GoalOracle {
                 || hasTask(UNFENCED, at),
             "the removed member can start again");
       } else if (step.is("replace")) {
-        world.require(!before.get(at).isStillOn(at), "the member is still the old one");
+        world.require(
+            hasTask(DEAD, at) || !before.get(at).isStillOn(at), "the member is still the old one");
       }
     }
     if (step.is("rewind", "restore")) {
@@ -89,7 +91,9 @@ final class GoalOracle {
         .forEach(
             at ->
                 world.require(
-                    leaving.contains(at.name()) ? !isListed(at, now) : votes(at, now),
+                    leaving.contains(at.name())
+                        ? !isListed(at, now)
+                        : votes(at, now) || hasTask(DEAD, at),
                     "after %s, a host does not have its place: %s"
                         .formatted(step.verb(), at.name())));
   }
@@ -117,6 +121,9 @@ final class GoalOracle {
           ? areLostMembers(names)
           : names.equals(Set.copyOf(step.hosts("lost"))) && step.hosts("new").isEmpty();
     }
+    if (subject(DEAD, task).isPresent()) {
+      return !world.isReached(subject(DEAD, task).get()) || attempt.struck;
+    }
     if (task.startsWith(SITE_FILE)) {
       return outdatesSiteFile();
     }
@@ -142,8 +149,8 @@ final class GoalOracle {
   }
 
   /**
-   * A host that had left the cluster before need not be named. A member that never ran has only an
-   * id.
+   * A host that is fenced, or had left the cluster before, need not be named. A member that never
+   * ran has only an id.
    */
   private boolean areLostMembers(Set<String> names) {
     Set<String> lost = new HashSet<>(step.hosts("lost"));
@@ -158,6 +165,7 @@ final class GoalOracle {
             .collect(Collectors.toSet());
     return names.stream().allMatch(name -> lost.contains(name) || unnamed.contains(name))
         && lost.stream()
+            .filter(name -> !world.machine(name).fenced)
             .filter(
                 name ->
                     all.stream()

@@ -16,6 +16,8 @@ final class LossOracle {
   private static final Pattern LOSS = Pattern.compile("(?m)^  lost {5}(.*(\n {11}.*)*)");
   private static final Pattern COUNT = Pattern.compile("(\\d+) will disappear");
 
+  private static final Pattern REWOUND = Pattern.compile("the values of at least (\\d+)");
+
   private final StorySite site;
   private final World world;
   private final Attempt attempt;
@@ -40,6 +42,18 @@ final class LossOracle {
         .filter(at -> at.on && !at.fenced && !isGivenUp(at))
         .forEach(at -> keys.removeAll(HostRecord.of(at).readableKeys()));
     site.givenUp.addAll(keys);
+  }
+
+  /** No plan has named a write that came after it. Called when the restored etcd has started. */
+  void requireLaterWritesKept() {
+    Set<String> lost = new TreeSet<>();
+    attempt.command.masters().stream()
+        .filter(at -> attempt.before.get(at).on() && world.isReached(at))
+        .forEach(at -> lost.addAll(attempt.before.get(at).readableKeys()));
+    lost.retainAll(attempt.writtenSinceAcceptance());
+    lost.removeAll(site.givenUp);
+    lost.removeAll(HostRecord.of(target).readableKeys());
+    world.require(lost.isEmpty(), "a resume has lost writes that came after its plan: " + lost);
   }
 
   /** A resumed run also answers for its earlier attempts. */
@@ -110,7 +124,7 @@ final class LossOracle {
 
   private boolean namesLoss(Machine at, int keys) {
     return isGivenUp(at)
-        || warns("loses every change after the snapshot")
+        || (step.is("rewind") && lossLines().anyMatch(line -> coversRewind(line, keys)))
         || lossLines()
             .anyMatch(
                 line ->
@@ -118,6 +132,17 @@ final class LossOracle {
                             ".*(the writes that only (\\w(, | and ))*|unknown on )%s\\b.*"
                                 .formatted(at.name()))
                         || (at == target && covers(line, keys)));
+  }
+
+  /** A rewind counts for all members. After an earlier restore, its count is only a lower bound. */
+  private boolean coversRewind(String line, int keys) {
+    Matcher count = REWOUND.matcher(line);
+    return count.find()
+        ? Integer.parseInt(count.group(1)) >= keys
+            || world.machines().stream()
+                .map(attempt.first().before::get)
+                .anyMatch(was -> was != null && was.data() != null && was.data().life() > 1)
+        : line.startsWith("unknown: ");
   }
 
   /** A count must not be lower than the truth. */

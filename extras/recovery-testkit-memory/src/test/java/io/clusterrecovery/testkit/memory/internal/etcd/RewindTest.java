@@ -329,8 +329,16 @@ class RewindTest {
     AtomicReference<Report> report = new AtomicReference<>();
     world
         .scheduler()
-        .run(new Program("rewind"), () -> report.set(book.isBegun() ? book.resume() : book.run()));
+        .run(new Program("rewind"), () -> report.set(book.isBegun() ? resume(book) : book.run()));
     world.heal();
     return report.get();
+  }
+
+  /** Accepts a new plan if the run asks for one. */
+  private static Report resume(Runbook book) {
+    Report report = book.resume();
+    return report.toString().contains("may have taken writes")
+        ? book.resume(book.planResume())
+        : report;
   }
 }

@@ -127,19 +127,24 @@ final class Scheduler implements Clock {
     }
   }
 
-  /** Runs work outside of any program, and then waits for the looks that it has left running. */
+  /**
+   * Runs work outside of any program, and then waits for the looks that it has left running. The
+   * caller may be a frozen run, of which the work inherits nothing.
+   */
   <T> T runAtOnce(Supplier<T> work) {
+    List<Thread> frozen = living();
     try {
       return Concurrently.join(
-          CompletableFuture.supplyAsync(work, task -> new Thread(threads, task).start()));
+          CompletableFuture.supplyAsync(
+              work, task -> new Thread(threads, task, "command", 0, false).start()));
     } finally {
-      awaitEnd();
+      awaitEnd(frozen);
     }
   }
 
-  private void awaitEnd() {
+  private void awaitEnd(List<Thread> frozen) {
     long end = System.nanoTime() + STUCK;
-    while (!living().isEmpty()) {
+    while (!frozen.containsAll(living())) {
       if (System.nanoTime() > end) {
         throw new IllegalStateException("a thread does not end: " + seen());
       }

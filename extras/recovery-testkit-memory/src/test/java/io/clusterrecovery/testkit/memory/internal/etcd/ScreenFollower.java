@@ -128,6 +128,7 @@ final class ScreenFollower {
       case START -> start(advice.hosts());
       case DISCARD -> site.strike(new Step("wipe " + String.join("", advice.hosts())));
       case RESUME -> finishLockingRun(advice);
+      case ABANDON -> player.abandon(advice.commands().get(0).words().get(2));
       case CURE -> cure(advice);
       default -> type(found, advice);
     }
@@ -142,11 +143,18 @@ final class ScreenFollower {
     }
   }
 
-  /** "Only if it can be neither continued nor rolled back, remove the lock." */
+  /** "If that is not possible or not wanted, abandon the run." */
   private void finishLockingRun(Advice advice) {
     Machine locked = world.machine(advice.hosts().get(0));
-    if (player.runs.stream().filter(run -> run.locks(locked)).noneMatch(this::resumeOrRollBack)) {
-      advice.hosts().forEach(name -> world.machine(name).files.remove(LockEntry.FILE));
+    if (player.runs.stream()
+        .filter(run -> run.locks(locked))
+        .noneMatch(
+            run ->
+                advice.text().contains("roll the run back")
+                    ? helps(run, Attempt.Kind.ROLLBACK)
+                    : resumeOrRollBack(run))) {
+      Optional.ofNullable(locked.files.get(LockEntry.FILE))
+          .ifPresent(lock -> player.abandon(LockEntry.of(lock).run()));
     }
   }
 

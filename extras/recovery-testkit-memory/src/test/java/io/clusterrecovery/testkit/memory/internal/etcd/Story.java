@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  *       follows the screens until a cluster serves.
  *   <li>A command can end with {@code @N FAULT} or {@code @N kill}, which strikes before its N-th
  *       change.
+ *   <li>{@code @N freeze} stops the command there until the step {@code wake}.
+ *   <li>{@code by=NAME} lets another operator type a command; {@code locks=take} takes the locks
+ *       over. {@code abandon} gives up the run that holds a lock, from another machine.
  * </ul>
  */
 record Story(List<MemberState> states, List<Step> steps) {
@@ -43,7 +46,7 @@ record Story(List<MemberState> states, List<Step> steps) {
 
   /** {@return the world afterwards, with all screens and violations} */
   World play() {
-    return StoryPlayer.play(states, player -> steps.forEach(player::play));
+    return StoryPlayer.play(states, player -> player.playAll(steps.iterator()));
   }
 
   /** Plays it, and requires no violation, and this text on the screens of its last step. */
@@ -67,7 +70,7 @@ record Story(List<MemberState> states, List<Step> steps) {
             states,
             player -> {
               shown.add(player.site.screens);
-              steps.forEach(player::play);
+              player.playAll(steps.iterator());
             }));
     shown.get(0).assertAsRecorded(toString());
   }

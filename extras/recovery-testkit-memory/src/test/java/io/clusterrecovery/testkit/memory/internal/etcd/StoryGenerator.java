@@ -71,6 +71,7 @@ final class StoryGenerator {
   private void write(StoryPlayer on) {
     player = on;
     site = on.site;
+    on.meanwhile = this::actBesideFrozenRun;
     if (oneIn(2)) {
       play("backup");
     }
@@ -79,7 +80,9 @@ final class StoryGenerator {
       int earlier = player.attempts.size();
       boolean undoing =
           !player.runs.isEmpty() && (isUnfinished() ? !oneIn(4) : isUndoable() && oneIn(2));
-      if (!undoing || oneIn(4)) {
+      if (undoing && isUnfinished() && oneIn(2)) {
+        live();
+      } else if (!undoing || oneIn(4)) {
         strike();
       }
       if (oneIn(4)) {
@@ -94,6 +97,35 @@ final class StoryGenerator {
       acted += player.attempts.stream().skip(earlier).anyMatch(one -> one.changes > 0) ? 1 : 0;
     }
     play("finish");
+  }
+
+  /** The outage ends by itself, clients write, and it may come again. */
+  private void live() {
+    String off = site.names(at -> !at.on);
+    if (!off.isEmpty()) {
+      play("on " + off);
+    }
+    play("write");
+    if (!off.isEmpty() && !oneIn(3)) {
+      play(pick(List.of("off ", "off ", "stop ")) + off);
+    }
+  }
+
+  private void actBesideFrozenRun() {
+    switch (random.nextInt(8)) {
+      case 0 -> live();
+      case 1 -> play("unlock");
+      case 2 -> play("abandon");
+      default -> {
+        String command = fittingCommand();
+        play(
+            command.equals("follow")
+                ? "diagnose"
+                : command + " by=bob" + (oneIn(3) ? "" : " locks=take"));
+        play("write");
+      }
+    }
+    play("wake");
   }
 
   private void play(String step) {
@@ -114,13 +146,23 @@ final class StoryGenerator {
   }
 
   private String resumeOrRollback() {
-    return isUnfinished() && (oneIn(2) || !player.runs.get(0).step().restores())
+    if (isUnfinished() && oneIn(6)) {
+      return "abandon";
+    }
+    return isUnfinished() && (!oneIn(3) || !player.runs.get(0).step().restores())
         ? "resume"
         : "rollback";
   }
 
   /** A member that fails before a write falls behind the others. */
   private void strike() {
+    if (!site.serving().isEmpty() && oneIn(4)) {
+      play(
+          oneIn(3)
+              ? "stop " + site.names(at -> true)
+              : "off " + some("", site.masters.size() / 2 + 1));
+      return;
+    }
     for (int left = site.serving().isEmpty() ? random.nextInt(2) : random.nextInt(3);
         left > 0;
         left--) {
@@ -159,11 +201,21 @@ final class StoryGenerator {
   }
 
   private String faultWithin() {
-    int change = random.nextInt(oneIn(3) ? 14 : 7);
-    return switch (random.nextInt(12)) {
-      case 0, 1 -> " @%s kill".formatted(change + 1);
+    int change = random.nextInt(pick(List.of(3, 7, 14)));
+    String off = site.names(at -> !at.on);
+    // A whole outage alarms several people at once.
+    if (site.names(at -> at.runs).isEmpty() && oneIn(2)) {
+      return " @%s freeze".formatted(1 + random.nextInt(2));
+    }
+    if (!off.isEmpty() && oneIn(5)) {
+      return " @%s on %s".formatted(change, off);
+    }
+    return switch (random.nextInt(11)) {
+      case 0, 1, 7 -> " @%s kill".formatted(change + 1);
       case 2, 3 -> " @%s %s".formatted(change, fault(1));
       case 4 -> " @%s %s".formatted(change, failingRead());
+      case 5, 6 -> " @%s freeze".formatted(change + 1);
+
       default -> "";
     };
   }
@@ -174,9 +226,12 @@ final class StoryGenerator {
     String idle = site.names(at -> at.on && !site.world.etcd().reads(at));
     if (site.serving().isEmpty()) {
       String sound = site.names(at -> at.on && StorySite.isVoter(at) && !at.cannotStart());
-      return sound.isEmpty() || oneIn(3)
+      String survivor = some(sound, 1);
+      // People also call a master lost whose host is on.
+      String lost = oneIn(3) ? off : site.names(at -> !at.runs && !at.name().equals(survivor));
+      return sound.isEmpty() || oneIn(4)
           ? "follow"
-          : restore(pick(List.of("own", "own", "copy", "restore", "restore")), some(sound, 1), off);
+          : restore(pick(List.of("own", "own", "copy", "restore", "restore")), survivor, lost);
     }
     String keep = site.serving().size() > 1 ? " keep=" + some(serving, 1) : "";
     if (oneIn(3) || site.names(at -> at.on).length() == 1) {

@@ -1,12 +1,18 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.aws.DnsUpdater;
+import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.site.ClusterOperations;
 import io.clusterrecovery.testkit.memory.internal.aws.ModelZone;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -23,6 +29,12 @@ final class StoryPlayer {
 
   /** The commands that have begun a run, the newest first. */
   final List<TypedCommand> runs = new ArrayList<>();
+
+  /** Plays the steps between a freeze and its end. */
+  Runnable meanwhile = () -> {};
+
+  /** Null unless a command is frozen. */
+  private Attempt frozen;
 
   private StoryPlayer(StorySite site) {
     this.site = site;
@@ -46,6 +58,37 @@ final class StoryPlayer {
     return world;
   }
 
+  void playAll(Iterator<Step> steps) {
+    meanwhile =
+        () -> {
+          boolean awake = false;
+          while (!awake && steps.hasNext()) {
+            Step step = steps.next();
+            play(step);
+            awake = step.is("wake");
+          }
+        };
+    while (steps.hasNext()) {
+      play(steps.next());
+    }
+  }
+
+  boolean isFrozen() {
+    return frozen != null;
+  }
+
+  /** {@return whether another command has acted, or a lock is gone, before the attempt wakes} */
+  private boolean freeze(Attempt attempt) {
+    int earlier = attempts.size();
+    String locked = site.names(attempt.command::locks);
+    site.world.failingReads.end();
+    frozen = attempt;
+    meanwhile.run();
+    frozen = null;
+    return attempts.stream().skip(earlier).anyMatch(one -> one.changes > 0)
+        || !locked.equals(site.names(attempt.command::locks));
+  }
+
   void play(Step step) {
     if (!site.world.violations().isEmpty()) {
       return;
@@ -65,8 +108,14 @@ final class StoryPlayer {
       case "diagnose" -> new ScreenFollower(this, step).diagnose();
       case "follow" -> new ScreenFollower(this, step).follow();
       case "finish" -> new ScreenFollower(this, step).finish();
+      case "abandon" -> site.anyLock().map(LockEntry::run).ifPresent(this::abandon);
+      case "wake" -> {}
       default -> {
-        site.strike(step);
+        if (isFrozen()) {
+          frozen.oracle.strike(step);
+        } else {
+          site.strike(step);
+        }
         return;
       }
     }
@@ -78,7 +127,7 @@ final class StoryPlayer {
   }
 
   Attempt attempt(TypedCommand command, Attempt.Kind kind, Step step) {
-    Attempt attempt = new Attempt(site, command, kind, step, List.copyOf(attempts));
+    Attempt attempt = new Attempt(site, command, kind, step, List.copyOf(attempts), this::freeze);
     attempts.add(attempt);
     attempt.carryOut();
     if (kind == Attempt.Kind.RUN && command.run().isPresent()) {
@@ -101,6 +150,41 @@ final class StoryPlayer {
       site.strike(new Step("backup"));
     }
     return attempt;
+  }
+
+  /** Gives a run up without its journal. That must change no data, and leave no lock. */
+  void abandon(String run) {
+    World world = site.world;
+    Map<Machine, HostRecord> before = HostRecord.ofAll(world);
+    int serving = site.serving().size();
+    Runbook.Builder book =
+        Runbook.named("abandon")
+            .owner("carol")
+            .clock(world.scheduler())
+            .listener(EventListener.NONE);
+    book.step(
+        "abandon", ClusterOperations.of(site.describe(site.masters)).abandoning(new RunId(run)));
+    world.rewinding = false;
+    site.faults.add(new Step("abandon"));
+    Report report = world.scheduler().runAtOnce(book.build()::run);
+    world.scheduler().pass(Outage.SETTLING);
+    world.tell(report.toString());
+    site.screens.show("rollback", report);
+    before.forEach(
+        (at, was) ->
+            world.require(
+                was.data() == null || was.isStillOn(at),
+                "abandoning has changed data: " + at.name()));
+    world.require(
+        site.serving().size() <= Math.max(1, serving), "abandoning has started a second cluster");
+    world.require(
+        world.failingReads.hasFailed()
+            || site.names(
+                    at ->
+                        world.isReached(at)
+                            && at.files.getOrDefault(LockEntry.FILE, "").contains(run))
+                .isEmpty(),
+        "abandoning has left a lock");
   }
 
   /** A run that has stopped at a host that is cut off, or has its port taken, must finish then. */

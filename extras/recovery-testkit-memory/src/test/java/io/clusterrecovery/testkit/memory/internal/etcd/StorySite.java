@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
@@ -76,6 +77,15 @@ final class StorySite {
   /** {@return the letters of these masters} */
   String names(Predicate<Machine> which) {
     return masters.stream().filter(which).map(Machine::name).collect(Collectors.joining());
+  }
+
+  /** {@return the first lock on a master that is on} */
+  Optional<LockEntry> anyLock() {
+    return masters.stream()
+        .filter(at -> at.on)
+        .flatMap(at -> Stream.ofNullable(at.files.get(LockEntry.FILE)))
+        .map(LockEntry::of)
+        .findFirst();
   }
 
   /** {@return one member of each cluster that takes writes} */

@@ -74,7 +74,8 @@ record TypedCommand(
   /** {@return whether this run or its rollback has the lock of a host} */
   boolean locks(Machine at) {
     return Optional.ofNullable(at.files.get(LockEntry.FILE))
-        .map(text -> Path.of(LockEntry.of(text).journal()))
+        .map(text -> LockEntry.of(text).journal())
+        .map(Path::of)
         .filter(List.of(journal, undoJournal())::contains)
         .isPresent();
   }
@@ -89,7 +90,14 @@ record TypedCommand(
   }
 
   Runbook.Builder runbook(StorySite site) {
-    return remedy(site).runbook().journal(journal);
+    Runbook.Builder book = remedy(site).runbook().journal(journal);
+    if (!step.option("by").isEmpty()) {
+      book.owner(step.option("by"));
+    }
+    if (step.option("locks").equals("take") && run().isEmpty()) {
+      site.anyLock().map(LockEntry::owner).ifPresent(book::takeOver);
+    }
+    return book;
   }
 
   Runbook.Builder rollback(StorySite site) {

@@ -1,0 +1,68 @@
+package io.clusterrecovery.cli;
+
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.site.ClusterDescription;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+
+/** The options by which {@code recover rollback} gives a run up, also one of another machine. */
+final class AbandonOptions {
+  @Option(
+      names = "--abandon",
+      description =
+          "Give the run up, and free its locks. If it has not replaced etcd's data yet, also start what it has stopped.")
+  boolean abandon;
+
+  @Option(
+      names = "--site",
+      paramLabel = SiteArgument.LABEL,
+      description = "With --abandon: the cluster, if the run was begun on another machine.")
+  @Nullable SiteArgument site;
+
+  boolean isWanted() {
+    if (site != null && !abandon) {
+      throw new IllegalArgumentException("--site goes only with --abandon");
+    }
+    return abandon;
+  }
+
+  /** {@return the run's folder, if this machine has it} */
+  Optional<StoredRun> findRun(String name) throws IOException {
+    try {
+      return Optional.of(StoredRun.find(StoredRun.home(), name));
+    } catch (IllegalArgumentException unknown) {
+      if (site == null) {
+        throw new IllegalArgumentException(
+            FailureText.of(unknown)
+                + ". For a run of another machine, name the cluster with --site",
+            unknown);
+      }
+      return Optional.empty();
+    }
+  }
+
+  ClusterDescription describe(Optional<StoredRun> run, SshOptions ssh) throws IOException {
+    return site == null
+        ? StoredRemedy.describe(run.orElseThrow(), ssh)
+        : site.open(ssh.reader(), Optional.empty());
+  }
+
+  /** {@return the masters that the run's {@code --new} has named} */
+  static Master[] newMasters(Optional<StoredRun> run) throws IOException {
+    if (run.isEmpty()) {
+      return new Master[0];
+    }
+    List<String> typed = new ArrayList<>(run.get().correctedNewMasters());
+    OptionSpec option = StoredRemedy.asked(run.get()).output.command.findOption("--new");
+    if (typed.isEmpty() && option != null) {
+      typed.addAll(option.<List<String>>getValue());
+    }
+    return RemedyArguments.masters(typed).toArray(Master[]::new);
+  }
+}

@@ -1,0 +1,180 @@
+package io.clusterrecovery.internal.locks;
+
+import io.clusterrecovery.Change;
+import io.clusterrecovery.Code;
+import io.clusterrecovery.FleetResult;
+import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.internal.shared.LockProof;
+import io.clusterrecovery.internal.shared.Refusals;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The locks that one attempt of a run holds, and the proof that it still does. Thread-safe. */
+final class HeldLocks implements LockProof.Locks {
+  private final String token = UUID.randomUUID().toString();
+  private final Map<String, Held> held = new ConcurrentSkipListMap<>();
+
+  /** The hosts that have not answered a proof. A dead host must not delay each later change. */
+  private final Set<String> silent = ConcurrentHashMap.newKeySet();
+
+  /** Operations by themselves that share a context share its locks, until the last one ends. */
+  private final AtomicInteger operations = new AtomicInteger();
+
+  private volatile @Nullable Supplier<RecoveryException> loss;
+
+  private record Held(HostLock lock, String text) {}
+
+  String token() {
+    return token;
+  }
+
+  void add(HostLock lock, String text) {
+    held.put(lock.host().name(), new Held(lock, text));
+  }
+
+  /** Leaves a lock on its host, and returns whether it was held. */
+  boolean forget(String host) {
+    silent.remove(host);
+    return held.remove(host) != null;
+  }
+
+  void forgetAll() {
+    held.keySet().forEach(this::forget);
+  }
+
+  /** {@return whether this attempt, or an earlier one, has locked the host} */
+  boolean has(String host) {
+    return held.containsKey(host);
+  }
+
+  /** {@return the text of a lock that this very attempt has set} */
+  Optional<String> ownText(String host) {
+    return Optional.ofNullable(held.get(host)).map(Held::text).filter(text -> text.contains(token));
+  }
+
+  void beginOperation() {
+    if (operations.getAndIncrement() == 0) {
+      loss = null;
+    }
+  }
+
+  /** {@return whether it was the last one} */
+  boolean endOperation() {
+    return operations.decrementAndGet() == 0;
+  }
+
+  @Override
+  public Optional<LockProof> proofFor(String transport) {
+    requireNoneLost();
+    return held.values().stream()
+        .map(Held::lock)
+        .filter(lock -> lock.transport().equals(Optional.of(transport)))
+        .findFirst()
+        .map(lock -> proofOn(lock.host().name()));
+  }
+
+  /** Reads the locks, unless the change is on a host whose commands carry the proof. */
+  void prove(Change change) {
+    requireNoneLost();
+    Held there = held.get(change.on());
+    if (there != null
+        && there.lock().transport().isPresent()
+        && change.id().endsWith("@" + change.on())) {
+      return;
+    }
+    List<String> own = held.keySet().stream().filter(host -> ownText(host).isPresent()).toList();
+    FleetResult<String> seen =
+        read(
+            host ->
+                own.contains(host)
+                    && (!silent.contains(host)
+                        || host.equals(change.on())
+                        || silent.containsAll(own)));
+    seen.results().forEach(this::requireOwn);
+    if (seen.results().isEmpty() && !seen.failures().isEmpty()) {
+      RecoveryException why = seen.failures().values().iterator().next();
+      throw Refusals.refused(
+          why.code(),
+          "The run cannot prove that it still owns any of its locks. " + why.found(),
+          why.next(),
+          why);
+    }
+  }
+
+  /** The script that has set the lock has the last word: a caller's stub may have no files. */
+  private void requireOwn(String host, String seen) {
+    Held own = held.get(host);
+    if (own != null && !seen.contains(token)) {
+      own.lock().set(own.text(), own.text()).ifPresent(proofOn(host)::requireIn);
+    }
+  }
+
+  private FleetResult<String> read(Predicate<String> which) {
+    FleetResult<String> seen =
+        HostLock.readAll(
+            held.values().stream()
+                .map(one -> one.lock().host())
+                .filter(host -> which.test(host.name()))
+                .toList());
+    silent.removeAll(seen.results().keySet());
+    silent.addAll(seen.failures().keySet());
+    return seen;
+  }
+
+  private LockProof proofOn(String host) {
+    return new LockProof(
+        token,
+        found -> {
+          loss = () -> LockProof.lossOf(host, found);
+          return LockProof.lossOf(host, found);
+        });
+  }
+
+  /** One lost lock ends all work, also on the other hosts. */
+  void requireNoneLost() {
+    Supplier<RecoveryException> known = loss;
+    if (known != null) {
+      throw known.get();
+    }
+  }
+
+  /** Removes all locks, and returns the failures by host. Another run's lock stays. */
+  Map<String, RecoveryException> release() {
+    Map<String, RecoveryException> failures = new TreeMap<>(read(silent::contains).failures());
+    failures.keySet().forEach(this::forget);
+    held.keySet().forEach(host -> giveBack(host, "").ifPresent(e -> failures.put(host, e)));
+    return failures;
+  }
+
+  /** Replaces a lock by this text, or removes it for an empty one. Returns the failure, if any. */
+  Optional<RecoveryException> giveBack(String host, String text) {
+    try {
+      Optional.ofNullable(held.remove(host)).ifPresent(own -> replace(own, text));
+      return Optional.empty();
+    } catch (RecoveryException e) {
+      return Optional.of(e);
+    }
+  }
+
+  /** A lock that stays refuses the next run. The script compares first, so it can be repeated. */
+  private static void replace(Held own, String text) {
+    try {
+      own.lock().set(own.text(), text);
+    } catch (RecoveryException e) {
+      if (e.code() != Code.CONNECTION_LOST) {
+        throw e;
+      }
+      own.lock().set(own.text(), text);
+    }
+  }
+}

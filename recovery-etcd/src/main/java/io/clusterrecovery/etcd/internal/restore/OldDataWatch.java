@@ -1,0 +1,160 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.MemberHealth;
+import io.clusterrecovery.etcd.internal.client.EtcdClient;
+import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.OldData;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Follows the {@link OldData} across the attempts of a run. The run compares the plan's notes, and
+ * asks for a new acceptance if that data has moved on.
+ *
+ * @param now as this attempt has found it
+ * @param before as the last attempt has left it; empty in the first one
+ */
+record OldDataWatch(OldData now, OldData before) {
+  /** In the journal, with a number. The last one counts. */
+  private static final String KEY = "old-data-";
+
+  /**
+   * Collects what the plan has read.
+   *
+   * @param others the revisions of members whose etcd may serve
+   */
+  static OldDataWatch of(
+      RestoreSettings settings,
+      QuorumObservation seen,
+      SurvivorData own,
+      MemberData data,
+      Map<String, Long> others,
+      RunContext run) {
+    Map<String, Long> revisions = new HashMap<>(others);
+    revisions.merge(
+        settings.memberName(),
+        Math.max(own.revision(), seen.status().map(EtcdClient.EndpointStatus::revision).orElse(0L)),
+        Math::max);
+    return new OldDataWatch(new OldData(states(revisions, data, run)), recorded(settings, run));
+  }
+
+  /** For restored data that is in place. Its start gives up the data of the other members. */
+  static OldDataWatch ofOthers(
+      RestoreSettings settings, QuorumObservation seen, MemberData data, RunContext run) {
+    Map<String, String> states = states(Map.of(), data, run);
+    states.remove(settings.memberName());
+    // Damaged or silent data behind a fence must not hold the start up.
+    states.entrySet().removeIf(one -> one.getValue().equals(OldData.UNREAD));
+    return new OldDataWatch(
+        seen.status().isPresent() ? OldData.NONE : new OldData(states), recorded(settings, run));
+  }
+
+  private static Map<String, String> states(
+      Map<String, Long> known, MemberData data, RunContext run) {
+    Map<String, String> states = new HashMap<>();
+    Map<String, Long> revisions = new HashMap<>(known);
+    data.checks()
+        .forEach(
+            (name, check) -> {
+              revisions.merge(name, check.revision(), Math::max);
+              if (check.data() != MemberHealth.Data.NONE) {
+                states.put(name, OldData.UNREAD);
+              }
+            });
+    RunningOldMembers.returnedMajority(run).forEach(name -> states.put(name, OldData.RETURNED));
+    revisions.forEach(
+        (name, revision) -> {
+          if (revision > 0) {
+            states.put(name, "" + revision);
+          }
+        });
+    return states;
+  }
+
+  /** Earlier releases have recorded nothing, but their snapshot from before tells the revision. */
+  private static OldData recorded(RestoreSettings settings, RunContext run) {
+    if (RestoreCheckpoint.of(run).isEmpty()) {
+      return OldData.NONE;
+    }
+    return run.remembered(KEY + records(run))
+        .map(OldData::parse)
+        .orElseGet(
+            () -> {
+              long saved = new RewindSnapshot(settings, run).result().revision();
+              return saved > 0 || settings.rewind() ? OldData.upTo(saved) : OldData.NONE;
+            });
+  }
+
+  /**
+   * Adds the notes.
+   *
+   * @param lost whether the restore loses the later writes; the survivor's own data can keep them
+   */
+  void tell(boolean lost, Plan.Builder plan) {
+    now.addTo(plan, PlanNotes.OLD_DATA);
+    before.addTo(plan, PlanNotes.OLD_DATA_BEFORE);
+    if (hasMoved() && lost) {
+      plan.note(
+          PlanNotes.LOSS.of(
+              "also any writes since this run's last attempt (%s)"
+                  .formatted(now.beyond(List.of(before)).words())));
+    }
+  }
+
+  boolean hasMoved() {
+    return !before.isEmpty() && !now.beyond(List.of(before)).isEmpty();
+  }
+
+  /** Records that an attempt goes on with this data. */
+  void record(RunContext run) {
+    Map<String, String> all = new HashMap<>(before.members());
+    all.putAll(now.members());
+    record(new OldData(all), run);
+  }
+
+  /**
+   * A rewind's cluster serves until the run has stopped it. The accepted plan gives that up too.
+   */
+  static void recordStopped(RestoreSettings settings, RunContext run) {
+    List<RemoteHost> hosts =
+        Stream.concat(Stream.of(settings.survivor()), settings.memberHosts().values().stream())
+            .toList();
+    long highest =
+        Collections.max(
+            ReadOnlyWork.run(
+                () ->
+                    Concurrently.map(
+                        hosts, host -> SurvivorData.of(host, settings.method()).revision())));
+    recordUpTo(highest, run);
+  }
+
+  static void recordUpTo(long revision, RunContext run) {
+    long earlier =
+        run.remembered(KEY + records(run)).map(OldData::parse).map(OldData::highest).orElse(0L);
+    if (revision > earlier) {
+      record(OldData.upTo(revision), run);
+    }
+  }
+
+  private static void record(OldData data, RunContext run) {
+    run.once(KEY + (records(run) + 1), data::text);
+  }
+
+  private static int records(RunContext run) {
+    int count = 0;
+    while (run.remembered(KEY + (count + 1)).isPresent()) {
+      count++;
+    }
+    return count;
+  }
+}

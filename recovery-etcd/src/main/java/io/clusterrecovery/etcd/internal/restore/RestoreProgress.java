@@ -1,0 +1,43 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.internal.history.RestoreRecord;
+import java.util.Optional;
+
+/** How far the restore of a run has come, as its survivor shows it. */
+public enum RestoreProgress {
+  /** The old data is in place. */
+  NOT_MOVED,
+  /** The old data is aside, and the restored etcd was not verified. */
+  MOVED,
+  VERIFIED,
+  /** A rollback has begun or ended. */
+  UNDONE;
+
+  /** {@return the progress; empty if that run has begun no restore on this host} */
+  public static Optional<RestoreProgress> on(RemoteHost host, RestoreMethod method, String run) {
+    return RestoreMarker.on(host).stream()
+        .filter(marker -> marker.run().value().equals(run))
+        .findFirst()
+        .map(marker -> of(marker, host, method));
+  }
+
+  private static RestoreProgress of(RestoreMarker marker, RemoteHost host, RestoreMethod method) {
+    if (marker.undoing() != RestoreMarker.Undoing.NOT) {
+      return UNDONE;
+    }
+    if (RestoreRecord.readAll(host).stream()
+        .anyMatch(record -> record.run().equals(marker.run().value()))) {
+      return VERIFIED;
+    }
+    RunContext quiet = RunContext.builder().listener(EventListener.NONE).build();
+    return method.prepareUndo(host, marker.run(), quiet, Plan.of("look", host.name())).stage()
+            == RestoreMethod.Undo.Stage.NOT_MOVED
+        ? NOT_MOVED
+        : MOVED;
+  }
+}
