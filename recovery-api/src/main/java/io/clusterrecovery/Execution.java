@@ -114,10 +114,18 @@ final class Execution {
     List<String> left = collector.unfinished();
     if (failure != null && failure.code() == Code.QUORUM_IS_THERE && collector.hasChanges()) {
       tasks.add("Check whether etcd has quorum. If so, roll this run back.");
+    } else if (failure != null && LockProof.isLoss(failure)) {
+      if (!tasks.isEmpty()) {
+        tasks.add(0, "First ask the other operator whether the following tasks still hold.");
+      }
     } else if (failure != null
-        && !LockProof.isLoss(failure)
-        && !left.isEmpty()
-        && collector.hasChanges()) {
+        && failure.code() == Code.LOST_MEMBER_ALIVE
+        && left.contains(RecoveryPart.RESTORE.title())
+        && !tasks.isEmpty()) {
+      tasks.add(
+          0,
+          "First decide which cluster to keep. The following tasks hold only if you resume the run.");
+    } else if (failure != null && !left.isEmpty() && collector.hasChanges()) {
       tasks.add(
           "%s, then %s. These steps are not done: %s."
               .formatted(

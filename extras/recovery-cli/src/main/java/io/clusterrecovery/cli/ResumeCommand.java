@@ -9,6 +9,7 @@ import io.clusterrecovery.Report;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
+import io.clusterrecovery.internal.shared.Wrapped;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -102,7 +103,9 @@ final class ResumeCommand implements Callable<Integer> {
         return recording.show(run, Recording.Part.RECOVERY, report);
       }
       if (acceptance.interactive()) {
-        recording.screen().printf("%n%s%n%n", output.words().apply(failure.found()));
+        recording
+            .screen()
+            .printf("%n%s%n%n", Wrapped.hanging("", output.words().apply(failure.found()), ""));
         return decide(run, recovery, recording);
       }
       RunbookPlan rest = plan(recovery, recording);

@@ -1,11 +1,13 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Printable;
+import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.internal.shared.Wrapped;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,6 +16,10 @@ import java.util.stream.Collectors;
 record WaysOn(StoredRun run, Recording.Part part) {
   /** The changes from which on a rewind's cluster may no longer serve. */
   private static final Pattern STOPS_ETCD = Pattern.compile("/(fence|restore/stop)\\b");
+
+  /** The keys by which a journal records that the old cluster came back. */
+  private static final Pattern QUORUM_RETURNED =
+      Pattern.compile("^acceptance-lapsed$|/oldMajorityReturned$");
 
   String text() {
     String again = "To continue: " + part.again(run);
@@ -24,15 +30,23 @@ record WaysOn(StoredRun run, Recording.Part part) {
     if (part == Recording.Part.ROLLBACK || !locks) {
       return again;
     }
-    String abandon = "To give it up, without a change of data:\n  " + abandon(run);
-    return String.join(
-            "\n", mayOldDataServe(history) ? List.of(abandon, again) : List.of(again, abandon))
-        + "\n"
-        + Wrapped.hanging("The run was: ", typed(), "  ");
+    List<String> ways = new ArrayList<>();
+    if (isReplacingData(history.begun())) {
+      ways.add("To put the old data back: " + Recording.Part.ROLLBACK.again(run));
+    }
+    ways.add("To give it up, without a change of data:\n  " + abandon(run));
+    ways.add(mayOldDataServe(history) ? ways.size() : 0, again);
+    return String.join("\n", ways) + "\n" + Wrapped.hanging("The run was: ", typed(), "  ");
   }
 
   static String abandon(StoredRun run) {
     return "recover rollback %s --abandon".formatted(run.name());
+  }
+
+  private static boolean isReplacingData(List<String> begun) {
+    return begun.stream().anyMatch(change -> change.contains("/restore/stop"))
+        && begun.get(begun.size() - 1).contains("/restore/")
+        && begun.stream().noneMatch(change -> change.contains("/set-up/"));
   }
 
   private String typed() {
@@ -44,9 +58,13 @@ record WaysOn(StoredRun run, Recording.Part part) {
 
   /** By the journal alone, which is all that the last words after Ctrl-C have time for. */
   private boolean mayOldDataServe(RunHistory history) {
-    return (arguments().indexOf("rewind") == 0
-            || history.remembered().containsKey("acceptance-lapsed"))
-        && history.begun().stream().noneMatch(STOPS_ETCD.asPredicate());
+    boolean rewindHasStoppedNothing =
+        arguments().indexOf("rewind") == 0
+            && history.begun().stream().noneMatch(STOPS_ETCD.asPredicate());
+    return rewindHasStoppedNothing
+        || (history.remembered().keySet().stream().anyMatch(QUORUM_RETURNED.asPredicate())
+            && history.begun().stream()
+                .allMatch(change -> change.startsWith(RecoveryPart.RESTORE.title())));
   }
 
   private List<String> arguments() {

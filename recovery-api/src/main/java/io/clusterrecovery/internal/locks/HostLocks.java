@@ -168,7 +168,7 @@ public final class HostLocks {
   private LockAction decide(String host, String seen) {
     return LockEntry.parse(seen)
         .filter(lock -> abandoned.contains(lock.run()))
-        .<LockAction>map(lock -> new LockAction.TakeOver(seen, lock.owner()))
+        .<LockAction>map(lock -> new LockAction.Abandon())
         .orElseGet(() -> rules.decide(host, seen));
   }
 

@@ -28,6 +28,9 @@ sealed interface LockAction {
    */
   record TakeOver(String seen, String from) implements LockAction {}
 
+  /** Its run is abandoned, and the plan lists that as a change. */
+  record Abandon() implements LockAction {}
+
   /** It is another's. */
   record Refuse(Refusal why) implements LockAction {}
 }

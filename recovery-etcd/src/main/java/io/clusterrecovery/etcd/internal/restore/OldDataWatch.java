@@ -106,7 +106,7 @@ record OldDataWatch(OldData now, OldData before) {
     if (hasMoved() && lost) {
       plan.note(
           PlanNotes.LOSS.of(
-              "also any writes since this run's last attempt (%s)"
+              "all writes since this run's last attempt (%s)"
                   .formatted(now.beyond(List.of(before)).words())));
     }
   }

@@ -150,7 +150,7 @@ final class RunningOldMembers {
     return Optional.of(
         new Refusal(
             Code.LOST_MEMBER_ALIVE,
-            "The restored data is in place, but members of the old cluster run again: %s. A start could make two clusters."
+            "The restored etcd is not started, because members of the old cluster run again: %s. A start could make two clusters."
                 .formatted(MemberName.labels(alive)),
             "To keep their writes, %s: a reboot could start the restored data. %s"
                 .formatted(keep, GIVE_UP)));

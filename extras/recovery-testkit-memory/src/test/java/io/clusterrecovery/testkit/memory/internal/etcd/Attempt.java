@@ -132,6 +132,10 @@ final class Attempt {
     return keys;
   }
 
+  boolean wasOvertaken() {
+    return ofCommand().anyMatch(one -> one.overtaken);
+  }
+
   private Stream<Attempt> ofCommand() {
     return Stream.concat(earlier.stream(), Stream.of(this))
         .filter(one -> one.command.equals(command));

@@ -15,7 +15,7 @@ class FreshPermissionsTest {
       delimiter = '|',
       textBlock =
           """
-    3: write; snap; rewind a @1 kill; write; resume | also any writes since this run's last attempt
+    3: write; snap; rewind a @1 kill; write; resume | all writes since this run's last attempt
     3: snap; write; off bc; restore a lost=bc @2 kill; on bc; write; write; off bc; follow | 3 will disappear
     3: snap; off bc; restore a lost=bc @6 kill; on bc; write; stop bc; resume | (b, c: now at revision
     3: off bc; own a lost=bc @2 on bc; write; off bc; resume | (b, c: ran again as a majority)

@@ -181,6 +181,7 @@ final class GoalOracle {
     HostRecord was = before.get(target);
     world.require(
         attempt.first().hasLostData(target)
+            || attempt.wasOvertaken()
             || (was.data() == null ? target.data == null : was.isStillOn(target)),
         "the rollback has not put the old data back");
     for (Machine at : attempt.command.masters()) {

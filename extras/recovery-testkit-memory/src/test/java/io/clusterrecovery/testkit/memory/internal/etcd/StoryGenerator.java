@@ -37,6 +37,7 @@ final class StoryGenerator {
   private final List<MemberState> states = new ArrayList<>();
   private StoryPlayer player;
   private StorySite site;
+  private String lastSurvivor = "";
   private char nextHost = 'f';
 
   int commands;
@@ -226,7 +227,11 @@ final class StoryGenerator {
     String idle = site.names(at -> at.on && !site.world.etcd().reads(at));
     if (site.serving().isEmpty()) {
       String sound = site.names(at -> at.on && StorySite.isVoter(at) && !at.cannotStart());
-      String survivor = some(sound, 1);
+      // A second operator tends to begin at another host.
+      String others = sound.replace(lastSurvivor, "");
+      String survivor =
+          some(player.isFrozen() && !others.isEmpty() && !oneIn(3) ? others : sound, 1);
+      lastSurvivor = survivor;
       // People also call a master lost whose host is on.
       String lost = oneIn(3) ? off : site.names(at -> !at.runs && !at.name().equals(survivor));
       return sound.isEmpty() || oneIn(4)
