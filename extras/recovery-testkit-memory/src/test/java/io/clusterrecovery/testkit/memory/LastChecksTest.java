@@ -1,0 +1,130 @@
+package io.clusterrecovery.testkit.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.spy;
+
+import io.clusterrecovery.Code;
+import io.clusterrecovery.EventListener;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.MemberRetirer;
+import io.clusterrecovery.etcd.QuorumRestorer;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.etcd.RestoreMethod;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The cluster changes between a plan and its changes, and the check before the change sees it. */
+class LastChecksTest {
+  private final InMemoryCluster cluster;
+  private final RunContext run;
+
+  LastChecksTest(@TempDir Path folder) {
+    cluster = InMemoryCluster.start(folder, "a", "b", "c");
+    run = RunContext.builder().clock(cluster.clock()).listener(EventListener.NONE).build();
+  }
+
+  /** etcd refuses such a removal too, but only with its strict-reconfig-check. */
+  @Test
+  void retire_stayingVoterHasStoppedSinceThePlan_doesNotAskForTheRemoval() {
+    Runnable removal =
+        plan(
+            MemberRetirer.on(cluster.etcd("a"), cluster.restoreMethod())
+                .remove("b", cluster.peerUrl("etcd-1"))
+                .build());
+    cluster.stopEtcd("c");
+
+    assertThatThrownBy(removal::run)
+        .isInstanceOf(RefusedException.class)
+        .hasMessageContaining("the voters that stay are a majority");
+
+    assertThat(cluster.voters()).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void rollback_clientHasWrittenSinceThePlan_keepsTheRestoredCluster() {
+    cluster.stopEtcd("b", "c");
+    QuorumRestorer restorer = restorer().fromOwnData().build();
+    Runnable rollback = plan(restorer.undoing(cluster.carryOut(restorer)));
+    cluster.write("/registry/secrets/default/late");
+
+    assertThatThrownBy(rollback::run).hasMessageContaining("ROLLBACK_WOULD_LOSE");
+
+    assertThat(cluster.voters()).containsExactly("a");
+    assertThat(cluster.keys()).contains("/registry/secrets/default/late");
+  }
+
+  @Test
+  void databaseCopy_quorumIsBackSinceThePlan_stopsNobody() {
+    cluster.stopEtcd("b", "c");
+    Runnable restore = plan(restorer().fromDatabaseCopy().build());
+    cluster.startEtcd("b");
+
+    assertThatThrownBy(restore::run).hasMessageContaining("QUORUM_IS_THERE");
+
+    assertThat(run.changed()).isEmpty();
+    assertThat(cluster.hasQuorum()).isTrue();
+  }
+
+  @Test
+  void databaseCopy_diskHasFilledUpSinceThePlan_movesNoData() {
+    cluster.stopEtcd("b", "c");
+    RestoreMethod method = spy(cluster.restoreMethod());
+    Runnable restore =
+        plan(
+            QuorumRestorer.on(cluster.host("a"))
+                .etcd(cluster.etcd("a"))
+                .member("a", cluster.peerUrl("etcd-0"))
+                .memberHost("b", cluster.host("b"))
+                .memberHost("c", cluster.host("c"))
+                .method(method)
+                .withoutSafetySnapshots()
+                .fromDatabaseCopy()
+                .build());
+    doAnswer(
+            call -> {
+              call.<Plan.Builder>getArgument(2).refuse(Code.DISK_FULL, "No room.", "Make some.");
+              return call.callRealMethod();
+            })
+        .when(method)
+        .prepare(any(), any(), any());
+
+    assertThatThrownBy(restore::run).hasMessageContaining("DISK_FULL");
+
+    assertThat(run.changed()).noneMatch(change -> change.id().startsWith("restore/move"));
+  }
+
+  @Test
+  void rewind_hostIsLostSinceThePlan_stopsNobody() {
+    Runnable rewind = plan(restorer().fromSnapshot(cluster.saveSnapshot()).rewind().build());
+    cluster.lose("c");
+
+    assertThatThrownBy(rewind::run).hasMessageContaining("HOST_UNREACHABLE");
+
+    assertThat(run.changed()).noneMatch(change -> change.id().startsWith("fence"));
+    assertThat(cluster.hasQuorum()).isTrue();
+  }
+
+  private QuorumRestorerBuilder restorer() {
+    return cluster
+        .restorer("a")
+        .memberHost("b", cluster.host("b"))
+        .memberHost("c", cluster.host("c"));
+  }
+
+  /** {@return what carries out the plan of this moment} */
+  private Runnable plan(RecoveryStep<?> step) {
+    Prepared<?> prepared = step.prepare(run);
+    assertThat(prepared.plan().refusals()).isEmpty();
+    return () -> {
+      var unused = prepared.act().apply(run);
+    };
+  }
+}
