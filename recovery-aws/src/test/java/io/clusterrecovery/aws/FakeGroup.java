@@ -41,7 +41,7 @@ final class FakeGroup {
   /** Whether it was registered. */
   boolean deregister(Target target) {
     TargetHealthStateEnum before =
-        states.computeIfPresent(target.toString(), (t, s) -> TargetHealthStateEnum.DRAINING);
+        states.replace(target.toString(), TargetHealthStateEnum.DRAINING);
     return before != null && before != TargetHealthStateEnum.DRAINING;
   }
 
