@@ -1,0 +1,44 @@
+package io.clusterrecovery.backup.internal.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.backup.TestSite;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.testkit.FakeHost;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class KubeadmSetUpTest {
+  @Test
+  void plan_kubeadmsOwnChecksFail_movesNoCertificatesAside() {
+    FakeHost host = FakeHost.named("new-0");
+    host.on("");
+    host.on("phase preflight").fails(1, "port 6443 is in use");
+    EmptyHosts site =
+        new EmptyHosts(
+            mock(ClusterDescription.class, RETURNS_DEEP_STUBS),
+            TestSite.CONTENTS,
+            "00",
+            List.of(new Master("new-0", "10.0.102.101")),
+            master -> host);
+    when(site.platformSettings().yaml("join")).thenReturn("");
+    RunContext run = RunContext.standalone();
+    List<MarkedStep.Work> works =
+        new KubeadmSetUp(KubeadmFirstMaster.of(site))
+            .plan(Optional.empty(), run, Plan.of("set up", "new-0"));
+
+    assertThatThrownBy(() -> works.forEach(work -> work.act().accept(run)))
+        .hasMessageContaining("port 6443 is in use");
+
+    assertThat(host.commands()).extracting(HostScripts::nameOf).doesNotContain("clear-kubeadm.sh");
+  }
+}
