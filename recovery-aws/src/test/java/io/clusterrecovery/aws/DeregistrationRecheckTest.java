@@ -75,4 +75,24 @@ class DeregistrationRecheckTest {
 
     assertThat(elb.changing()).singleElement().asString().contains(OLD.id());
   }
+
+  @Test
+  void update_stayingTargetFailsDuringTheQuestion_deregistersNothing() {
+    group.put(OLD, TargetHealthStateEnum.HEALTHY);
+    RunContext asking =
+        RunContext.builder()
+            .clock(new FakeClock())
+            .confirming(
+                (step, change) -> {
+                  group.put(STAYING, TargetHealthStateEnum.UNHEALTHY);
+                  return true;
+                })
+            .build();
+
+    assertThatThrownBy(
+            () -> asking.carryOut(updater.targets(STAYING.id()).leaving(OLD.id()).build()))
+        .hasMessageContaining("LAST_HEALTHY_TARGET");
+
+    assertThat(elb.changing()).isEmpty();
+  }
 }

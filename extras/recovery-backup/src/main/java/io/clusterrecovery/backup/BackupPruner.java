@@ -116,6 +116,10 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
     return new Prepared<>(
         plan.build(),
         acting -> {
+          if (!going.isEmpty()) {
+            acting.confirm(List.copyOf(going.keySet()).subList(0, 1));
+            verify(good, List.of(), acting);
+          }
           going.forEach(
               (change, files) -> acting.change(change, () -> files.forEach(store::delete)));
           verify(good, names, acting);

@@ -4,6 +4,7 @@ import static io.clusterrecovery.backup.TestSite.UID;
 import static io.clusterrecovery.backup.TestSite.name;
 import static io.clusterrecovery.backup.TestSite.signature;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
@@ -115,6 +116,17 @@ class BackupPrunerTest extends SiteFixture {
     assertThat(site.run().carryOut(site.backups().pruner().keepWithin(Duration.ofHours(1)).build()))
         .containsExactly(name(older));
     assertThat(good).exists();
+  }
+
+  @Test
+  void prune_goodBackupIsGoneSinceThePlan_deletesNothing() throws IOException {
+    Path good = site.add(1);
+    Path old = site.add(50);
+    var planned = site.backups().pruner().keep(1).build().prepare(site.run());
+    Files.delete(good);
+
+    assertThatThrownBy(() -> planned.act().apply(site.run())).hasMessageContaining("is gone");
+    assertThat(old).exists();
   }
 
   @Test

@@ -245,6 +245,37 @@ class StoredRunCommandsTest {
         Instant.EPOCH);
   }
 
+  @Test
+  void report_runHasStopped_saysWhatItWasAndBothWaysOn() throws Exception {
+    StoredRun run = stored("10.0.0.4");
+    run.keep(Recording.Part.RECOVERY, recovery(run, StoredRunCommandsTest::fail).run());
+
+    assertThat(recover("report", run.toString())).isZero();
+
+    assertThat(screen.toString())
+        .containsSubsequence(
+            "recover resume " + run.name(),
+            "recover rollback " + run.name() + " --abandon",
+            "The run was: recover run site.yaml --lost=b");
+  }
+
+  @Test
+  void resume_abandonedBeforeItsRestore_isRefusedAndLeavesNoTask() throws Exception {
+    StoredRun run = stored("10.0.0.4");
+    run.keep(Recording.Part.RECOVERY, recovery(run, StoredRunCommandsTest::fail).run());
+    run.markAbandoned(true);
+
+    assertThat(recover("resume", run.toString())).isEqualTo(4);
+    assertThat(recover("report", run.toString())).isZero();
+    assertThat(screen.toString()).contains("was abandoned").doesNotContain(WIPE, "resume");
+  }
+
+  @Test
+  void abandon_runOfAnotherMachine_asksForTheSite() {
+    assertThat(recover("rollback", "20260101-120000-9b1fa0", "--abandon")).isEqualTo(2);
+    assertThat(screen.toString()).containsIgnoringWhitespaces("name the cluster with --site");
+  }
+
   private static Runbook recovery(StoredRun run, Runnable after) {
     Runbook.Builder book = Runbook.named("recover a").journal(run.journal());
     book.step("restore quorum", new Step("replace", WIPE, after));

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Lets masters join again with empty data. Hosts that etcd does not list are fenced first, and only
- * then can the growth be planned. A host that has died becomes a task, and blocks no other.
+ * Lets masters join again with empty data. A host that has died becomes a task, and blocks no
+ * other.
  *
  * @param restored whether the run has reached a goal, even if no host joins
  */
@@ -68,9 +68,9 @@ record Rejoin(RecoverySite site, SiteSettings settings, boolean restored)
                       .collect(Collectors.joining(", "))),
           SWITCH_ON);
     }
-    Prepared<Membership> fence = InnerSteps.prepare(fencing(), run);
-    boolean growsNow = fence.plan().satisfied() && !joining().isEmpty();
-    Prepared<Membership> first = growsNow ? InnerSteps.prepare(growth(), run) : fence;
+    Prepared<Membership> first =
+        InnerSteps.prepare(
+            joining().isEmpty() ? fencing() : new FencedGrowth(fencing(), growth()), run);
     if (!first.plan().refusals().isEmpty() && hasOneMoreDied()) {
       return prepareLiving(run);
     }
@@ -79,8 +79,7 @@ record Rejoin(RecoverySite site, SiteSettings settings, boolean restored)
         acting -> {
           leaveTasks(acting);
           try {
-            Membership members = first.act().apply(acting);
-            return growsNow || joining().isEmpty() ? members : acting.carryOut(growth());
+            return first.act().apply(acting);
           } catch (RecoveryException e) {
             if (e.code() == Code.NOT_CONFIRMED || !hasOneMoreDied()) {
               throw e;

@@ -78,7 +78,7 @@ class SiteGuardsTest {
                 Plan.of("grow", "etcd")
                     .refuse(Code.TWO_CLUSTERS, "Its data is newer.", "Keep it.")));
 
-    assertThatThrownBy(() -> run.carryOut(new Rejoin(fence, growth)))
+    assertThatThrownBy(() -> run.carryOut(new FencedGrowth(fence, growth)))
         .hasMessageContaining("Its data is newer");
   }
 

@@ -1,8 +1,10 @@
 package io.clusterrecovery.internal.locks;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Event;
 import io.clusterrecovery.Events;
@@ -10,6 +12,7 @@ import io.clusterrecovery.ManualClock;
 import io.clusterrecovery.Outcome;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
@@ -357,6 +360,44 @@ class RunbookLockTest {
             }));
 
     assertThat(survivor.lock).isEmpty();
+  }
+
+  @Test
+  void change_noLockedHostAnswers_isNotMade() {
+    Runbook.Builder book = book("alice", "journal");
+    book.step(
+        "first",
+        TestStep.acting(
+            run -> {
+              other.away = true;
+              run.change(TestStep.FIRST, () -> survivor.away = true);
+              run.change(TestStep.SECOND, () -> {});
+              return "";
+            }));
+
+    RecoveryException failure = requireNonNull(book.build().run().failure());
+
+    assertThat(failure.found()).contains("cannot prove");
+    assertThat(failure.changed()).containsExactly(TestStep.FIRST);
+  }
+
+  @Test
+  void change_hostWasAwayAtTheStart_locksItFirst() {
+    other.away = true;
+    String name = other.port().name();
+    Runbook.Builder book = book("alice", "journal");
+    book.step(
+        "first",
+        TestStep.acting(
+            run -> {
+              other.away = false;
+              run.change(
+                  Change.of("fence@" + name, "fence", name, "", ""),
+                  () -> assertThat(other.lock).contains("alice"));
+              return "";
+            }));
+
+    assertThat(book.build().run().outcome()).isEqualTo(Outcome.DONE);
   }
 
   private Runbook.Builder book(String owner, String journal) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery.aws.internal.balancer;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
@@ -85,10 +86,21 @@ final class BalancerExecution {
 
   private void deregister(GroupActions group) {
     List<Target> left = new ArrayList<>();
+    List<Change> confirmed = new ArrayList<>();
     while (left.size() < group.out().size()) {
       List<TargetSeen> batch = awaitDeparture(group, left);
       if (batch.isEmpty()) {
         return;
+      }
+      List<Change> open =
+          group.deregistrations(batch).stream()
+              .filter(change -> !confirmed.contains(change))
+              .toList();
+      if (run.asksBeforeChanges() && !open.isEmpty()) {
+        // The targets' health is read again after the answer.
+        run.confirm(open);
+        confirmed.addAll(open);
+        continue;
       }
       changes.deregister(group, batch);
       batch.forEach(t -> left.add(t.target()));

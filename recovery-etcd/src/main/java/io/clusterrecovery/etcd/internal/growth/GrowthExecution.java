@@ -73,6 +73,7 @@ public final class GrowthExecution {
   }
 
   private void remove(MembershipAction.Remove action) {
+    run.confirm(action.change().stream().toList());
     requireNext(action, observer().reports());
     InnerSteps.requireNone(
         new ReplacedMembers(settings.adds()).signsOfLife(List.of(action.member())), run);
@@ -138,11 +139,13 @@ public final class GrowthExecution {
     List<MembershipAction> left = new ArrayList<>(growth.actions());
     Optional<Change> clearing = growth.start().clearing();
     if (clearing.isPresent()) {
+      run.confirm(List.of(clearing.get()));
       // Somebody may have let this host join since the plan.
       requireNext(left.get(0), observer().reports());
       run.change(clearing.get(), growth.start()::clear);
     }
     if (left.get(0) instanceof MembershipAction.Add add) {
+      run.confirm(add.change().stream().toList());
       List<VoterReport> reports = observer().reports();
       requireNext(add, reports);
       InnerSteps.requireNone(NewEtcdRules.of(growth.add(), reports).refusals(growth.start()), run);

@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.InnerSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,8 @@ public record MemberRemoval(EtcdEndpoints cluster, String failed, String operati
   }
 
   private Membership remove(EtcdMember member, RunContext run) {
+    run.confirm(List.of(change(member)));
+    InnerSteps.requireNone(refusals(new MembershipObserver(cluster).reports(), member), run);
     try (ClusterCalls calls = new ClusterCalls(cluster)) {
       run.change(change(member), () -> new DeadMember(calls, member, run).remove());
     }

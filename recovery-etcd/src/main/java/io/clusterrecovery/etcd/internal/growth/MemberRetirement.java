@@ -154,6 +154,7 @@ public record MemberRetirement(
 
   /** A member that is gone cannot clear its alarm, and the alarm would stop all writes. */
   private void remove(EtcdMember member, RetirementRules planned, RunContext run) {
+    run.confirm(List.of(RetirementRules.change(member)));
     EtcdEndpoints staying = planned.staying(cluster);
     run.await(
         Wait.named("the voters that stay are a majority", Duration.ofSeconds(30)),

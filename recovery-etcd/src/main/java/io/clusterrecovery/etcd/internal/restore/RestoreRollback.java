@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
@@ -97,6 +98,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
       RestoreMarker trace, RunContext run, Plan.Builder plan) {
     RunId undone = trace.run();
     Undo undo = settings.method().prepareUndo(settings.survivor(), undone, run, plan);
+    List<Change> first = plan.build().changes().stream().limit(1).toList();
     Consumer<RunContext> unfence =
         FenceUndo.prepare(settings, undone, undo.stage() == Undo.Stage.RESTORED, run, plan);
     if (undo.stage() != Undo.Stage.NOT_MOVED) {
@@ -111,6 +113,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     return new Prepared<>(
         plan.build(),
         acting -> {
+          acting.confirm(first);
           requireSameStage(undone, undo, acting);
           requireNothingLost(trace, undo);
           RestoreMarker.undoing(settings.survivor(), undone);

@@ -63,6 +63,7 @@ final class ReplacementRun {
   /** The new one is remembered first: once the old one is gone, nothing else tells what it was. */
   private void replace(MachineAction action) {
     if (action.deletion().isPresent()) {
+      run.confirm(List.of(action.deletion().get()));
       requireSilent(action.master().name());
     }
     action

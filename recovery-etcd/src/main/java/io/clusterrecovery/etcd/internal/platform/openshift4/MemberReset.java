@@ -26,6 +26,7 @@ import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.InnerSteps;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +105,8 @@ public record MemberReset(
         plan.build(),
         acting -> {
           if (empties) {
+            acting.confirm(List.of(stop()));
+            InnerSteps.requireNone(quorumRefusal().stream().toList(), acting);
             acting.change(stop(), () -> pods.end(List.of(OpenShift4Files.ETCD), acting));
             acting.change(
                 move(),

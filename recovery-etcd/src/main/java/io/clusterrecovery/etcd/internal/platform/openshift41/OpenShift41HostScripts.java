@@ -134,7 +134,8 @@ public final class OpenShift41HostScripts {
       set -eu
       systemctl stop kubelet.service
       for pod in $(crictl pods -name etcd-member --state Ready -q); do crictl stopp "$pod"; done
-      [ -z "$(crictl pods -name etcd-member --state Ready -q)" ]
+      left=$(crictl pods -name etcd-member --state Ready -q)
+      [ -z "$left" ]
       """;
 
   /**
@@ -146,7 +147,8 @@ public final class OpenShift41HostScripts {
       set -eu
       systemctl stop kubelet.service
       crictl ps -q | xargs -r crictl stop > /dev/null || true
-      [ -z "$(crictl ps -q)" ] || crictl ps -q | xargs -r crictl stop > /dev/null
+      left=$(crictl ps -q)
+      [ -z "$left" ] || crictl ps -q | xargs -r crictl stop > /dev/null
       """;
 
   /** Starts the kubelet. */

@@ -134,4 +134,12 @@ class OpenShift41HostScriptsTest {
     host.file(ASSETS + "/backup/etcd/member/db", content);
     OpenShift41HostScripts.takeCopyIn(host.remote(), RUN);
   }
+
+  @Test
+  void stop_runtimeDoesNotAnswer_fails() {
+    host.program("crictl", "exit 1");
+
+    assertThat(host.sh(OpenShift41HostScripts.STOP_ALL).succeeded()).isFalse();
+    assertThat(host.sh(OpenShift41HostScripts.END_ETCD).succeeded()).isFalse();
+  }
 }
