@@ -202,10 +202,24 @@ class ReturningMembersIT {
   @Order(5)
   void recovery_oldMembersStartAfterTheStop_stopsUntilTheyAreStopped() throws Exception {
     stopOthers();
-    RemoteHost late = before("there was no etcd data", this::startOthers);
-    Runbook book = book(restorer(late).fromSnapshot(snapshot).build().pausing(), "old-members");
+    RemoteHost early =
+        before(
+            "there was no etcd data",
+            () -> {
+              startOthers();
+              host("b").script("timeout 60 systemctl start etcd").orThrow();
+            });
+    Report unstarted =
+        book(restorer(early).fromSnapshot(snapshot).build().pausing(), "old-members").run();
+    assertThat(unstarted.failure()).hasMessageContaining("To keep their writes");
+    assertThat(host("a").script("systemctl is-active etcd").ok()).isFalse();
+    List.of("b", "c").forEach(name -> host(name).script(STOP).orThrow());
 
-    Report stopped = book.run();
+    // This time they return just after the last look.
+    RemoteHost late = before("systemctl start --no-block", this::startOthers);
+    Runbook book = book(restorer(late).fromSnapshot(snapshot).build().pausing(), "old-members");
+    assertThat(code(book.resume())).isEqualTo(Code.PLAN_DRIFTED);
+    Report stopped = book.resume(book.planResume());
     assertThat(code(stopped)).isEqualTo(Code.LOST_MEMBER_ALIVE);
     assertThat(stopped.remaining()).anyMatch(task -> task.startsWith("Stop these members"));
     assertThat(code(book.resume())).isEqualTo(Code.LOST_MEMBER_ALIVE);

@@ -6,6 +6,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.OldData;
@@ -67,7 +68,8 @@ record OldDataWatch(OldData now, OldData before) {
         .forEach(
             (name, check) -> {
               revisions.merge(name, check.revision(), Math::max);
-              if (check.data() != MemberHealth.Data.NONE) {
+              // The run itself moves etcd's manifest aside, and without that the data cannot serve.
+              if (check.data() != MemberHealth.Data.NONE && !check.equals(DataCheck.NO_DIRECTORY)) {
                 states.put(name, OldData.UNREAD);
               }
             });

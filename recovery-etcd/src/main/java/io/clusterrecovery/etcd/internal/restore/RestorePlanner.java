@@ -110,12 +110,13 @@ public final class RestorePlanner {
   }
 
   public Prepared<RestoreResult> prepared() {
-    plan.note(PlanNotes.RESTORE.of(settings.words()));
+
     MemberFence.lockAgain(settings, run);
     return prepared(() -> new RestoreHistories(settings, run));
   }
 
   private Prepared<RestoreResult> prepared(Supplier<RestoreHistories> asking) {
+    plan.note(PlanNotes.RESTORE.of(settings.words()));
     RestoreSource source = source();
     if (source == null) {
       return refused();

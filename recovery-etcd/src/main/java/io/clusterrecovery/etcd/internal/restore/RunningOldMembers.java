@@ -125,6 +125,10 @@ final class RunningOldMembers {
             () ->
                 Poll.done(
                     ReadOnlyWork.run(() -> settings.observer(Patience.FULL).findRunning(others))));
+    if (!running.isEmpty() && settings.observer(Patience.FULL).survivorStatus().isPresent()) {
+      // An earlier attempt has started it. OldMembers then reports the two clusters.
+      return;
+    }
     Optional<Refusal> refusal = refusalToStart(settings, planned, running, run);
     if (refusal.isPresent()) {
       throw new RefusedException(refusal.get(), null);

@@ -56,6 +56,9 @@ public record DataCheck(
   public static final DataCheck RUNNING =
       new DataCheck(Data.SOUND, "", true, Optional.empty(), Optional.empty(), 0, Optional.empty());
 
+  /** The host has no unit or manifest that names a data directory. */
+  public static final DataCheck NO_DIRECTORY = unknown("the data directory is unknown");
+
   /** So much takes about a second to fetch. */
   private static final long WALKED_WHOLE = 16L << 20;
 
@@ -98,10 +101,7 @@ public record DataCheck(
   public static DataCheck of(
       RemoteHost host, Supplier<Optional<String>> directory, Supplier<EtcdLog> log) {
     try {
-      return directory
-          .get()
-          .map(path -> of(host, path, log))
-          .orElseGet(() -> unknown("the data directory is unknown"));
+      return directory.get().map(path -> of(host, path, log)).orElse(NO_DIRECTORY);
     } catch (RecoveryException e) {
       return unknown(e.found());
     }

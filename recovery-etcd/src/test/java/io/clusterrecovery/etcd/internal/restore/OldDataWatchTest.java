@@ -1,0 +1,42 @@
+package io.clusterrecovery.etcd.internal.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.etcd.internal.survivor.DataCheck;
+import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.OldData;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class OldDataWatchTest {
+  @Test
+  void of_readOfTheDataFails_callsItUnread() {
+    assertThat(statesWith(DataCheck.unknown("killed"))).containsEntry("a", OldData.UNREAD);
+  }
+
+  @Test
+  void of_runHasMovedTheManifestAside_seesNoChange() {
+    assertThat(statesWith(DataCheck.NO_DIRECTORY)).isEmpty();
+  }
+
+  private static Map<String, String> statesWith(DataCheck check) {
+    RestoreSettings settings = mock(RestoreSettings.class);
+    when(settings.memberName()).thenReturn("a");
+    return OldDataWatch.of(
+            settings,
+            new QuorumObservation(
+                List.of(), Optional.empty(), QuorumObservation.Source.THIS_RUN, 0),
+            new SurvivorData.Unread(check.evidence()),
+            new MemberData(settings, Map.of("a", check), List.of()),
+            Map.of(),
+            RunContext.standalone())
+        .now()
+        .members();
+  }
+}
