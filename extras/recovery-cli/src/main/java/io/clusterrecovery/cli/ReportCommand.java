@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.RunHistory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,6 +50,9 @@ final class ReportCommand implements Callable<Integer> {
       return 0;
     }
     StoredRunReport report = new StoredRunReport(run);
+    if (!output.json && report.state().equals(RunHistory.State.NOT_ENDED.name())) {
+      report.waysOn().ifPresent(output.out()::println);
+    }
     return new Recording(output, new PlanDetail(), false, false)
         .orTasks(
             report.remaining(),

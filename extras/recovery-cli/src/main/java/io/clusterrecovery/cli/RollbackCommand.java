@@ -84,7 +84,9 @@ final class RollbackCommand implements Callable<Integer> {
                 if (report.failure() == null && here.isPresent()) {
                   here.get().markAbandoned(report.result(undone).orElseThrow());
                 }
-                return recording.show(report, report.toJson());
+                return here.isPresent()
+                    ? recording.show(here.get(), report, "")
+                    : recording.show(report, report.toJson());
               });
     }
   }

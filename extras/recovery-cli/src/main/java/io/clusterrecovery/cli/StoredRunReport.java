@@ -143,13 +143,11 @@ record StoredRunReport(StoredRun run) {
       run.requireBegun();
     }
     throw new IllegalArgumentException(
-        "%s %s has not ended. %s"
+        "%s %s has not ended. To continue: %s"
             .formatted(
                 part == Part.ROLLBACK ? "the rollback of run" : "run",
                 run.name(),
-                history(part).isPresent()
-                    ? new WaysOn(run, part).text()
-                    : "To continue: " + part.again(run)));
+                part.again(run)));
   }
 
   /** The report of an earlier attempt would deny what a later one has changed. */

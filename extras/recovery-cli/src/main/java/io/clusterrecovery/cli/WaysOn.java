@@ -34,7 +34,17 @@ record WaysOn(StoredRun run, Recording.Part part) {
     if (isReplacingData(history.begun())) {
       ways.add("To put the old data back: " + Recording.Part.ROLLBACK.again(run));
     }
-    ways.add("To give it up, without a change of data:\n  " + abandon(run));
+    boolean fencing =
+        !history.begun().isEmpty()
+            && history
+                .begun()
+                .get(history.begun().size() - 1)
+                .matches(RecoveryPart.RESTORE.title() + "/(fence|rewind)\\b.*");
+    ways.add(
+        "To give it up, %s:\n  %s"
+            .formatted(
+                fencing ? "and start the programs that it has stopped" : "without a change of data",
+                abandon(run)));
     ways.add(mayOldDataServe(history) ? ways.size() : 0, again);
     return String.join("\n", ways) + "\n" + Wrapped.hanging("The run was: ", typed(), "  ");
   }

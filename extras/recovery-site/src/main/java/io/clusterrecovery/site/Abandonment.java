@@ -30,8 +30,11 @@ import java.util.Optional;
  */
 record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> further)
     implements RecoveryStep<Boolean> {
-  /** The survivor of a restore has this file (docs/stored-data.md). */
-  private static final String MARKER = "/var/lib/cluster-recovery/%s/begun";
+  /**
+   * A file of a run on its survivor: "begun", or "restore.json" once etcd is verified
+   * (docs/stored-data.md).
+   */
+  private static final String FILE = "/var/lib/cluster-recovery/%s/%s";
 
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(10);
 
@@ -125,7 +128,8 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
       List<Master> answering, RunContext run, Plan.Builder plan) {
     for (ClusterHost host : cluster.etcdHosts()) {
       if (!answering.contains(host.master())
-          || cluster.connect(host.name()).read(MARKER.formatted(abandoned)).isEmpty()) {
+          || !hasFile(host, "begun")
+          || hasFile(host, "restore.json")) {
         continue;
       }
       Prepared<RollbackResult> undo =
@@ -139,7 +143,10 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
               run);
       if (PlanNotes.MOVES_DATA.isIn(undo.plan())) {
         plan.warn(
-            "The run has replaced etcd's data on %s. A rollback would put the old data back; this does not."
+            "The run has replaced etcd's data on %s, and has not verified it. Only the run's rollback puts the old data back."
+                .formatted(host.name()));
+        plan.remains(
+            "If the old cluster serves, keep that one, and let %s join it before its next reboot, which can start the restored data. That data lacks the later writes, whatever its revision."
                 .formatted(host.name()));
       } else if (undo.plan().refusals().isEmpty()) {
         run.lockAlso(cluster.connect(host.name()));
@@ -151,5 +158,9 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
       }
     }
     return Optional.empty();
+  }
+
+  private boolean hasFile(ClusterHost host, String name) {
+    return cluster.connect(host.name()).read(FILE.formatted(abandoned, name)).isPresent();
   }
 }

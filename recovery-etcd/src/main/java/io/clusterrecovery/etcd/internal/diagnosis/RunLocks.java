@@ -198,7 +198,10 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
           goOn(
               "The old cluster serves, and that run has replaced the data of one member. To keep the old cluster's writes, roll the run back %s.",
               true, lock, hosts),
-          otherwise);
+          abandon(
+              "Only if that is not possible, abandon the run, and then keep the cluster that serves.",
+              lock,
+              hosts));
     }
     return List.of(
         goOn(

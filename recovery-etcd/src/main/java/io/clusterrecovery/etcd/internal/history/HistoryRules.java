@@ -163,7 +163,9 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
   public List<String> perhapsDroppedBy(MemberHistory through) {
     Side kept = Histories.sidesFrom(through, histories()).get(0);
     return kept.members().stream()
-        .filter(one -> !one.isFenced() && kept.mayHaveDropped(one))
+        .filter(
+            one ->
+                !one.isFenced() && (kept.mayHaveDropped(one) || isUnawareOfRemoval(one, through)))
         .map(MemberHistory::name)
         .toList();
   }
@@ -276,6 +278,11 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
     return hosts.stream()
         .filter(host -> through.serves() && host.part() != KnownHost.Part.STAYS)
         .flatMap(host -> host.history().stream());
+  }
+
+  /** Once its peers were replaced, nothing tells a forced cluster from an ordinary removal. */
+  private static boolean isUnawareOfRemoval(MemberHistory one, MemberHistory through) {
+    return through.hasRemoved(one) && !one.hasRemoved(one) && one.revision() > 1;
   }
 
   private Optional<Refusal> dropped(Side kept, MemberHistory through) {

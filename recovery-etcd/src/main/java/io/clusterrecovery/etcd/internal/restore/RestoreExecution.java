@@ -7,7 +7,9 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.RunId;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
@@ -159,11 +161,7 @@ record RestoreExecution(
    * first, since nobody comes back once the record is there.
    */
   private void remember(VerifiedEtcd verified, OldMembers old, RunContext run) {
-    String copy = RunFolder.of(run.runId()) + "/snapshot.db";
-    runChecked(
-        settings.survivor(),
-        "removing the uploaded snapshot",
-        Command.of("rm", "-f", "--", copy).asRoot());
+    removeUpload(settings.survivor(), run.runId());
     RestoreRecord record =
         new RestoreRecord(
             run.runId().value(),
@@ -180,5 +178,12 @@ record RestoreExecution(
                 .toList())
         .writeTo(settings.survivor());
     RestoredRevision.remove(settings.survivor(), run.runId());
+  }
+
+  static void removeUpload(RemoteHost survivor, RunId run) {
+    runChecked(
+        survivor,
+        "removing the uploaded snapshot",
+        Command.of("rm", "-f", "--", RunFolder.of(run) + "/snapshot.db").asRoot());
   }
 }

@@ -62,7 +62,8 @@ record RestoreMarker(RunId run, String begunAt, Undoing undoing) {
             marker ->
                 new Refusal(
                     Code.RUN_ENDED,
-                    "The restore of run %s was rolled back on %s.".formatted(run, host.name()),
+                    "The restore of run %s was rolled back on %s, or abandoned."
+                        .formatted(run, host.name()),
                     "To restore again, start a new run."));
   }
 

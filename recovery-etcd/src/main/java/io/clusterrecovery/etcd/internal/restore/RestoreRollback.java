@@ -119,6 +119,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
           RestoreMarker.undoing(settings.survivor(), undone);
           undo.act().accept(acting);
           unfence.accept(acting);
+          RestoreExecution.removeUpload(settings.survivor(), undone);
           RestoreMarker.undone(settings.survivor(), undone);
           return new RollbackResult(undone, ChangesWithTasks.of(acting));
         });

@@ -125,6 +125,7 @@ final class CommandOracle {
                   world.etcd().reads(was.getKey())
                       && was.getKey().data.life() == was.getValue().life());
       Set<Integer> after = world.etcd().taking();
+      returnedInTime &= !after.isEmpty();
       served.removeIf(life -> before.contains(life) && !after.contains(life));
       after.stream()
           .filter(life -> !before.contains(life))

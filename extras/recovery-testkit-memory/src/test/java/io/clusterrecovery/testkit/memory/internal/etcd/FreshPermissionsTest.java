@@ -116,6 +116,12 @@ class FreshPermissionsTest {
   }
 
   @Test
+  void restore_removedMemberMayHaveLaterWrites_doesNotSayThatNothingIsLost() {
+    Story.parse("3: force b; write; db a; replace a; db a; own b")
+        .assertEnds("unknown on c: it may have later writes");
+  }
+
+  @Test
   void follow_deadHostReturnsWithItsLock_letsItJoin() {
     Story.parse("3: db bc; own a @7 off b; on b; follow; follow; diagnose")
         .assertEnds("etcd is healthy: all 3 members serve");
