@@ -474,8 +474,8 @@ public final class RunContext {
     /**
      * Takes over the locks of that owner by force. Use the owner's name from the refusal with
      * {@link Code#HOST_LOCKED}. First make sure that nothing of that run is active any more,
-     * because that run stops only before its next change. The plan and the report show the takeover. Locks of other
-     * owners are still refused.
+     * because that run stops only before its next change. The plan and the report show the
+     * takeover. Locks of other owners are still refused.
      *
      * @throws IllegalStateException if it was already set
      */

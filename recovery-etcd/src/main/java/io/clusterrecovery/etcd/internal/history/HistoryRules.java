@@ -50,6 +50,7 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
         return plan.refuse(open.get()).build();
       }
       plan.forced(Setting.KEEP_CLUSTER_OF.quoting(keep.orElseThrow()));
+      dropped(kept, through).map(Refusal::found).ifPresent(plan::warn);
     }
     others.forEach(
         other ->

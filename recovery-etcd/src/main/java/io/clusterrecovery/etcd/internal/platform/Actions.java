@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * value, so they cannot differ.
  */
 public final class Actions {
-  private static final Runnable NO_CHECK = () -> {};
+
   public static final Actions NONE = unplanned(run -> {});
 
   private final List<Change> changes;
@@ -65,15 +65,15 @@ public final class Actions {
   }
 
   public Consumer<RunContext> act() {
-    return run -> act.accept(run, NO_CHECK);
+    return run -> act.accept(run, Actions::checkNothing);
   }
 
   public Actions then(Actions next) {
     return new Actions(
         Stream.concat(changes.stream(), next.changes.stream()).toList(),
         (run, check) -> {
-          act.accept(run, changes.isEmpty() ? NO_CHECK : check);
-          next.act.accept(run, changes.isEmpty() ? check : NO_CHECK);
+          act.accept(run, changes.isEmpty() ? Actions::checkNothing : check);
+          next.act.accept(run, changes.isEmpty() ? check : Actions::checkNothing);
         });
   }
 
@@ -104,4 +104,6 @@ public final class Actions {
     changes.forEach(plan::change);
     return act();
   }
+
+  private static void checkNothing() {}
 }

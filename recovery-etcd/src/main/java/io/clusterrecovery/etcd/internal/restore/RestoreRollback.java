@@ -192,6 +192,10 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
     try (EtcdClient client = etcd.connect(etcd.first())) {
       List<EtcdMember> members = client.members();
       mustAnswer |= baseline.isPresent();
+      if (baseline.isEmpty()) {
+        warn.accept(
+            "The restore was not verified, so the SDK cannot check whether clients have written since. The rollback moves any such writes aside.");
+      }
       Set<String> written = baseline.isPresent() ? client.writtenSince(baseline.get()) : Set.of();
       return RollbackRules.refusals(new RollbackRules.Seen(members, written));
     } catch (EtcdCallException e) {

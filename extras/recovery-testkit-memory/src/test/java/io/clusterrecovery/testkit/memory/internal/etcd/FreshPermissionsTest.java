@@ -121,6 +121,18 @@ class FreshPermissionsTest {
         .assertEnds("unknown on c: it may have later writes");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    3: off bc; drop a read=etcd-read; own a lost=bc; write; rollback | cannot check whether clients have written
+    RUNNING GONE FORCED: follow | a may have writes that the cluster lacks
+    """)
+  void plan_lossCannotBeCounted_saysSo(String story, String screen) {
+    Story.parse(story).assertEnds(screen);
+  }
+
   @Test
   void follow_deadHostReturnsWithItsLock_letsItJoin() {
     Story.parse("3: db bc; own a @7 off b; on b; follow; follow; diagnose")

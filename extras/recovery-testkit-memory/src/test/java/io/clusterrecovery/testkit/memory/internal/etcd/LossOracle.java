@@ -124,6 +124,7 @@ final class LossOracle {
 
   private boolean namesLoss(Machine at, int keys) {
     return isGivenUp(at)
+        || warns("forced a new cluster, %s may have writes".formatted(at.name()))
         || (step.is("rewind") && lossLines().anyMatch(line -> coversRewind(line, keys)))
         || lossLines()
             .anyMatch(
