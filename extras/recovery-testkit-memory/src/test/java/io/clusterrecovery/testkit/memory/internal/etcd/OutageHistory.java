@@ -152,7 +152,7 @@ final class OutageHistory {
         requireReasonToRestore();
         carryOut(() -> found.remedy(advice, advice.needs()).orElseThrow());
       }
-      case DISCARD, RENEW, RESUME -> world.violated("unexpected advice: " + advice);
+      case DISCARD, RENEW, RESUME, ABANDON -> world.violated("unexpected advice: " + advice);
     }
     return true;
   }
