@@ -39,6 +39,7 @@ final class ChangeRecorder {
   private final List<Change> completed = new ArrayList<>();
   private final List<Change> confirmedAhead = new ArrayList<>();
   private final List<Change> unknown = new ArrayList<>();
+  private volatile boolean hasFailed;
 
   /** The lists of unknown results that failures from before an undo still carry. */
   private final Set<String> outdated = new HashSet<>();
@@ -71,6 +72,7 @@ final class ChangeRecorder {
       proveLocks(change);
       act.run();
     } catch (RuntimeException e) {
+      hasFailed = true;
       recordFailure(change, e);
       finished(change, e instanceof TimedOutException ? Outcome.TIMED_OUT : Outcome.FAILED, start);
       throw e;
@@ -85,7 +87,10 @@ final class ChangeRecorder {
     try {
       settings
           .locks()
-          .prove(change, line -> settings.tell(new Event.Line(settings.clock().now(), step, line)));
+          .prove(
+              change,
+              hasFailed,
+              line -> settings.tell(new Event.Line(settings.clock().now(), step, line)));
     } catch (RecoveryException e) {
       markUndone(change);
       throw e;

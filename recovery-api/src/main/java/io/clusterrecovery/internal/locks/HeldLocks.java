@@ -83,8 +83,13 @@ final class HeldLocks implements LockProof.Locks {
         .map(lock -> proofOn(lock.host().name()));
   }
 
-  /** Reads the locks, unless the change is on a host whose commands carry the proof. */
-  void prove(Change change) {
+  /**
+   * Reads the locks, unless the change is on a host whose commands carry the proof.
+   *
+   * @param afterFailure whether a change of the step has failed. The death of the only locked host
+   *     must not prevent the undo of that change
+   */
+  void prove(Change change, boolean afterFailure) {
     requireNoneLost();
     Held there = held.get(change.on());
     if (there != null
@@ -101,7 +106,7 @@ final class HeldLocks implements LockProof.Locks {
                         || host.equals(change.on())
                         || silent.containsAll(own)));
     seen.results().forEach(this::requireOwn);
-    if (seen.results().isEmpty() && !seen.failures().isEmpty()) {
+    if (!afterFailure && seen.results().isEmpty() && !seen.failures().isEmpty()) {
       RecoveryException why = seen.failures().values().iterator().next();
       throw Refusals.refused(
           why.code(),

@@ -303,14 +303,14 @@ public final class HostLocks {
   }
 
   /** Throws unless the run may make this change now. Locks a host that was away at first. */
-  public void prove(Change change, Consumer<String> tell) {
+  public void prove(Change change, boolean afterFailure, Consumer<String> tell) {
     held.requireNoneLost();
     synchronized (this) {
       Optional.ofNullable(missed.get(change.on()))
           .filter(host -> change.id().endsWith("@" + host.name()))
           .ifPresent(host -> takeOn(host, tell));
     }
-    held.prove(change);
+    held.prove(change, afterFailure);
   }
 
   /** Throws if a proof has failed. Asks no host. */

@@ -16,6 +16,7 @@
  *   <li>{@link EndedRestore} waits for one that this run has made, and lets it not be repeated.
  *   <li>{@link RestoreHistories} refuses to fence a host that has the data of another cluster.
  *   <li>{@link RestoreCheckpoint} is what a resumed run has to know of its first part.
+ *   <li>{@link OldDataWatch} notes how far the old data has come, so that a late resume asks again.
  *   <li>{@link PlannedGate} is a gate as the plan sees it.
  *   <li>{@link RewindGate} stops a living cluster, and then passes the ordinary gate.
  *   <li>{@link RestoreGate} proves that quorum is lost, directly before etcd is stopped.
@@ -49,6 +50,7 @@
  *   <li>{@link RestoreExecution} carries the plan out, by the platform's own way.
  *   <li>{@link ExtractAdvice} tells how to get the lost objects back.
  *   <li>{@link RestoreMarker} marks on the host that a restore has begun.
+ *   <li>{@link RestoreProgress} tells a diagnosis how far that restore has come.
  *   <li>{@link RestoreVerification} reads the restored cluster back.
  *   <li>{@link VerifiedEtcd} is that cluster once it reads and writes.
  *   <li>{@link OldMembers} finds members of the old cluster that still try to join.

@@ -232,6 +232,17 @@ final class ModelEtcd {
     leader.data = leader.data().append(term, leader.data().agreed());
   }
 
+  /** A member calls only its own peers. While they all answer, no stranger can turn it away. */
+  private boolean hearsAllPeers(Machine machine) {
+    List<EtcdMember> peers = machine.data().agreed().members();
+    return peers.size() > 1
+        && peers.stream()
+            .allMatch(
+                peer ->
+                    running().stream()
+                        .anyMatch(m -> m.data().member().equals(peer.id()) && hears(m, machine)));
+  }
+
   /** Takes over what its leader has; one that was removed ends by itself. */
   private void follow(Machine machine) {
     Optional<Machine> leader =
@@ -246,6 +257,7 @@ final class ModelEtcd {
                   .filter(m -> m.leader == m && leads(m) && connected.test(m, machine))
                   .filter(m -> m.data().cluster().equals(machine.data().cluster()))
                   .filter(m -> !machine.data().agreed().removed().contains(m.data().member()))
+                  .filter(m -> !hearsAllPeers(machine))
                   .anyMatch(m -> m.data().agreed().removed().contains(machine.data().member()));
       if (removed) {
         machine.enabled = false;

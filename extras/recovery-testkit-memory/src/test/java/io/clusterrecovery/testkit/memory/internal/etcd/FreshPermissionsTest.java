@@ -134,6 +134,12 @@ class FreshPermissionsTest {
   }
 
   @Test
+  void resume_onlyJoiningHostIsOnAgain_letsItJoin() {
+    Story.parse("3: replace c @3 off c; on c; resume; diagnose")
+        .assertEnds("etcd is healthy: all 3 members serve");
+  }
+
+  @Test
   void follow_deadHostReturnsWithItsLock_letsItJoin() {
     Story.parse("3: db bc; own a @7 off b; on b; follow; follow; diagnose")
         .assertEnds("etcd is healthy: all 3 members serve");

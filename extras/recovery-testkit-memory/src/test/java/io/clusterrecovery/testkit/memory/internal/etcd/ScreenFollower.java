@@ -68,12 +68,16 @@ final class ScreenFollower {
   }
 
   private boolean servesAsOne() {
+    return countClusters() == 1;
+  }
+
+  /** A diagnosis cannot know of a cluster on hosts that the site file lacks. */
+  private long countClusters() {
     return site.masters.stream()
-            .filter(world.etcd()::reads)
-            .map(at -> at.data.life())
-            .distinct()
-            .count()
-        == 1;
+        .filter(world.etcd()::reads)
+        .map(at -> at.data.life())
+        .distinct()
+        .count();
   }
 
   /** A member that another host knows to be removed, or that a run has given up, is no voter. */
@@ -135,10 +139,10 @@ final class ScreenFollower {
   }
 
   private void start(List<String> hosts) {
-    int before = site.serving().size();
+    long before = countClusters();
     hosts.forEach(name -> world.machine(name).blocked = false);
     site.strike(new Step("start " + String.join("", hosts)));
-    if (site.serving().size() > Math.max(1, before)) {
+    if (countClusters() > Math.max(1, before)) {
       world.violated("the advice starts a second cluster");
     }
   }
