@@ -39,6 +39,8 @@ final class ChangeRecorder {
   private final List<Change> completed = new ArrayList<>();
   private final List<Change> confirmedAhead = new ArrayList<>();
   private final List<Change> unknown = new ArrayList<>();
+
+  /** Whether the last change has failed, so that the next one may be its undo. */
   private volatile boolean hasFailed;
 
   /** The lists of unknown results that failures from before an undo still carry. */
@@ -77,6 +79,7 @@ final class ChangeRecorder {
       finished(change, e instanceof TimedOutException ? Outcome.TIMED_OUT : Outcome.FAILED, start);
       throw e;
     }
+    hasFailed = false;
     done(change);
     finished(change, Outcome.DONE, start);
     settings.memory().record(JournalEntry.Kind.DONE, key(change), ChangeText.of(change));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -63,6 +64,15 @@ final class AbandonOptions {
     if (typed.isEmpty() && option != null) {
       typed.addAll(option.<List<String>>getValue());
     }
-    return RemedyArguments.masters(typed).toArray(Master[]::new);
+    return typed.stream().flatMap(AbandonOptions::parse).toArray(Master[]::new);
+  }
+
+  private static Stream<Master> parse(String typed) {
+    try {
+      return RemedyArguments.masters(List.of(typed)).stream();
+    } catch (IllegalArgumentException mistyped) {
+      // The run has never reached such a host, so it has no lock there.
+      return Stream.empty();
+    }
   }
 }

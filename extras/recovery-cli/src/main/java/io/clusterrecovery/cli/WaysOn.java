@@ -19,7 +19,7 @@ record WaysOn(StoredRun run, Recording.Part part) {
 
   /** The keys by which a journal records that the old cluster came back. */
   private static final Pattern QUORUM_RETURNED =
-      Pattern.compile("^acceptance-lapsed$|/oldMajorityReturned$");
+      Pattern.compile("^acceptance-lapsed$|/oldMajorityReturned-");
 
   String text() {
     String again = "To continue: " + part.again(run);

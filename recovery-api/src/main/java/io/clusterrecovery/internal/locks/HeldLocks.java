@@ -86,8 +86,8 @@ final class HeldLocks implements LockProof.Locks {
   /**
    * Reads the locks, unless the change is on a host whose commands carry the proof.
    *
-   * @param afterFailure whether a change of the step has failed. The death of the only locked host
-   *     must not prevent the undo of that change
+   * @param afterFailure whether the step's last change has failed. The death of the only locked
+   *     host must not prevent the undo of that change
    */
   void prove(Change change, boolean afterFailure) {
     requireNoneLost();

@@ -12,14 +12,19 @@ import java.util.stream.Collectors;
  * How far the data that a restore gives up has come on each member. An acceptance covers the loss
  * up to there, and no later write.
  *
- * @param members by their names: a revision, {@link #UNREAD} or {@link #RETURNED}
+ * @param members by their names: a revision, {@link #UNREAD}, {@link #DAMAGED} or {@link #returned}
  */
 public record OldData(Map<String, String> members) {
   /** The data is there, and could not be read. */
   public static final String UNREAD = "unread";
 
-  /** The member was seen in a running majority after the gate. It may be out of sight now. */
-  public static final String RETURNED = "returned";
+  /** The data has no revision, because its database is damaged. */
+  public static final String DAMAGED = "damaged";
+
+  private static final String RETURNED = "returned-";
+
+  /** The key of a revision that holds for all members. */
+  private static final String ANY = "";
 
   public static final OldData NONE = new OldData(Map.of());
 
@@ -29,7 +34,15 @@ public record OldData(Map<String, String> members) {
 
   /** {@return old data of which only the highest revision is known} */
   public static OldData upTo(long revision) {
-    return new OldData(Map.of("", "" + revision));
+    return new OldData(Map.of(ANY, "" + revision));
+  }
+
+  /**
+   * {@return the state of a member that was seen so many times in a running majority after the
+   * gate} It may be out of sight now.
+   */
+  public static String returned(int times) {
+    return RETURNED + times;
   }
 
   public static OldData in(Plan plan, PlanNotes kind) {
@@ -76,9 +89,12 @@ public record OldData(Map<String, String> members) {
   /** A member whose revision was not known has lost nothing more while it is not ahead of all. */
   private boolean covers(String member, String now) {
     String was = members.getOrDefault(member, UNREAD);
+    if (now.startsWith(RETURNED)) {
+      return was.equals(now);
+    }
     return switch (now) {
-      case UNREAD -> revision(was) == 0;
-      case RETURNED -> was.equals(RETURNED);
+      case UNREAD -> revision(members.getOrDefault(member, members.getOrDefault(ANY, UNREAD))) == 0;
+      case DAMAGED -> revision(was) == 0;
       default -> revision(now) <= (revision(was) > 0 ? revision(was) : highest());
     };
   }
@@ -93,9 +109,11 @@ public record OldData(Map<String, String> members) {
             members,
             state ->
                 switch (state) {
-                  case UNREAD -> "cannot be read now";
-                  case RETURNED -> "ran again as a majority";
-                  default -> "now at revision " + state;
+                  case UNREAD, DAMAGED -> "cannot be read now";
+                  default ->
+                      state.startsWith(RETURNED)
+                          ? "ran again as a majority"
+                          : "now at revision " + state;
                 })
         .toString();
   }

@@ -35,8 +35,12 @@ class ResumeConsentTest {
     a=7,        a=unread,   true
     a=unread,   a=unread,   false
     a=unread,   a=7,        true
-    a=7,        b=returned, true
-    b=returned, b=returned, false
+    a=7,        a=damaged,  true
+    a=7,          b=returned-1, true
+    b=returned-1, b=returned-1, false
+    b=returned-1, b=returned-2, true
+    7,          a=unread,   true
+    7,          b=damaged,  false
     7,          a=7,        false
     7,          a=8,        true
     """)

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -26,8 +27,6 @@ import java.util.stream.Stream;
  * @param before as the last attempt has left it; empty in the first one
  */
 record OldDataWatch(OldData now, OldData before) {
-  /** In the journal, with a number. The last one counts. */
-  private static final String KEY = "old-data-";
 
   /**
    * Collects what the plan has read.
@@ -55,7 +54,7 @@ record OldDataWatch(OldData now, OldData before) {
     Map<String, String> states = states(Map.of(), data, run);
     states.remove(settings.memberName());
     // Damaged or silent data behind a fence must not hold the start up.
-    states.entrySet().removeIf(one -> one.getValue().equals(OldData.UNREAD));
+    states.values().removeAll(Set.of(OldData.UNREAD, OldData.DAMAGED));
     return new OldDataWatch(
         seen.status().isPresent() ? OldData.NONE : new OldData(states), recorded(settings, run));
   }
@@ -70,10 +69,10 @@ record OldDataWatch(OldData now, OldData before) {
               revisions.merge(name, check.revision(), Math::max);
               // The run itself moves etcd's manifest aside, and without that the data cannot serve.
               if (check.data() != MemberHealth.Data.NONE && !check.equals(DataCheck.NO_DIRECTORY)) {
-                states.put(name, OldData.UNREAD);
+                states.put(name, check.data().isBroken() ? OldData.DAMAGED : OldData.UNREAD);
               }
             });
-    RunningOldMembers.returnedMajority(run).forEach(name -> states.put(name, OldData.RETURNED));
+    states.putAll(RunningOldMembers.returnedMajority(run).members());
     revisions.forEach(
         (name, revision) -> {
           if (revision > 0) {
@@ -88,7 +87,8 @@ record OldDataWatch(OldData now, OldData before) {
     if (RestoreCheckpoint.of(run).isEmpty()) {
       return OldData.NONE;
     }
-    return run.remembered(KEY + records(run))
+    return records(run)
+        .last()
         .map(OldData::parse)
         .orElseGet(
             () -> {
@@ -141,22 +141,17 @@ record OldDataWatch(OldData now, OldData before) {
   }
 
   static void recordUpTo(long revision, RunContext run) {
-    long earlier =
-        run.remembered(KEY + records(run)).map(OldData::parse).map(OldData::highest).orElse(0L);
+    long earlier = records(run).last().map(OldData::parse).map(OldData::highest).orElse(0L);
     if (revision > earlier) {
       record(OldData.upTo(revision), run);
     }
   }
 
   private static void record(OldData data, RunContext run) {
-    run.once(KEY + (records(run) + 1), data::text);
+    records(run).add(data.text());
   }
 
-  private static int records(RunContext run) {
-    int count = 0;
-    while (run.remembered(KEY + (count + 1)).isPresent()) {
-      count++;
-    }
-    return count;
+  private static JournalSeries records(RunContext run) {
+    return new JournalSeries(run, "old-data-");
   }
 }

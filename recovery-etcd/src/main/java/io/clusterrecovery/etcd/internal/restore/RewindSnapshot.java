@@ -81,7 +81,7 @@ final class RewindSnapshot {
   }
 
   List<Refusal> refusals(QuorumObservation seen, Supplier<Set<String>> givenUp) {
-    if (!isRequired() || attempts() > 0 || !readers(seen, givenUp).isEmpty()) {
+    if (!isRequired() || saves().size() > 0 || !readers(seen, givenUp).isEmpty()) {
       return List.of();
     }
     return List.of(
@@ -113,9 +113,8 @@ final class RewindSnapshot {
             run);
     OldDataWatch.recordUpTo(saved.contents().revision(), run);
     Path kept = files.protect(saved.file());
-    run.once(
-        SAVED + (attempts() + 1),
-        () ->
+    saves()
+        .add(
             "%s %s %s"
                 .formatted(saved.contents().revision(), saved.contents().consistentIndex(), kept));
   }
@@ -171,7 +170,7 @@ final class RewindSnapshot {
                     "Keep the snapshot from before the rewind (revision %s) as long as you may want to go back: %s"
                         .formatted(saved.revision(), file)));
     // A later attempt may find the data moved aside, so the run remembers what it has found.
-    String key = SAVED + attempts() + "-lacks";
+    String key = SAVED + saves().size() + "-lacks";
     String later =
         run.remembered(key)
             .or(() -> last().map(one -> run.await(COMPARED, () -> Poll.done(laterWrites(one)))))
@@ -206,14 +205,10 @@ final class RewindSnapshot {
   }
 
   private Optional<Saved> last() {
-    return run.remembered(SAVED + attempts()).map(Saved::parse);
+    return saves().last().map(Saved::parse);
   }
 
-  private int attempts() {
-    int count = 0;
-    while (run.remembered(SAVED + (count + 1)).isPresent()) {
-      count++;
-    }
-    return count;
+  private JournalSeries saves() {
+    return new JournalSeries(run, SAVED);
   }
 }

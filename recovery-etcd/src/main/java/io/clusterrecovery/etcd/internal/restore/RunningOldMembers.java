@@ -13,7 +13,9 @@ import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
+import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.internal.shared.OldData;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.TaskSubject;
@@ -31,7 +33,7 @@ import java.util.stream.Collectors;
 final class RunningOldMembers {
   private static final String SEEN = "oldMembersSeen";
   private static final String STOPPED = "oldMembersStopped";
-  private static final String MAJORITY = "oldMajorityReturned";
+  private static final String MAJORITY = "oldMajorityReturned-";
   private static final String GIVE_UP =
       "To give those writes up, stop etcd and the API server on those hosts for good, then resume the run.";
 
@@ -142,10 +144,11 @@ final class RunningOldMembers {
     if (alive.isEmpty()) {
       return Optional.empty();
     }
-    if (2 * alive.stream().filter(EtcdMember::votes).count()
-        > seen.members().stream().filter(m -> m.member().votes()).count()) {
-      run.once(
-          MAJORITY, () -> alive.stream().map(MemberName::given).collect(Collectors.joining("\n")));
+    Quorum quorum =
+        new Quorum((int) seen.members().stream().filter(m -> m.member().votes()).count());
+    if (alive.stream().filter(EtcdMember::votes).count() >= quorum.needed()) {
+      new JournalSeries(run, MAJORITY)
+          .add(alive.stream().map(MemberName::given).collect(Collectors.joining("\n")));
     }
     String keep =
         settings.kind().emptyHost()
@@ -161,8 +164,13 @@ final class RunningOldMembers {
   }
 
   /** {@return the members that this run has seen running again, if they were enough for quorum} */
-  static List<String> returnedMajority(RunContext run) {
-    return run.remembered(MAJORITY).stream().flatMap(String::lines).toList();
+  static OldData returnedMajority(RunContext run) {
+    JournalSeries seen = new JournalSeries(run, MAJORITY);
+    return new OldData(
+        seen.last().stream()
+            .flatMap(String::lines)
+            .distinct()
+            .collect(Collectors.toMap(name -> name, name -> OldData.returned(seen.size()))));
   }
 
   /** From now on, new members may have the addresses of the old ones. */

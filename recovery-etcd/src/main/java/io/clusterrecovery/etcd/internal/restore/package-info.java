@@ -17,6 +17,7 @@
  *   <li>{@link RestoreHistories} refuses to fence a host that has the data of another cluster.
  *   <li>{@link RestoreCheckpoint} is what a resumed run has to know of its first part.
  *   <li>{@link OldDataWatch} notes how far the old data has come, so that a late resume asks again.
+ *   <li>{@link JournalSeries} keeps a value that changes between attempts.
  *   <li>{@link PlannedGate} is a gate as the plan sees it.
  *   <li>{@link RewindGate} stops a living cluster, and then passes the ordinary gate.
  *   <li>{@link RestoreGate} proves that quorum is lost, directly before etcd is stopped.
