@@ -75,7 +75,7 @@ interface AcceptedPlan {
 
   /** Refuses if anything differs from what was accepted, before the first step. */
   static void requireUnchanged(RunbookPlan accepted, RunbookPlan now) {
-    requireRunnable(accepted, accepted.differences(PostponedPlan.align(accepted, now)));
+    requireRunnable(accepted, accepted.differences(PlanDrift.align(accepted, now)));
   }
 
   /** Refuses if there are differences from the accepted plan, or if that has refusals. */

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.LossEntry;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,11 +59,13 @@ final class LossText {
 
   private static String effect(MatchResult count) {
     return count.group(1)
-        + switch (count.group(2)) {
-          case "created" -> " will disappear";
-          case "changed" -> " will get older content";
-          default -> " will come back";
-        };
+        + " "
+        + LossEntry.words(
+            switch (count.group(2)) {
+              case "created" -> Loss.Effect.DISAPPEARS;
+              case "changed" -> Loss.Effect.REVERTS;
+              default -> Loss.Effect.RETURNS;
+            });
   }
 
   private static Optional<String> named(String loss) {

@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.LossEntry;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.text.Fingerprint;
@@ -27,7 +28,8 @@ import java.util.Optional;
  * @param changes the planned changes, in order
  * @param refusals all reasons not to start
  * @param forced each safety check that the caller has overridden, by the name of the setter
- * @param notes further information for the reader; not part of the fingerprint
+ * @param notes all that is not part of the fingerprint: the {@link #notesForReaders()}, and entries
+ *     that the SDK reads back. A copy of a plan must keep them all
  */
 public record Plan(
     String operation,
@@ -86,6 +88,19 @@ public record Plan(
     return refusals.isEmpty() ? values(REMAINS).stream().distinct().toList() : List.of();
   }
 
+  /**
+   * {@return the data of etcd that a restore, a rewind or the choice of one cluster would lose}
+   * Events, leases and heartbeats are left out. A plan with refusals may not have looked.
+   */
+  public List<Loss> losses() {
+    return LossEntry.in(this).stream().map(Loss::new).toList();
+  }
+
+  /** {@return further information for a person, as {@link #details()} shows it} */
+  public List<String> notesForReaders() {
+    return PlanNotes.forPeople(this);
+  }
+
   /** {@return what is true only because the caller said so, such as {@code master-1 is off}} */
   public List<String> vouched() {
     return values(VOUCHED);
@@ -117,7 +132,9 @@ public record Plan(
             forced,
             notes,
             PlanVersion.OWN,
-            remaining()));
+            remaining(),
+            LossEntry.in(this),
+            notesForReaders()));
   }
 
   /**
@@ -141,7 +158,9 @@ public record Plan(
       List<String> forced,
       List<String> notes,
       String version,
-      List<String> remaining) {}
+      List<String> remaining,
+      List<LossEntry> losses,
+      List<String> notesForReaders) {}
 
   @Override
   public String toString() {

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.FinishedWork;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,12 +9,31 @@ final class PlanDrift {
   private PlanDrift() {}
 
   static void require(Plan accepted, Plan now) {
-    if (!accepted.fingerprint().equals(now.fingerprint())) {
+    if (!accepted.fingerprint().equals(now.fingerprint())
+        && !FinishedWork.explains(accepted, now)) {
       List<Refusal> refusals = new ArrayList<>();
       refusals.add(refusal(accepted, between(accepted, now)));
       refusals.addAll(now.refusals());
       throw new RefusedException(refusals);
     }
+  }
+
+  /** {@return the new plan, with the accepted one for each step whose difference is no drift} */
+  static RunbookPlan align(RunbookPlan accepted, RunbookPlan now) {
+    if (!accepted.names().equals(now.names())) {
+      return now;
+    }
+    List<RunbookPlan.Ahead> steps = new ArrayList<>(now.steps());
+    for (int i = 0; i < steps.size(); i++) {
+      Plan was = accepted.steps().get(i).plan();
+      Plan is = steps.get(i).plan();
+      if (was != null
+          && is != null
+          && (PostponedPlan.explains(was, is) || FinishedWork.explains(was, is))) {
+        steps.set(i, accepted.steps().get(i));
+      }
+    }
+    return new RunbookPlan(now.runbook(), steps);
   }
 
   private static Refusal refusal(Plan accepted, String differences) {

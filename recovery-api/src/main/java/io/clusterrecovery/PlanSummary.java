@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.LossEntry;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.shared.StoredTexts;
@@ -20,7 +21,7 @@ final class PlanSummary {
    */
   private static final String PROBLEM = "quorum";
 
-  static final String LOSS = "would be lost";
+  static final String LOSS = LossEntry.FACT;
   private static final String TESTIMONY = "testimony";
 
   /** The names that one node's certificate may get. */

@@ -1,8 +1,6 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.PlanNotes;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -50,23 +48,10 @@ final class PostponedPlan {
     return plan.values(FACT).stream().findFirst();
   }
 
-  /** {@return the new plan, with the accepted one for each step that either of them postpones} */
-  static RunbookPlan align(RunbookPlan accepted, RunbookPlan now) {
-    if (!accepted.names().equals(now.names())) {
-      return now;
-    }
-    List<RunbookPlan.Ahead> steps = new ArrayList<>(now.steps());
-    for (int i = 0; i < steps.size(); i++) {
-      Plan was = accepted.steps().get(i).plan();
-      Plan is = steps.get(i).plan();
-      if (was != null
-          && is != null
-          && isOne(was) != isOne(is)
-          && is.refusals().isEmpty()
-          && was.forced().containsAll(is.forced())) {
-        steps.set(i, accepted.steps().get(i));
-      }
-    }
-    return new RunbookPlan(now.runbook(), steps);
+  /** {@return whether one of two plans of a step postpones it, and the new one adds no obstacle} */
+  static boolean explains(Plan was, Plan is) {
+    return isOne(was) != isOne(is)
+        && is.refusals().isEmpty()
+        && was.forced().containsAll(is.forced());
   }
 }

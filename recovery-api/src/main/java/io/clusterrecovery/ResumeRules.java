@@ -1,8 +1,10 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.journal.Attempts;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.OldData;
 import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.StoredTexts;
 import java.util.ArrayList;
@@ -119,7 +121,10 @@ final class ResumeRules {
     // After a change, or in the words of another version, the facts differ anyway.
     boolean comparable = past.changes().isEmpty() && !PlanVersion.isOther(was);
     List<Fact> facts = was.facts().stream().filter(f -> !f.name().equals(Resumption.FACT)).toList();
-    if (comparable && !now.changes().isEmpty() && !facts.equals(now.facts())) {
+    if (comparable
+        && !now.changes().isEmpty()
+        && !facts.equals(now.facts())
+        && !FinishedWork.explains(Plans.with(was, facts, was.notes()), now)) {
       return drifted(
           "Something has changed since the plan was accepted: %s."
               .formatted(PlanDrift.between(facts, now.facts())));

@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.json.Json;
+import io.clusterrecovery.internal.shared.LossEntry;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.text.Fingerprint;
@@ -88,6 +89,20 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
     return refusals().isEmpty() ? OpenTasks.after(plans()) : List.of();
   }
 
+  /** {@return the {@link Plan#losses()} of all steps that are planned} */
+  public List<Loss> losses() {
+    return lossEntries().stream().map(Loss::new).toList();
+  }
+
+  private List<LossEntry> lossEntries() {
+    return plans().stream().flatMap(p -> LossEntry.in(p).stream()).distinct().toList();
+  }
+
+  /** {@return the {@link Plan#notesForReaders()} of all steps, without duplicates} */
+  public List<String> notesForReaders() {
+    return plans().stream().flatMap(p -> p.notesForReaders().stream()).distinct().toList();
+  }
+
   /** {@return what is true only because the caller said so, of all steps, without duplicates} */
   public List<String> vouched() {
     return plans().stream().flatMap(p -> p.vouched().stream()).distinct().toList();
@@ -170,7 +185,15 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
 
   /** {@return this plan as JSON} */
   public String toJson() {
-    return Json.write(new Stored(runbook, steps, PlanVersion.OWN, fingerprint(), remaining()));
+    return Json.write(
+        new Stored(
+            runbook,
+            steps,
+            PlanVersion.OWN,
+            fingerprint(),
+            remaining(),
+            lossEntries(),
+            notesForReaders()));
   }
 
   /**
@@ -191,7 +214,9 @@ public record RunbookPlan(String runbook, List<Ahead> steps) {
       List<Ahead> steps,
       String version,
       String fingerprint,
-      List<String> remaining) {}
+      List<String> remaining,
+      List<LossEntry> losses,
+      List<String> notesForReaders) {}
 
   /** {@return whether another version of the SDK made it} */
   boolean isOfOtherVersion() {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.clusterrecovery.AddressRecord;
 import io.clusterrecovery.DnsRecords;
+import io.clusterrecovery.Printable;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunHistory;
 import io.clusterrecovery.aws.internal.calls.Ip;
@@ -410,6 +411,15 @@ public final class DnsUpdaterBuilder {
 
   @Override
   public String toString() {
-    return "DnsUpdater of " + records.size() + " records, not built yet";
+    List<String> parts = new ArrayList<>();
+    records.forEach(record -> parts.add(record.name() + " to " + record.address()));
+    replacements.forEach((old, now) -> parts.add(old + " replaced by " + now));
+    lost.forEach(address -> parts.add(address + " lost"));
+    if (etcd != null) {
+      parts.add("etcd's records in " + etcd.domain());
+    }
+    return Printable.line(
+        "DnsUpdater of %s, not built yet"
+            .formatted(parts.isEmpty() ? "no records" : String.join(", ", parts)));
   }
 }

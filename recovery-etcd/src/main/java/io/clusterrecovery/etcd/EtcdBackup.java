@@ -92,7 +92,12 @@ public final class EtcdBackup implements RecoveryStep<Snapshot> {
     }
     long revision = EtcdStore.of(cluster).revision();
     Change change =
-        Change.of("backup", "save a snapshot", folder.toString(), "none of this run", "" + file);
+        Change.of(
+            "backup",
+            "save a snapshot",
+            folder.toString(),
+            "none of this run",
+            "" + folder.resolve("RUN-recovered.db"));
     plan.note("etcd is at revision " + revision).change(change);
     return new Prepared<>(plan.build(), acting -> saved(file, revision, change, acting.at("etcd")));
   }

@@ -8,6 +8,7 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -105,7 +106,7 @@ public final class ClusterCleaner implements RecoveryStep<CleanReport> {
           diagnosis.remedies().forEach(remedy -> plan.change(remedy.change()));
         });
     return new Prepared<>(
-        plan.build(),
+        FinishedWork.allow(plan.build()),
         own -> new CleanRun(api, clusterChecks, own.at("Kubernetes")).clean(seen).recordedIn(own));
   }
 

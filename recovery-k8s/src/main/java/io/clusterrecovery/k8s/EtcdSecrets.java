@@ -8,6 +8,7 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiWrite;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
@@ -70,7 +71,7 @@ public final class EtcdSecrets implements RecoveryStep<List<Change>> {
     Plan.Builder plan = Plan.of(OPERATION, node);
     deletions.keySet().forEach(plan::change);
     return new Prepared<>(
-        plan.build(),
+        FinishedWork.allow(plan.build()),
         own -> {
           deletions.forEach(
               (change, write) -> own.at("Kubernetes").change(change, () -> carryOut(write, own)));

@@ -7,6 +7,7 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.ServerTime;
@@ -81,7 +82,7 @@ public final class NodeRemover implements RecoveryStep<List<String>> {
       }
     }
     return new Prepared<>(
-        plan.build(),
+        FinishedWork.allow(plan.build()),
         acting -> {
           removals.forEach(removal -> removal.carryOut(acting.at("Kubernetes")));
           return removals.stream().map(NodeRemoval::name).toList();

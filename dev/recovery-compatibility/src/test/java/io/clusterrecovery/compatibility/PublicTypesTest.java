@@ -1,6 +1,7 @@
 package io.clusterrecovery.compatibility;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -8,6 +9,11 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.clusterrecovery.testkit.internal.release.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What people get to see at a prompt. */
@@ -45,5 +51,30 @@ class PublicTypesTest {
         events.add(new SimpleConditionEvent(type, own, type.getName() + " has none"));
       }
     };
+  }
+
+  /** A public type is promised for ever, so each new one needs a line in that file. */
+  @Test
+  void publicTypes_ofTheLibraries_areTheListedOnes() throws IOException {
+    Path list =
+        Checkout.module("compatibility")
+            .resolve("src/test/resources/io/clusterrecovery/compatibility/public-types.txt");
+    List<String> found =
+        BuiltClasses.ALL.stream()
+            .filter(
+                type ->
+                    type.getPackageName()
+                        .matches("io\\.clusterrecovery(\\.(etcd|k8s|aws|ssh|site|backup))?"))
+            .filter(PublicTypesTest::isVisible)
+            .map(type -> type.getName().substring("io.clusterrecovery.".length()).replace('$', '.'))
+            .sorted()
+            .toList();
+
+    assertThat(found).containsExactlyInAnyOrderElementsOf(Files.readAllLines(list));
+  }
+
+  private static boolean isVisible(JavaClass type) {
+    return type.getModifiers().contains(JavaModifier.PUBLIC)
+        && type.getEnclosingClass().map(PublicTypesTest::isVisible).orElse(true);
   }
 }

@@ -11,6 +11,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.internal.archive.BackupName;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.internal.shared.Setting;
@@ -114,7 +115,7 @@ public final class BackupPruner implements RecoveryStep<List<String>> {
     }
     going.keySet().forEach(plan::change);
     return new Prepared<>(
-        plan.build(),
+        FinishedWork.allow(plan.build()),
         acting -> {
           if (!going.isEmpty()) {
             acting.confirm(List.copyOf(going.keySet()).subList(0, 1));

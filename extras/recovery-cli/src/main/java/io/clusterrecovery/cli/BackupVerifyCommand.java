@@ -4,7 +4,6 @@ import io.clusterrecovery.backup.AgeKey;
 import io.clusterrecovery.backup.BackupVerdict;
 import io.clusterrecovery.backup.BackupVerifier;
 import io.clusterrecovery.backup.ClusterBackups;
-import io.clusterrecovery.internal.json.Json;
 import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.ssh.SshHost;
 import java.nio.file.Path;

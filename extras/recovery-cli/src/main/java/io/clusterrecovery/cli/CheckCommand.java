@@ -1,6 +1,5 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.Code;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.backup.ClusterBackups;
@@ -10,15 +9,11 @@ import io.clusterrecovery.site.ClusterChecker;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import io.clusterrecovery.site.RecoveryReadiness;
-import io.clusterrecovery.site.RecoveryReadiness.Answer;
-import io.clusterrecovery.site.RecoveryReadiness.Disaster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +76,7 @@ final class CheckCommand implements Callable<Integer> {
           .out()
           .println(
               output.json
-                  ? Facts.json(json(found))
+                  ? Facts.json(Facts.parse(found.toJsonIn(output.words())))
                   : details ? found.detailsIn(output.words()) : found.textIn(output.words()));
       return found.isReady() ? 0 : NOT_READY;
     } finally {
@@ -106,57 +101,6 @@ final class CheckCommand implements Callable<Integer> {
       return output.await(checker.build()::check);
     } catch (StepFailedException | TimedOutException e) {
       throw Refusals.refused(e.code(), e.found(), e.next(), e);
-    }
-  }
-
-  private Json json(RecoveryReadiness found) {
-    List<Cell> cells = Cell.allOf(found);
-    return new Json(
-        found.isReady(),
-        found.checkedAt().toString(),
-        found.backupLoss().map(Duration::toSeconds).orElse(null),
-        cells,
-        found.findings().stream()
-            .map(
-                one ->
-                    new Item(
-                        one.answer(),
-                        one.code(),
-                        output.words().apply(one.found()),
-                        output.words().apply(one.next()),
-                        cells.stream()
-                            .filter(cell -> one.affects(cell.disaster(), cell.master()))
-                            .toList()))
-            .toList(),
-        found.warnings().stream().map(output.words()).toList());
-  }
-
-  /** The output of {@code --json}. */
-  record Json(
-      boolean ready,
-      String checkedAt,
-      @Nullable Long backupLossSeconds,
-      List<Cell> answers,
-      List<Item> findings,
-      List<String> warnings) {}
-
-  record Item(Answer answer, Code code, String found, String next, List<Cell> affects) {}
-
-  /** One answer. Its master is empty if all are lost. */
-  record Cell(Disaster disaster, String master, Answer answer) {
-    static List<Cell> allOf(RecoveryReadiness found) {
-      return Stream.of(Disaster.values())
-          .flatMap(
-              disaster ->
-                  found.masters().stream()
-                      .map(
-                          master ->
-                              new Cell(
-                                  disaster,
-                                  disaster == Disaster.ALL_LOST ? "" : master,
-                                  found.answer(disaster, master))))
-          .distinct()
-          .toList();
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterrecovery.site.RecoveryReadiness;
 import java.time.Instant;
 import java.util.Locale;
@@ -44,15 +45,15 @@ final class CheckMetrics {
                     "The time that a restore of the newest backup would lose.",
                     loss.toSeconds()));
     addHead("answer", "1 for the answer that holds for a disaster and a master.");
-    for (CheckCommand.Cell cell : CheckCommand.Cell.allOf(result)) {
+    for (JsonNode cell : Facts.parse(result.toJson()).path("answers")) {
       text.append(
           "%sanswer{%s,%s,%s,%s} 1\n"
               .formatted(
                   PREFIX,
                   site,
-                  label("disaster", cell.disaster().name().toLowerCase(Locale.ROOT)),
-                  label("master", cell.master()),
-                  label("answer", cell.answer().name().toLowerCase(Locale.ROOT))));
+                  label("disaster", cell.path("disaster").asText().toLowerCase(Locale.ROOT)),
+                  label("master", cell.path("master").asText()),
+                  label("answer", cell.path("answer").asText().toLowerCase(Locale.ROOT))));
     }
   }
 

@@ -1,11 +1,6 @@
 package io.clusterrecovery.cli;
 
-import io.clusterrecovery.Link;
 import io.clusterrecovery.backup.ClusterBackups;
-import io.clusterrecovery.etcd.Advice;
-import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.MemberHealth;
-import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterDiagnoser;
@@ -77,85 +72,11 @@ final class DiagnoseCommand implements Callable<Integer> {
       }
       Diagnosis found = output.await(() -> diagnoser.build().diagnose());
       if (output.json) {
-        output.out().println(Facts.json(json(found)));
+        output.out().println(Facts.json(Facts.parse(found.toJsonIn(output.words()))));
       } else {
         output.out().println(found.textIn(output.words()));
       }
       return found.isHealthy() ? 0 : FOUND;
     }
   }
-
-  private Json json(Diagnosis found) {
-    return new Json(
-        found.situation(),
-        found.summary(),
-        found.members().stream()
-            .map(
-                one ->
-                    new Member(
-                        one.name(),
-                        one.host(),
-                        one.etcd(),
-                        one.data(),
-                        one.revision().isPresent() ? one.revision().getAsLong() : null,
-                        one.evidence().stream().map(output.words()).toList()))
-            .toList(),
-        found.causes().stream()
-            .map(
-                one ->
-                    new Cause(
-                        one.kind(),
-                        one.host(),
-                        one.evidence(),
-                        output.words().apply(one.cure()),
-                        one.commands()))
-            .toList(),
-        found.advice().stream()
-            .map(
-                one ->
-                    new Way(
-                        one.action(),
-                        one.needs(),
-                        output.words().apply(one.text()),
-                        one.hosts(),
-                        one.lost(),
-                        found.commands(one)))
-            .toList(),
-        found.notes(),
-        found.headline(),
-        found.links().stream()
-            .map(one -> new ChainLink(one.host(), one.part(), one.state(), one.evidence()))
-            .toList(),
-        found.unproven());
-  }
-
-  /** The output of {@code --json}. */
-  record Json(
-      Situation situation,
-      String summary,
-      List<Member> members,
-      List<Cause> causes,
-      List<Way> advice,
-      List<String> notes,
-      String headline,
-      List<ChainLink> links,
-      List<String> unproven) {}
-
-  record ChainLink(String host, Link.Part part, Link.State state, List<String> evidence) {}
-
-  record Member(
-      String name,
-      MemberHealth.Host host,
-      MemberHealth.Etcd etcd,
-      MemberHealth.Data data,
-      @Nullable Long revision,
-      List<String> evidence) {}
-
-  record Way(
-      Advice.Action action,
-      Advice.Need needs,
-      String text,
-      List<String> hosts,
-      List<String> lost,
-      List<String> commands) {}
 }

@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.RecordJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -186,5 +187,17 @@ public final class Diagnosis {
             commands,
             new Presenter(words, cluster.masterNames(), Map.of()))
         .text();
+  }
+
+  /**
+   * {@return the document that {@code recover diagnose --json} prints, with advice as Java calls}
+   */
+  public String toJson() {
+    return toJsonIn(Presenter.JAVA);
+  }
+
+  /** {@return {@link #toJson()} in other words, as {@link #textIn} takes them} */
+  public String toJsonIn(UnaryOperator<String> words) {
+    return RecordJson.of(DiagnosisJson.of(this, words));
   }
 }

@@ -3,6 +3,7 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.internal.shared.Presenter;
+import io.clusterrecovery.internal.shared.RecordJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -179,5 +180,15 @@ public final class RecoveryReadiness {
   /** {@return {@link #details()} in other words} */
   public String detailsIn(UnaryOperator<String> words) {
     return new ReadinessText(this, words).fit(Integer.MAX_VALUE);
+  }
+
+  /** {@return the document that {@code recover check --json} prints, with advice as Java calls} */
+  public String toJson() {
+    return toJsonIn(Presenter.JAVA);
+  }
+
+  /** {@return {@link #toJson()} in other words, as {@link #textIn} takes them} */
+  public String toJsonIn(UnaryOperator<String> words) {
+    return RecordJson.of(ReadinessJson.of(this, words));
   }
 }

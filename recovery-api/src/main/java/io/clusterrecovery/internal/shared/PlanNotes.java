@@ -39,7 +39,11 @@ public enum PlanNotes {
   ADVISED("advised setting: ", Reader.PROGRAM),
   /** Marks a plan whose restore tool can be had only while etcd runs. It has no value. */
   TOOL_OF_RUNNING_ETCD("the restore tool comes from the running etcd", Reader.PROGRAM),
-  /** The value of a fact which says that nothing is lost. */
+  /** A {@link LossEntry} as JSON. */
+  LOSS_ENTRY("loss as data: ", Reader.PROGRAM),
+  /** See {@link FinishedWork}. */
+  WHEN_FINISHED("when others have finished it: ", Reader.PROGRAM),
+  /** The value of a fact or a note about the loss which names no loss. */
   NO_LOSS("no loss: ", Reader.PROGRAM),
   /** The kind of a restore in words, for the locks. */
   RESTORE("kind of restore: ", Reader.PROGRAM),

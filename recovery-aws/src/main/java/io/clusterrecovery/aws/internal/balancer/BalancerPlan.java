@@ -1,15 +1,18 @@
 package io.clusterrecovery.aws.internal.balancer;
 
+import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.LoadBalancerResult;
 import io.clusterrecovery.aws.Registration;
 import io.clusterrecovery.aws.Target;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.Task;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -26,7 +29,11 @@ public final class BalancerPlan {
       BalancerRules.Decision decision) {
     Plan.Builder plan = Plan.of(operation, "target groups " + names(seen.groups()));
     for (GroupSeen group : BalancerRules.internalFirst(seen.groups())) {
-      plan.fact("targets of " + group.name(), targets(group));
+      // Health moves by itself, so it is a note; the plan rests on the registrations.
+      group.targets().registered().stream()
+          .map(t -> registration(group.name(), t.target()))
+          .sorted(Comparator.comparing(Fact::name))
+          .forEach(fact -> plan.fact(fact.name(), fact.value()));
       group.targets().targets().forEach(t -> plan.note(group.name() + ": " + t.shown()));
     }
     for (LoadBalancerResult.ManagedByCluster group : decision.managed()) {
@@ -53,7 +60,7 @@ public final class BalancerPlan {
     if (settings.managedAccepted()) {
       plan.forced(Setting.MANAGED_BY_CLUSTER.toString());
     }
-    return plan.build();
+    return allowFinished(plan.build(), decision.allActions());
   }
 
   public static LoadBalancerResult carryOut(
@@ -89,11 +96,17 @@ public final class BalancerPlan {
     return groups.stream().map(GroupSeen::name).collect(Collectors.joining(", "));
   }
 
-  // Health moves by itself, so it is a note; who is registered is what the plan rests on.
-  private static String targets(GroupSeen group) {
-    return group.targets().registered().stream()
-        .map(t -> t.target().toString())
-        .sorted()
-        .collect(Collectors.joining(", "));
+  private static Fact registration(String group, Target target) {
+    return new Fact(target + " in " + group, "registered");
+  }
+
+  private static Plan allowFinished(Plan plan, List<GroupActions> groups) {
+    List<Fact> done = new ArrayList<>(plan.facts());
+    done.removeIf(fact -> FinishedWork.isAdvice(fact, plan));
+    for (GroupActions group : groups) {
+      group.leaving().forEach(target -> done.remove(registration(group.name(), target)));
+      group.in().forEach(added -> done.add(registration(group.name(), added.target())));
+    }
+    return FinishedWork.allow(plan, done);
   }
 }

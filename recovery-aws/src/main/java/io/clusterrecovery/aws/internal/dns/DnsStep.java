@@ -6,6 +6,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.aws.internal.calls.AwsCalls;
 import io.clusterrecovery.aws.internal.calls.AwsRateLimiter;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Task;
@@ -61,8 +62,9 @@ public final class DnsStep<T> implements RecoveryStep<T> {
   public Prepared<T> prepare(RunContext run) {
     ZoneSeen zone = look.apply(new DnsZone(route53, run, calls(run)));
     DnsDecision decision = decide.apply(zone);
+    ZoneSeen corrected = zone.after(decision.edits());
     return new Prepared<>(
-        plan(zone, decision),
+        FinishedWork.allow(plan(zone, decision), plan(corrected, decide.apply(corrected)).facts()),
         acting -> {
           DnsOutcome outcome =
               new DnsExecution(

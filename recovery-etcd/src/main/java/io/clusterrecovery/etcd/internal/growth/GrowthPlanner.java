@@ -1,6 +1,9 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static java.util.stream.Collectors.joining;
+
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
@@ -28,6 +31,7 @@ import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.HostPrograms;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,7 +107,7 @@ public final class GrowthPlanner {
             .flatMap(m -> m instanceof MembershipAction.Remove r ? Stream.of(r) : Stream.empty())
             .toList();
     return new Prepared<>(
-        plan.build(),
+        allowFinished(plan.build(), reports.orElse(List.of())),
         acting -> new GrowthExecution(settings, removals, growths, acting.at("etcd")).result());
   }
 
@@ -431,5 +435,21 @@ public final class GrowthPlanner {
     }
     start.clearing().ifPresent(own::change);
     return MemberGrowth.of(add, stage, start, actions);
+  }
+
+  /** Somebody else may make the new members voters, with the health and a version of the others. */
+  private Plan allowFinished(Plan planned, List<VoterReport> reports) {
+    List<Fact> done = new ArrayList<>(planned.facts());
+    done.removeIf(fact -> FinishedWork.isAdvice(fact, planned));
+    for (MemberToAdd add : settings.adds()) {
+      Fact votes = new Fact("member " + add.name(), Stage.VOTER.toString());
+      done.replaceAll(fact -> fact.name().equals(votes.name()) ? votes : fact);
+      reports.stream()
+          .filter(VoterReport::isHealthy)
+          .map(VoterReport::shown)
+          .distinct()
+          .forEach(state -> done.add(new Fact("voter " + add.name(), state)));
+    }
+    return FinishedWork.allow(planned, done);
   }
 }

@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,13 @@ public record MemberRemoval(EtcdEndpoints cluster, String failed, String operati
     }
     refusals(reports, member.get()).forEach(plan::refuse);
     plan.change(change(member.get()));
-    return new Prepared<>(plan.build(), own -> remove(member.get(), own));
+    Plan planned = plan.build();
+    String leaving = "voter " + MemberName.label(member.get());
+    return new Prepared<>(
+        FinishedWork.allow(
+            planned,
+            planned.facts().stream().filter(fact -> !fact.name().equals(leaving)).toList()),
+        own -> remove(member.get(), own));
   }
 
   private Optional<EtcdMember> member(List<VoterReport> reports) {

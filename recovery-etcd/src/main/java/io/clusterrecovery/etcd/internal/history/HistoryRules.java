@@ -6,6 +6,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.LossEntry;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +52,15 @@ public record HistoryRules(List<HostHistory> hosts, Optional<String> keep) {
       }
       plan.forced(Setting.KEEP_CLUSTER_OF.quoting(keep.orElseThrow()));
       dropped(kept, through).map(Refusal::found).ifPresent(plan::warn);
+      if (others.isEmpty()) {
+        LossEntry.uncounted(open.get().found()).addTo(plan);
+      }
     }
+    others.forEach(
+        other ->
+            LossEntry.uncounted(
+                    "any writes that only the cluster on %s has".formatted(other.words()))
+                .addTo(plan));
     others.forEach(
         other ->
             plan.warn(

@@ -1,17 +1,17 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.etcd.SafetySnapshot;
-import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Quoting;
 import io.clusterrecovery.internal.shared.Wrapped;
+import java.util.List;
 import java.util.Optional;
 
 /** The sentences that point to {@code recover extract}: pure functions. */
 final class ExtractAdvice {
 
   /** A note on the loss, so that the short plan shows it and the fingerprint does not cover it. */
-  static final String INSTEAD_OF_REWIND =
-      PlanNotes.LOSS.of(
+  static final List<String> INSTEAD_OF_REWIND =
+      RestoreLoss.remark(
           "less with 'recover extract', which gets single objects back from the snapshot without a rewind");
 
   private ExtractAdvice() {}

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Completes a plan's statement of the loss. {@link RestoreLoss} compares a snapshot with the
@@ -59,16 +58,15 @@ final class LossLine {
             .filter(
                 fact -> parts.isEmpty() || !PlanNotes.NO_LOSS.in(compared).contains(fact.value()))
             .toList();
+    List<String> notes = new ArrayList<>(compared.notes());
     if (source instanceof RestoreSource.DatabaseCopy) {
       parts.add("unknown: any writes that had not reached the database of " + survivor);
     } else if (source instanceof RestoreSource.Survivor && lostMembers) {
       parts.add("unknown: any writes that only the lost members had");
     } else if (source instanceof RestoreSource.Survivor && parts.isEmpty()) {
-      parts.add("nothing: no member has newer data than " + survivor);
+      notes.addAll(RestoreLoss.remark("nothing: no member has newer data than " + survivor));
     }
-    return Plans.with(
-        compared,
-        facts,
-        Stream.concat(compared.notes().stream(), parts.stream().map(PlanNotes.LOSS::of)).toList());
+    parts.stream().map(PlanNotes.LOSS::of).forEach(notes::add);
+    return Plans.with(compared, facts, notes);
   }
 }

@@ -10,7 +10,6 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotDiff;
 import io.clusterrecovery.etcd.internal.host.HostCopy;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
-import io.clusterrecovery.internal.shared.PlanNotes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -61,11 +60,15 @@ final class LossList {
     }
     diff.kinds().stream()
         .filter(kind -> !LossSummary.isNoise(kind.kind()))
-        .forEach(kind -> plan.fact(RestoreLoss.FACT, kind.phrase()));
+        .forEach(
+            kind -> {
+              plan.fact(RestoreLoss.FACT, kind.phrase());
+              LossSummary.addEntries(kind, true, true, plan);
+            });
     List<ObjectChange> objects =
         diff.objects().stream().filter(object -> !LossSummary.isNoise(object.kind())).toList();
     if (!diff.isEmpty() && objects.isEmpty() && diff.unnamed() == 0) {
-      plan.note(PlanNotes.LOSS.of(LossSummary.ONLY_NOISE));
+      RestoreLoss.remark(LossSummary.ONLY_NOISE).forEach(plan::note);
     }
     objects.stream().limit(MOST_SHOWN).forEach(each -> plan.fact(RestoreLoss.FACT, each.phrase()));
     long more = objects.size() + diff.unnamed() - MOST_SHOWN;

@@ -1,8 +1,11 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.Loss;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.etcd.KindChanges;
 import io.clusterrecovery.etcd.ObjectChange;
 import io.clusterrecovery.etcd.ObjectChange.What;
+import io.clusterrecovery.internal.shared.LossEntry;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a restore would lose, in a few lines, with the most telling first.
@@ -77,6 +81,33 @@ record LossSummary(List<ObjectChange> objects, boolean whole, boolean deletions)
         .limit(MOST_NAMES)
         .forEach(object -> plan.fact(RestoreLoss.FACT, object.phrase()));
     notes(objects.size() - telling.size()).forEach(plan::note);
+    kinds.forEach(
+        (kind, all) ->
+            addEntries(
+                new KindChanges(
+                    kind,
+                    count(all, What.CREATED),
+                    count(all, What.CHANGED),
+                    count(all, What.DELETED)),
+                whole,
+                whole && deletions,
+                plan));
+    notes(0).forEach(incomplete -> LossEntry.uncounted(incomplete).addTo(plan));
+  }
+
+  /** Adds the loss of one kind as data. */
+  static void addEntries(
+      KindChanges kind, boolean exact, boolean exactDeletions, Plan.Builder plan) {
+    Stream.of(
+            LossEntry.counted(kind.kind(), Loss.Effect.DISAPPEARS, kind.created(), exact),
+            LossEntry.counted(kind.kind(), Loss.Effect.REVERTS, kind.changed(), exact),
+            LossEntry.counted(kind.kind(), Loss.Effect.RETURNS, kind.deleted(), exactDeletions))
+        .filter(entry -> entry.count() > 0)
+        .forEach(entry -> entry.addTo(plan));
+  }
+
+  private static long count(List<ObjectChange> all, What what) {
+    return all.stream().filter(object -> object.what() == what).count();
   }
 
   private List<String> lines(Map<String, List<ObjectChange>> kinds) {
@@ -96,7 +127,7 @@ record LossSummary(List<ObjectChange> objects, boolean whole, boolean deletions)
   private String counts(List<ObjectChange> ofKind) {
     List<String> counts = new ArrayList<>();
     for (What what : What.values()) {
-      long count = ofKind.stream().filter(object -> object.what() == what).count();
+      long count = count(ofKind, what);
       if (count > 0) {
         boolean all = whole && (deletions || what != What.DELETED);
         counts.add(atLeast(all, count) + " " + what.name().toLowerCase(Locale.ROOT));

@@ -9,11 +9,13 @@ import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.RecentChanges;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.LossEntry;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Setting;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class RestoreLoss {
   /** The name of the facts that say what would be lost. */
-  static final String FACT = "would be lost";
+  static final String FACT = LossEntry.FACT;
 
   private final RestoreSettings settings;
   private final InspectedSnapshot inspected;
@@ -45,6 +47,11 @@ final class RestoreLoss {
 
   static String unknown(String why) {
     return PlanNotes.LOSS.of("unknown: " + why);
+  }
+
+  /** {@return the notes for a line that is shown with the loss, and names none} */
+  static List<String> remark(String words) {
+    return List.of(PlanNotes.LOSS.of(words), PlanNotes.NO_LOSS.of(words));
   }
 
   /** Says that nothing is lost on the survivor. {@link LossLine} drops that if others lose data. */

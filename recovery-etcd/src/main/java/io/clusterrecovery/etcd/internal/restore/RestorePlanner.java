@@ -375,7 +375,7 @@ public final class RestorePlanner {
     if (!restoration.inPlace()) {
       plan.addAll(gate.isOpen() ? loss.addTo(comparison.found()) : comparison.found());
       if (settings.rewind() && kubernetes) {
-        plan.note(ExtractAdvice.INSTEAD_OF_REWIND);
+        ExtractAdvice.INSTEAD_OF_REWIND.forEach(plan::note);
       }
     }
     if (!restoration.inPlace() || histories.hasNewWord()) {

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Loss;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.Snapshot;
@@ -11,6 +12,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.client.LiveIdentity;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.LossEntry;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import java.time.Instant;
 import java.util.Optional;
@@ -35,30 +37,40 @@ final class RewindFit {
     SnapshotFit.tooOld(snapshot, now, settings.overrides().acceptedAge()).ifPresent(plan::refuse);
     ApiHosts.checkEncryption(settings, snapshot, plan);
     SnapshotFit.otherCluster(inspected, uid(settings, inspected))
-        .ifPresentOrElse(plan::refuse, () -> plan.note(countLoss(settings, snapshot.contents())));
+        .ifPresentOrElse(
+            plan::refuse,
+            () -> {
+              LossEntry loss = countLoss(settings, snapshot.contents());
+              loss.addTo(plan.note(PlanNotes.LOSS.of(loss.text())));
+            });
   }
 
   /** A restore in between may have given old revisions anew, so the count is a lower bound. */
-  private static String countLoss(RestoreSettings settings, SnapshotContents snapshot) {
+  private static LossEntry countLoss(RestoreSettings settings, SnapshotContents snapshot) {
     EtcdEndpoints etcd = EtcdEndpoints.of(settings.etcd());
     try (EtcdClient client = etcd.connect(etcd.first())) {
       EtcdClient.EndpointStatus status = client.status();
       if (!status.seesLeader() || status.revision() < snapshot.revision()) {
-        return RestoreLoss.unknown("the survivor has no leader, or is behind the snapshot");
+        return LossEntry.uncounted(
+            "unknown: the survivor has no leader, or is behind the snapshot");
       }
       long keys = client.keysAt(status.revision());
-      String written =
+      long count =
           keys > MOST_LISTED
-              ? "an uncounted part"
-              : "at least "
-                  + client.keysBelow("").values().stream()
-                      .filter(at -> at > snapshot.revision())
-                      .count();
-      return PlanNotes.LOSS.of(
+              ? 0
+              : client.keysBelow("").values().stream()
+                  .filter(at -> at > snapshot.revision())
+                  .count();
+      String written = keys > MOST_LISTED ? "an uncounted part" : "at least " + count;
+      return new LossEntry(
+          "keys",
+          Loss.Effect.UNKNOWN,
+          count,
+          false,
           "the values of %s of the cluster's %s keys; the snapshot has %s"
               .formatted(written, keys, snapshot.keys()));
     } catch (EtcdCallException e) {
-      return RestoreLoss.unknown(FailureText.of(e));
+      return LossEntry.uncounted("unknown: " + FailureText.of(e));
     }
   }
 

@@ -2,8 +2,10 @@ package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Decides what is to be done: a pure function of what was judged. */
 public final class CsrPlanner {
@@ -57,7 +60,12 @@ public final class CsrPlanner {
           (pending.size() - ours.size())
               + " requests are for nodes that are not expected: they will not be approved");
     }
-    return plan.build();
+    return FinishedWork.allow(
+        plan.build(),
+        todo.stream()
+            .flatMap(node -> Stream.of(node + " client", node + " serving"))
+            .map(name -> new Fact(name, "approved"))
+            .toList());
   }
 
   /** {@return a plan with the missing permissions and the overridden checks} */

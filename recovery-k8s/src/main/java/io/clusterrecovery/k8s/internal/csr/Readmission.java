@@ -45,15 +45,18 @@ public record Readmission(
     List<ReturningNode> seen =
         judge.judge(calls.read("list certificate requests", observer::readRequests), all);
 
-    Plan.Builder plan = CsrPlanner.begin(api.address(), terms.settings(), denied);
-    ReadmissionPlanner.plan(plan, terms.settings(), seen, mayRequest);
+    Plan plan =
+        ReadmissionPlanner.plan(
+            CsrPlanner.begin(api.address(), terms.settings(), denied),
+            terms.settings(),
+            seen,
+            mayRequest);
     Set<String> changed =
         seen.stream()
             .filter(ReadmissionPlanner::changes)
             .map(ReturningNode::name)
             .collect(Collectors.toSet());
     return new Prepared<>(
-        plan.build(),
-        acting -> new ReadmissionRun(this, judge, changed, acting.at("kubelets")).readmit());
+        plan, acting -> new ReadmissionRun(this, judge, changed, acting.at("kubelets")).readmit());
   }
 }

@@ -1,7 +1,9 @@
 package io.clusterrecovery.k8s.internal.csr;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.internal.csr.ReturningNode.Stage;
@@ -22,11 +24,11 @@ final class ReadmissionPlanner {
   private ReadmissionPlanner() {}
 
   /**
-   * Adds the nodes to the plan.
+   * {@return the plan with the nodes}
    *
    * @param mayRequest whether the client may create certificate requests
    */
-  static void plan(
+  static Plan plan(
       Plan.Builder plan, CsrSettings settings, List<ReturningNode> nodes, boolean mayRequest) {
     Set<String> missing = new LinkedHashSet<>(settings.names());
     nodes.forEach(node -> missing.remove(node.name()));
@@ -63,6 +65,16 @@ final class ReadmissionPlanner {
         node -> node.stage() == Stage.SERVING_HELD,
         "The serving request of %s will stay pending: it breaks a rule.");
     nodes.forEach(node -> add(plan, node));
+    return FinishedWork.allow(
+        plan.build(),
+        nodes.stream()
+            .map(node -> new Fact(node.name(), state(node.rules().planned(), true)))
+            .toList());
+  }
+
+  private static String state(ExistingNode node, boolean reports) {
+    return "%s; addresses: %s"
+        .formatted(reports ? "reports" : "silent", String.join(", ", node.addresses()));
   }
 
   /** {@return whether the plan has changes for a node} */
@@ -72,11 +84,7 @@ final class ReadmissionPlanner {
 
   private static void add(Plan.Builder plan, ReturningNode node) {
     ExistingNode planned = node.rules().planned();
-    plan.fact(
-        node.name(),
-        "%s; addresses: %s"
-            .formatted(
-                planned.reports() ? "reports" : "silent", String.join(", ", planned.addresses())));
+    plan.fact(node.name(), state(planned, planned.reports()));
     if (planned.isSilent()) {
       node.rules().kubelet().ifPresent(any -> plan.change(HostCertificates.change(node.name())));
       plan.change(CsrPlanner.change(node.name(), CsrKind.CLIENT));
