@@ -41,7 +41,7 @@ public final class AwsProfile {
    * was named outweighs keys in the environment.
    */
   public AwsCredentialsProvider openCredentials() {
-    Supplier<ProfileFile> files = RoleProfiles.readOnce();
+    Supplier<ProfileFile> files = RoleProfiles::read;
     return name.isPresent()
         ? ProfileCredentialsProvider.builder().profileFile(files).profileName(name.get()).build()
         : DefaultCredentialsProvider.builder().profileFile(files).build();

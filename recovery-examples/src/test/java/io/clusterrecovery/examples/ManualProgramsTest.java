@@ -94,6 +94,7 @@ class ManualProgramsTest {
     "cleaning.md, ControlPlane",
     "connections.md, EtcdCluster",
     "java.md, Remedy whole",
+    "java.md, RunbookPlan.fromJson",
     "whole-recovery.md, RecoverySite"
   })
   void page_statements_compile(String file, String text, @TempDir Path folder) throws IOException {

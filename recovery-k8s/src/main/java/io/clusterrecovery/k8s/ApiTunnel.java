@@ -15,6 +15,8 @@ import java.net.Proxy;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import okhttp3.ConnectionPool;
 import okhttp3.OkHttpClient;
 
 /**
@@ -30,13 +32,15 @@ public final class ApiTunnel implements AutoCloseable {
 
   private final ApiClient client;
   private final OkHttpClient before;
-  private final OkHttpClient through;
+
+  /** The idle connections of all clients. Each has a thread here, and may have a login. */
+  private final ConnectionPool pool = new ConnectionPool(4, 10, TimeUnit.SECONDS);
+
   private final Tunnel tunnel;
 
-  private ApiTunnel(ApiClient client, OkHttpClient before, OkHttpClient through, Tunnel tunnel) {
+  private ApiTunnel(ApiClient client, Tunnel tunnel) {
     this.client = client;
-    this.before = before;
-    this.through = through;
+    this.before = client.getHttpClient();
     this.tunnel = tunnel;
   }
 
@@ -63,18 +67,23 @@ public final class ApiTunnel implements AutoCloseable {
    * @throws RefusedException if the host cannot be reached
    */
   public static ApiTunnel open(RemoteHost host, ApiClient client, String address, int port) {
-    OkHttpClient before = requireNonNull(client, "client").getHttpClient();
-    Tunnel tunnel = host.tunnel(address, port);
-    // What the name means here is of no use: every connection goes to the tunnel.
-    OkHttpClient through =
-        before
+    ApiTunnel opened = new ApiTunnel(requireNonNull(client, "client"), host.tunnel(address, port));
+    opened.route(client);
+    return opened;
+  }
+
+  /** Sends the calls of a further client through this tunnel. They fail once it is closed. */
+  public void route(ApiClient further) {
+    // The server's name is not resolved here: every connection goes to the tunnel.
+    further.setHttpClient(
+        further
+            .getHttpClient()
             .newBuilder()
             .dns(name -> List.of(InetAddress.getLoopbackAddress()))
             .socketFactory(new TunnelSockets(tunnel))
+            .connectionPool(pool)
             .proxy(Proxy.NO_PROXY)
-            .build();
-    client.setHttpClient(through);
-    return new ApiTunnel(client, before, through, tunnel);
+            .build());
   }
 
   /**
@@ -94,7 +103,7 @@ public final class ApiTunnel implements AutoCloseable {
   @Override
   public void close() {
     client.setHttpClient(before);
-    through.connectionPool().evictAll();
+    pool.evictAll();
     tunnel.close();
   }
 

@@ -56,10 +56,11 @@ public final class BackupOpener {
     if (problem.isPresent() && !(unsigned && problem.get().code() == Code.BACKUP_UNSIGNED)) {
       throw new RefusedException(problem.get(), null);
     }
-    FetchedBackup fetched =
-        backups.cluster().closeLater(FetchedBackup.of(stored, backups.settings(), given, run));
+    FetchedBackup fetched = FetchedBackup.of(stored, backups.settings(), given, run);
     try {
-      return new OpenedBackup(backups, fetched, fetched.read(Map.of(), run));
+      OpenedBackup opened = new OpenedBackup(backups, fetched, fetched.read(Map.of(), run));
+      backups.cluster().share(OpenedBackups.class, OpenedBackups::new).add(fetched, opened);
+      return opened;
     } catch (RuntimeException e) {
       fetched.close();
       throw e;

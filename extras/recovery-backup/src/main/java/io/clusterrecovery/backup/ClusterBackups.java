@@ -139,7 +139,7 @@ public final class ClusterBackups {
 
   synchronized BackupStore store() {
     if (store == null) {
-      store = cluster.closeLater(settings.openStore());
+      store = cluster.share(BackupStore.class, settings::openStore);
     }
     return store;
   }

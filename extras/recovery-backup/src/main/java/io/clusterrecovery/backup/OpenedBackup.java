@@ -25,6 +25,7 @@ import io.clusterrecovery.site.ClusterRestore;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.ref.Reference;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -44,9 +45,9 @@ import java.util.stream.Stream;
  *     .build().runbook(Path.of("journal")).build().run().orThrow();
  * }</pre>
  *
- * <p>Thread-safe. Usable until the cluster's description is closed.
+ * <p>Thread-safe. Usable until it or the cluster's description is closed.
  */
-public final class OpenedBackup implements SnapshotSource {
+public final class OpenedBackup implements SnapshotSource, AutoCloseable {
   static final String PROTECTED = ".zst.age";
 
   private final ClusterBackups backups;
@@ -100,7 +101,12 @@ public final class OpenedBackup implements SnapshotSource {
             + ".");
     PrivateFolder folder = ScratchFile.folder();
     run.atEnd(() -> ScratchFile.remove(folder));
-    return fetched.unpack(folder, run).snapshot();
+    try {
+      return fetched.unpack(folder, run).snapshot();
+    } finally {
+      // OpenedBackups deletes the file once this object is unreachable.
+      Reference.reachabilityFence(this);
+    }
   }
 
   /** Encrypts the snapshot to the key that has opened this backup, and to the site's recipients. */
@@ -130,6 +136,12 @@ public final class OpenedBackup implements SnapshotSource {
           "Free some space there, then run the step again.",
           e);
     }
+  }
+
+  /** Deletes this machine's copy of the backup. */
+  @Override
+  public void close() {
+    fetched.close();
   }
 
   @Override

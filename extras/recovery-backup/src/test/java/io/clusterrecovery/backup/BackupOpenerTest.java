@@ -13,11 +13,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.Wait;
 import io.clusterrecovery.backup.internal.archive.ArchiveWriter;
 import io.clusterrecovery.backup.internal.archive.BackupName;
 import io.clusterrecovery.backup.internal.archive.Contents;
@@ -31,10 +33,12 @@ import io.clusterrecovery.site.ClusterRestore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.ref.WeakReference;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -433,5 +437,29 @@ class BackupOpenerTest extends SiteFixture {
     RefusedException refused = refusal(opener);
     assertThat(refused.found()).contains(cause);
     assertThat(refused.code()).isEqualTo(code);
+  }
+
+  @Test
+  void open_againAndAgainOnOneDescription_keepsOnlyTheFilesInUse() throws IOException {
+    try (ClusterDescription cluster =
+        ClusterDescription.read(TestSite.FORMAT_1.resolve("site.yaml"))) {
+      BackupOpener opener = ClusterBackups.of(cluster).opener(TestSite.STORED).key(KEY);
+      OpenedBackup kept = opener.open();
+      WeakReference<OpenedBackup> forgotten = new WeakReference<>(opener.open());
+      RunContext.standalone()
+          .await(
+              Wait.named("the garbage collector", Duration.ofMinutes(1)),
+              () -> {
+                System.gc();
+                return forgotten.refersTo(null) ? Poll.done(true) : Poll.notYet("still there");
+              });
+
+      opener.open().close();
+
+      assertThat(TestSite.privateFiles()).hasSize(1);
+      assertThat(planOf(kept).refusals()).isEmpty();
+      assertThat(ClusterBackups.of(cluster).store()).isSameAs(ClusterBackups.of(cluster).store());
+    }
+    assertThat(TestSite.privateFiles()).isEmpty();
   }
 }

@@ -2,6 +2,7 @@ package io.clusterrecovery.site;
 
 import static io.clusterrecovery.internal.shared.IpAddresses.bracketed;
 
+import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryException;
@@ -16,12 +17,12 @@ import io.clusterrecovery.k8s.ApiTunnel;
 import io.clusterrecovery.k8s.KubeAccess;
 import io.kubernetes.client.openapi.ApiClient;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -29,13 +30,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The ways to the hosts, to etcd, to the API and to AWS that a description gives. Each is made when
- * it is first needed. etcd and the API are reached through a master: a load balancer may still send
- * to lost ones, and their ports may be closed to this machine. Thread-safe.
+ * it is first needed, once for all calls, and connects again if it has broken. etcd and the API are
+ * reached through a master: a load balancer may still send to lost ones, and their ports may be
+ * closed to this machine. Thread-safe.
  */
 final class ClusterConnections implements AutoCloseable {
   private static final int ETCD_PORT = 2379;
   private static final int PEER_PORT = 2380;
   private static final int API_PORT = 6443;
+  private static final Duration ABSENCE_HOLDS = Duration.ofMinutes(1);
 
   private final SiteDocument site;
   private final HostAccess access;
@@ -45,9 +48,11 @@ final class ClusterConnections implements AutoCloseable {
   private final Map<String, RemoteHost> briefHosts = new ConcurrentHashMap<>();
   private final Map<Master, String> targets = new ConcurrentHashMap<>();
   private final Map<RemoteHost, EtcdSetup> setups = new ConcurrentHashMap<>();
+  private final Map<RemoteHost, Duration> withoutEtcdAt = new ConcurrentHashMap<>();
   private final Map<Master, String> etcdAddresses = new ConcurrentHashMap<>();
   private final Map<Master, RemoteHost> lent = new ConcurrentHashMap<>();
-  private final List<Runnable> closing = new CopyOnWriteArrayList<>();
+  private final Map<Master, ApiTunnel> apiTunnels = new ConcurrentHashMap<>();
+  private final OpenResources resources = new OpenResources();
 
   /**
    * Connects to nothing yet.
@@ -115,24 +120,18 @@ final class ClusterConnections implements AutoCloseable {
 
   private RemoteHost closeLater(String target, RemoteHost host) {
     if (!host.equals(access.own().apply(target))) {
-      closing.add(host::close);
+      resources.add(host);
     }
     return host;
   }
 
-  void closeLater(AutoCloseable resource) {
-    closing.add(
-        () -> {
-          try {
-            resource.close();
-          } catch (Exception e) {
-            LoggerFactory.getLogger(ClusterConnections.class).warn(resource + " was not closed", e);
-          }
-        });
+  OpenResources resources() {
+    return resources;
   }
 
   /** Lets etcd and the API of an empty host be reached as they will be set up. */
   void expect(Master master, FirstMaster first) {
+    withoutEtcdAt.remove(host(master));
     setups.put(host(master), first.etcd());
     lent.put(master, new LentCredentials(host(master), first));
   }
@@ -182,12 +181,23 @@ final class ClusterConnections implements AutoCloseable {
   EtcdSetup setup(Master master) {
     RemoteHost host = host(master);
     EtcdSetup known = setups.get(host);
-    if (known != null) {
+    if (known != null && !isOutdated(host)) {
       return known;
     }
     EtcdSetup read = EtcdSetup.on(host, site.platform().method(site.platformSettings()));
     setups.put(host, read);
+    if (read.member().isEmpty()) {
+      withoutEtcdAt.put(host, Clock.system().elapsed());
+    } else {
+      withoutEtcdAt.remove(host);
+    }
     return read;
+  }
+
+  /** A host that showed no etcd, such as during its installation, may have one by now. */
+  private boolean isOutdated(RemoteHost host) {
+    Duration at = withoutEtcdAt.get(host);
+    return at != null && Clock.system().elapsed().minus(at).compareTo(ABSENCE_HOLDS) > 0;
   }
 
   /** {@return the peer URL of a master; a new one takes the place of {@code place}} */
@@ -323,15 +333,29 @@ final class ClusterConnections implements AutoCloseable {
             .toList());
   }
 
-  /** {@return a client of a master's own API server} */
+  /**
+   * {@return a client of a master's own API server} Each call reads the login anew, because
+   * credentials get renewed. All clients of a master share one tunnel.
+   */
   ApiClient kubernetes(Master master) {
     SiteSection settings = site.top().section("kubernetes");
     RemoteHost host = host(master);
     KubeAccess kubeconfig = login(master).access();
     ApiClient client =
         settings.optional("context").map(kubeconfig::context).orElse(kubeconfig).clientForTunnel();
-    closing.add(
-        ApiTunnel.open(host, client, master.address(), settings.port("port", API_PORT))::close);
+    ApiTunnel tunnel = apiTunnels.get(master);
+    if (tunnel == null) {
+      // A login can take long, and must not hold up the calls to other masters.
+      ApiTunnel opened =
+          ApiTunnel.open(host, client, master.address(), settings.port("port", API_PORT));
+      tunnel = apiTunnels.putIfAbsent(master, opened);
+      if (tunnel == null) {
+        resources.add(opened);
+        return client;
+      }
+      opened.close();
+    }
+    tunnel.route(client);
     return client;
   }
 
@@ -375,18 +399,12 @@ final class ClusterConnections implements AutoCloseable {
     if (site.top().section("aws").keys().isEmpty()) {
       return Optional.empty();
     }
-    SiteCloud cloud = new SiteCloud(site, caller);
-    closing.add(cloud::close);
-    return Optional.of(cloud);
+    return Optional.of(resources.share(SiteCloud.class, () -> new SiteCloud(site, caller)));
   }
 
-  /** Tunnels are closed before their hosts. */
   @Override
   public void close() {
-    for (int i = closing.size() - 1; i >= 0; i--) {
-      closing.get(i).run();
-    }
-    closing.clear();
+    resources.close();
     access.closeIdle();
   }
 }

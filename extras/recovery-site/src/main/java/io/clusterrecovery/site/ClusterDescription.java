@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.shared.MasterNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Thread-safe. A host is reached when it is first needed, and stays open until {@link #close()}.
+ * A service can keep one description: its calls share the connections, and a broken one is made
+ * again.
  */
 public final class ClusterDescription implements AutoCloseable {
   private final SiteDocument site;
@@ -121,8 +124,15 @@ public final class ClusterDescription implements AutoCloseable {
 
   /** {@return the resource, which is now closed with this description} */
   public <T extends AutoCloseable> T closeLater(T resource) {
-    connections.closeLater(requireNonNull(resource, "resource"));
-    return resource;
+    return connections.resources().add(requireNonNull(resource, "resource"));
+  }
+
+  /**
+   * {@return this description's one resource of that type} The first call opens it, and {@link
+   * #close()} closes it. For an add-on, whose calls must not each leave a connection.
+   */
+  public <T extends AutoCloseable> T share(Class<T> type, Supplier<T> opening) {
+    return connections.resources().share(requireNonNull(type, "type"), opening);
   }
 
   MasterNames masterNames() {

@@ -2,18 +2,24 @@ package io.clusterrecovery.site;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Link;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
 import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
+import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.k8s.ApiProofs;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.Machines;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,6 +37,8 @@ import java.util.stream.Stream;
  * <p>Immutable and thread-safe. Each call gives a new builder, which takes further settings.
  */
 public final class ClusterOperations {
+  private static final Duration READY_LIMIT = Duration.ofSeconds(10);
+
   private final ClusterDescription cluster;
   private final Optional<String> survivor;
   private final List<String> lost;
@@ -158,7 +166,7 @@ public final class ClusterOperations {
    * @throws IllegalStateException if the cluster has no Kubernetes
    */
   public CsrApprover.Builder approver() {
-    return recovery().site().parts().approverBuilder(described());
+    return findApiSite().parts().approverBuilder(described());
   }
 
   /**
@@ -195,12 +203,41 @@ public final class ClusterOperations {
   }
 
   /**
-   * {@return a client of the survivor's API server} It is closed with the description.
+   * {@return a client of the survivor's API server; without a survivor, of the first ready one} It
+   * is closed with the description.
    *
    * @throws IllegalStateException if the cluster has no Kubernetes
    */
   public ApiClient kubernetes() {
-    return recovery().site().kubernetes();
+    return findApiSite().kubernetes();
+  }
+
+  /** Any ready API server will do, so only an outage needs the choice of a survivor. */
+  private RecoverySite findApiSite() {
+    List<ClusterHost> left =
+        cluster.etcdHosts().stream().filter(host -> !lost.contains(host.name())).toList();
+    if (survivor.isPresent() || left.size() < 2) {
+      return recovery().site();
+    }
+    List<String> reasons = new ArrayList<>();
+    for (ClusterHost host : left) {
+      try {
+        RecoverySite site = survivor(host.name()).recovery().site();
+        Link api =
+            ApiProofs.on(site.kubernetes(), host.master(), cluster.connect(host.name()))
+                .prove(READY_LIMIT)
+                .get(0);
+        if (api.isProven()) {
+          return site;
+        }
+        reasons.add(host.name() + ": " + String.join(" ", api.evidence()));
+      } catch (RefusedException | IllegalStateException | InvalidSiteException e) {
+        reasons.add(host.name() + ": " + FailureText.of(e));
+      }
+    }
+    throw new IllegalArgumentException(
+        "no master has a ready API server (%s). Choose one with %s"
+            .formatted(String.join("; ", reasons), Setting.SURVIVOR));
   }
 
   /** {@return the whole recovery with these masters} Add its source with {@code restoring(…)}. */

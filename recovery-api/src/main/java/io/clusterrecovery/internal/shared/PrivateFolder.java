@@ -54,6 +54,11 @@ public final class PrivateFolder implements AutoCloseable {
   /** Keeps the origins of its files. */
   private final List<Path> files = new CopyOnWriteArrayList<>();
 
+  /** Java never forgets a path given to {@code deleteOnExit}, so it gets them only at the exit. */
+  private final Thread exitHook = new Thread(this::markForDeletion, "private folder");
+
+  private boolean exiting;
+
   private PrivateFolder(Path folder, RandomAccessFile lock) {
     this.folder = folder;
     this.lock = lock;
@@ -62,15 +67,20 @@ public final class PrivateFolder implements AutoCloseable {
   /** Makes a folder, and removes the abandoned folders beside it. */
   public static PrivateFolder create() throws IOException {
     Path folder = Files.createTempDirectory(OWN);
-    folder.toFile().deleteOnExit();
+
     // The lock gets its name when it is held, so that no other process finds it free.
     Path unnamed = folder.resolve(LOCK + ".new");
     PrivateFolder made = new PrivateFolder(folder, new RandomAccessFile(unnamed.toFile(), "rw"));
     OPEN.add(made);
+    try {
+      Runtime.getRuntime().addShutdownHook(made.exitHook);
+    } catch (IllegalStateException exitHasBegun) {
+      made.markForDeletion();
+    }
     if (made.takeLock()) {
       Files.move(unnamed, made.file(LOCK));
     } else {
-      unnamed.toFile().deleteOnExit();
+      made.file(LOCK + ".new");
     }
     SWEPT.set(true);
     made.removeAbandonedBeside();
@@ -89,12 +99,20 @@ public final class PrivateFolder implements AutoCloseable {
   }
 
   /** {@return the path of a file in the folder} The file is deleted when the program ends. */
-  public Path file(String name) {
+  public synchronized Path file(String name) {
     Path file = folder.resolve(name);
-    // Java deletes in reverse order: the files first, then the folder.
-    file.toFile().deleteOnExit();
     files.add(file);
+    if (exiting) {
+      markForDeletion();
+    }
     return file;
+  }
+
+  /** Java deletes after all shutdown hooks, in reverse order: the files first, then the folder. */
+  private synchronized void markForDeletion() {
+    exiting = true;
+    folder.toFile().deleteOnExit();
+    files.forEach(file -> file.toFile().deleteOnExit());
   }
 
   /** Says what a file in such a folder was taken from, for {@link #origin}. */
@@ -115,6 +133,11 @@ public final class PrivateFolder implements AutoCloseable {
       deleteContent(folder);
     }
     deleteEmptied(folder);
+    try {
+      Runtime.getRuntime().removeShutdownHook(exitHook);
+    } catch (IllegalStateException exitHasBegun) {
+      LOG.debug("the folder was closed during the exit", exitHasBegun);
+    }
   }
 
   /** A file system without locks still holds the files; no other process removes them then. */

@@ -226,13 +226,31 @@ public final class SiteActivities implements RecoveryActivities {
         }
         context.heartbeat(running.progress().toString());
       }
-    } catch (ActivityCompletionException e) {
-      running.cancel();
-      throw e;
     } catch (InterruptedException e) {
-      running.cancel();
       Thread.currentThread().interrupt();
       throw Activity.wrap(e);
+    } finally {
+      stop(running);
+    }
+  }
+
+  /** The run needs the site's connections to end in order, so they are closed only after it. */
+  private static void stop(Running<Report> running) {
+    if (running.ended()) {
+      return;
+    }
+    running.cancel();
+    boolean interrupted = Thread.interrupted();
+    try {
+      running.await(Pulse.SILENCE);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    } catch (RecoveryException e) {
+      LOG.debug("The run was stopped before it began", e);
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

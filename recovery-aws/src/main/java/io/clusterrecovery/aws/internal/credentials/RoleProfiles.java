@@ -2,11 +2,9 @@ package io.clusterrecovery.aws.internal.credentials;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.profiles.Profile;
 import software.amazon.awssdk.profiles.ProfileFile;
-import software.amazon.awssdk.utils.Lazy;
 import software.amazon.awssdk.utils.StringInputStream;
 
 /**
@@ -17,9 +15,12 @@ import software.amazon.awssdk.utils.StringInputStream;
 public final class RoleProfiles {
   private RoleProfiles() {}
 
-  /** {@return the user's profiles, read when they are first needed} */
-  public static Supplier<ProfileFile> readOnce() {
-    return new Lazy<>(() -> correct(ProfileFile.defaultProfileFile()))::getValue;
+  /**
+   * {@return the user's profiles as they are now} A tool may renew the keys in them while a service
+   * runs. {@code ProfileCredentialsProvider} keeps its session while they stay equal.
+   */
+  public static ProfileFile read() {
+    return correct(ProfileFile.defaultProfileFile());
   }
 
   /** The AWS SDK makes profiles only from text. */

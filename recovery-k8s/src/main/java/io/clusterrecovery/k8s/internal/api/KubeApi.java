@@ -70,16 +70,23 @@ public final class KubeApi {
    * @param silence how long to wait for the next byte of an answer
    */
   static KubeApi of(ApiClient client, Duration silence) {
+    OkHttpClient given = client.getHttpClient();
+    // A tunnel limits the idle connections of all its clients. OkHttp reuses one only for an equal
+    // Address, which includes the Dns, so the caller's connections without pings are not used.
+    ConnectionPool pool =
+        TunnelSockets.tunnelOf(given).isPresent()
+            ? given.connectionPool()
+            : new ConnectionPool(2, 10, TimeUnit.SECONDS);
     OkHttpClient own =
-        client
-            .getHttpClient()
+        given
             .newBuilder()
+            .dns(name -> given.dns().lookup(name))
             .connectTimeout(CONNECT)
             .readTimeout(silence)
             .writeTimeout(silence)
             .callTimeout(CALL)
             .pingInterval(PING)
-            .connectionPool(new ConnectionPool(2, 10, TimeUnit.SECONDS))
+            .connectionPool(pool)
             .build();
     return new KubeApi(client, own);
   }

@@ -40,6 +40,7 @@ public final class SshWay implements TunnelWay {
       if (ForbiddenTunnels.is(e)) {
         // A session keeps the rules of its login, also after the operator has allowed the tunnel.
         spares.close();
+        sessions.discard(session);
       }
       throw e;
     } finally {

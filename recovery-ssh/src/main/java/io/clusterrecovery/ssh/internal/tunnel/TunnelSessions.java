@@ -47,6 +47,17 @@ final class TunnelSessions implements AutoCloseable {
     }
   }
 
+  /** Closes a session, unless another connection uses it. The next connection logs in anew. */
+  void discard(Connection session) {
+    synchronized (this) {
+      if (usersOf(session) > 1) {
+        return;
+      }
+      users.remove(session);
+    }
+    session.close();
+  }
+
   private synchronized boolean isOneTooMany(Connection session) {
     users.computeIfPresent(session, (same, count) -> count - 1);
     notifyAll();

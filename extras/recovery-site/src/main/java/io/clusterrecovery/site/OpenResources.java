@@ -1,0 +1,47 @@
+package io.clusterrecovery.site;
+
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+
+/** The connections and files that one description closes. Thread-safe. */
+final class OpenResources implements AutoCloseable {
+  private final Deque<AutoCloseable> open = new ConcurrentLinkedDeque<>();
+  private final Map<Class<?>, AutoCloseable> shared = new HashMap<>();
+  private volatile boolean closed;
+
+  /** Takes a resource over. One that an interrupted call opens too late is closed at once. */
+  <T extends AutoCloseable> T add(T resource) {
+    open.push(resource);
+    if (closed) {
+      close();
+    }
+    return resource;
+  }
+
+  /** {@return the one resource of this type} The first call opens it. */
+  synchronized <T extends AutoCloseable> T share(Class<T> type, Supplier<T> opening) {
+    AutoCloseable resource = shared.get(type);
+    if (resource == null) {
+      resource = add(opening.get());
+      shared.put(type, resource);
+    }
+    return type.cast(resource);
+  }
+
+  /** Closes the newest first, so a tunnel before its host. A failure keeps no other one open. */
+  @Override
+  public void close() {
+    closed = true;
+    for (AutoCloseable next = open.poll(); next != null; next = open.poll()) {
+      try {
+        next.close();
+      } catch (Exception e) {
+        LoggerFactory.getLogger(OpenResources.class).warn(next + " was not closed", e);
+      }
+    }
+  }
+}
