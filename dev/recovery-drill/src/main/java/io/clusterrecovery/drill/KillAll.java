@@ -9,7 +9,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Drills that are killed, one after the other; what became of each point may be kept in a file. */
 final class KillAll {
+  /** A run restarts a kubelet only if that pauses just then, which about every second one does. */
+  private static final int TRIES = 6;
+
   private final @Nullable Path file;
   private final PrintStream out;
   private final List<String> failed = new ArrayList<>();
@@ -43,10 +48,11 @@ final class KillAll {
 
   /**
    * Tries each point that did not hold before; all are tried, whatever becomes of the others. A
-   * point that was not reached in a drill with others is tried once more, in a drill of its own.
+   * point that was not reached is tried again, in a drill of its own.
    */
   Exit run(List<List<KillPoint>> drills, Function<List<KillPoint>, Killed> drill) {
     Set<String> held = heldBefore();
+    Map<KillPoint, Integer> missed = new HashMap<>();
     Deque<List<KillPoint>> left = new ArrayDeque<>(drills);
     while (!left.isEmpty()) {
       List<KillPoint> points =
@@ -57,7 +63,7 @@ final class KillAll {
             .filter(point -> !killed.unreached().contains(point))
             .forEach(point -> became(point, killed.exit()));
         for (KillPoint unreached : killed.unreached()) {
-          if (points.size() > 1) {
+          if (missed.merge(unreached, 1, Integer::sum) < TRIES) {
             left.add(List.of(unreached));
           } else {
             out.println(unreached + " was not reached");

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class KillAllTest {
 
   @Test
   void run_pointThatIsNotReachedAlone_fails() throws IOException {
-    Exit exit = run(List.of(List.of(A)), List.of(A, A), Exit.HELD);
+    Exit exit = run(List.of(List.of(A)), Collections.nCopies(6, A), Exit.HELD);
 
     assertThat(exit).isEqualTo(Exit.FAILED);
     assertThat(Files.readAllLines(file)).containsExactly(A + " " + Exit.FAILED);
