@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.journal.Journal;
 import io.clusterrecovery.internal.journal.JournalCopier;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,10 @@ public final class JournalCopy {
    */
   public static List<RunId> runsOn(RemoteHost host) {
     CommandResult listed =
-        host.run(HostScripts.command("/bin/sh", "cluster-recovery", LIST, List.of()).asRoot());
+        HostCommands.runChecked(
+            host,
+            "listing the copied journals",
+            HostScripts.command("/bin/sh", "cluster-recovery", LIST, List.of()).asRoot());
     return listed.wholeOut().lines().map(RunId::new).sorted(newestFirst()).toList();
   }
 

@@ -7,6 +7,7 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +36,9 @@ public final class OpenShift4Snapshot {
       RemoteHost host, Path snapshot, Path staticResources, RunContext run) {
     String folder = "/var/lib/cluster-recovery/backup-" + run.runId();
     try {
-      CommandResult plain = host.run(HostScripts.sh(SCRIPT, folder).asRoot().limit(LIMIT));
+      CommandResult plain =
+          HostCommands.ask(
+              host, "cluster-backup.sh", HostScripts.sh(SCRIPT, folder).asRoot().limit(LIMIT));
       CommandResult made =
           plain.succeeded()
               ? plain
@@ -56,6 +59,7 @@ public final class OpenShift4Snapshot {
     try {
       runChecked(host, "removing " + folder, Command.of("rm", "-rf", "--", folder).asRoot());
     } catch (RecoveryException e) {
+      run.line(e.found());
       run.remains(
           "Delete %s on %s, which has the cluster's secrets. A timer does that within an hour."
               .formatted(folder, host.name()));

@@ -2,10 +2,9 @@ package io.clusterrecovery.backup;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
-import io.clusterrecovery.Code;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.site.ClusterDescription;
 import java.util.Collection;
 import java.util.Map;
@@ -40,20 +39,20 @@ record AbandonedBackups(ClusterDescription cluster, Senders senders)
   }
 
   private boolean hasUndoneRestoreAt(String host, long second) {
-    try {
-      return runScript(
-              cluster.connect(host), "the search for restores that were rolled back", SCRIPT)
-          .out()
-          .lines()
-          .map(line -> line.split(" ", 2))
-          .anyMatch(
-              times -> Long.parseLong(times[0]) <= second && second <= Long.parseLong(times[1]));
-    } catch (RecoveryException e) {
-      if (e.code() == Code.INTERRUPTED) {
-        throw e;
-      }
-      // The backup then counts, and the lower revision is reported.
-      return false;
-    }
+    return Reading.of(
+            () ->
+                runScript(
+                        cluster.connect(host),
+                        "the search for restores that were rolled back",
+                        SCRIPT)
+                    .out()
+                    .lines()
+                    .map(line -> line.split(" ", 2))
+                    .anyMatch(
+                        times ->
+                            Long.parseLong(times[0]) <= second
+                                && second <= Long.parseLong(times[1])))
+        .orNote("whether a restore on " + host + " was rolled back")
+        .orElse(false);
   }
 }

@@ -16,6 +16,7 @@ import io.clusterrecovery.backup.internal.collect.YamlText;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.SnapshotSender;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import java.time.Instant;
@@ -47,7 +48,11 @@ record BackupLook(
                     ClusterHost::name,
                     host ->
                         Concurrently.start(
-                            () -> cluster.connect(host.name()).run(Command.of("true")))));
+                            () ->
+                                HostCommands.ask(
+                                    cluster.connect(host.name()),
+                                    "the login",
+                                    Command.of("true")))));
     CompletableFuture<List<Optional<MasterFiles>>> files =
         Concurrently.start(
             () ->

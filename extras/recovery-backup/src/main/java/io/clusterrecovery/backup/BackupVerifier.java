@@ -19,8 +19,10 @@ import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotRehearsal;
 import io.clusterrecovery.internal.shared.Ages;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.PrivateFolder;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.ClusterDescription;
@@ -240,13 +242,14 @@ public final class BackupVerifier {
   private RemoteHost master() {
     ClusterDescription cluster = backups.cluster();
     for (ClusterHost each : cluster.hosts()) {
-      try {
-        if (each.runs(ClusterHost.Role.ETCD)
-            && cluster.connect(each.name()).run(Command.of("true")).succeeded()) {
-          return cluster.connect(each.name());
-        }
-      } catch (RecoveryException silent) {
-        LoggerFactory.getLogger(BackupVerifier.class).debug(each + " does not answer", silent);
+      if (each.runs(ClusterHost.Role.ETCD)
+          && Reading.of(
+                  () ->
+                      HostCommands.runChecked(
+                          cluster.connect(each.name()), "the login", Command.of("true")))
+              .orNote("whether " + each.name() + " can run the scratch etcd")
+              .isPresent()) {
+        return cluster.connect(each.name());
       }
     }
     throw refused(

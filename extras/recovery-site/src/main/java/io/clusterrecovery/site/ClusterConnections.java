@@ -5,12 +5,12 @@ import static io.clusterrecovery.internal.shared.IpAddresses.bracketed;
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.ApiTunnel;
@@ -26,7 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.slf4j.LoggerFactory;
 
 /**
  * The ways to the hosts, to etcd, to the API and to AWS that a description gives. Each is made when
@@ -271,20 +270,18 @@ final class ClusterConnections implements AutoCloseable {
     }
     String address = etcdAddresses.get(master);
     if (address == null) {
-      try {
-        address =
-            EtcdSetup.findListenAddress(
-                host, site.platform().method(site.platformSettings()), master.address(), port);
-      } catch (RecoveryException e) {
-        if (e.code() == Code.INTERRUPTED) {
-          throw e;
-        }
-        // A call to etcd needs only a tunnel, and tells by itself if the host is away.
-        LoggerFactory.getLogger(ClusterConnections.class)
-            .debug("etcd's settings were not read on " + master, e);
-        return master.address();
-      }
-      etcdAddresses.put(master, address);
+      // A call to etcd needs only a tunnel, and tells by itself if the host is away.
+      Optional<String> found =
+          Reading.of(
+                  () ->
+                      EtcdSetup.findListenAddress(
+                          host,
+                          site.platform().method(site.platformSettings()),
+                          master.address(),
+                          port))
+              .orNote("where etcd listens on " + master.name());
+      found.ifPresent(known -> etcdAddresses.put(master, known));
+      return found.orElse(master.address());
     }
     return address;
   }

@@ -6,7 +6,6 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
@@ -14,6 +13,8 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.NameLookup;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.site.ClusterHost.Role;
 import io.clusterrecovery.site.OtherHosts.Other;
@@ -39,6 +40,8 @@ import java.util.stream.Stream;
 
 /** Finds the hosts of a cluster from one of them. Changes nothing. */
 final class ClusterDiscovery {
+  private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(2);
+
   private static final String NODE = HostScripts.load(ClusterDiscovery.class, "node-name.sh");
 
   private final String target;
@@ -472,7 +475,7 @@ final class ClusterDiscovery {
     return literal(url)
         .or(
             () ->
-                lookUp("ahosts", String.valueOf(url.getHost())).stream()
+                NameLookup.findOrNote(seed, String.valueOf(url.getHost()), LOOKUP_LIMIT).stream()
                     .findFirst()
                     .filter(ClusterDiscovery::isOfOneHost));
   }
@@ -484,19 +487,15 @@ final class ClusterDiscovery {
   }
 
   private static boolean isOfOneHost(String address) {
-    return Master.isIpAddress(address) && !address.matches("127\\..*|0\\.0\\.0\\.0|::1?");
+    return Master.isIpAddress(address) && !IpAddresses.isOfEveryHost(address);
   }
 
   private Optional<String> reverse(String address) {
-    return lookUp("hosts", address).stream()
-        .skip(1)
+    return NameLookup.findNames(seed, address, LOOKUP_LIMIT)
+        .orNote("the name of " + address)
+        .stream()
+        .flatMap(List::stream)
         .filter(name -> !name.contains("."))
         .findFirst();
-  }
-
-  /** {@return the words of the resolver's first answer} */
-  private List<String> lookUp(String database, String key) {
-    String printed = seed.run(Command.of("timeout", "2", "getent", database, "--", key)).text();
-    return printed.lines().limit(1).flatMap(line -> Stream.of(line.split("\\s+", -1))).toList();
   }
 }

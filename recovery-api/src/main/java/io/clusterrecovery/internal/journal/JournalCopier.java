@@ -1,14 +1,12 @@
 package io.clusterrecovery.internal.journal;
 
-import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
-import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.text.Durations;
@@ -98,17 +96,10 @@ public final class JournalCopier implements AutoCloseable {
       List<String> arguments = List.of(folder(run), String.valueOf(content.length));
       Command copy = HostScripts.command("/bin/sh", "cluster-recovery", SCRIPT, arguments);
       // Like a read, a copy may be ended or repeated. So it needs no command of its own.
-      CommandResult result =
-          ReadOnlyWork.run(() -> host.run(copy.asRoot().stdin(secret).limit(LIMIT)));
-      if (!result.succeeded()) {
-        throw new StepFailedException(
-            Code.COMMAND_FAILED,
-            result.summary(),
-            List.of(),
-            "nothing",
-            "Check the host, then try again.",
-            null);
-      }
+      ReadOnlyWork.run(
+          () ->
+              HostCommands.runChecked(
+                  host, "copying the journal", copy.asRoot().stdin(secret).limit(LIMIT)));
     }
   }
 

@@ -1,8 +1,9 @@
 package io.clusterrecovery.internal.preflight;
 
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Reading;
 
 /** Whether a recovery needs a certificate that is in one of the usual places. */
 public enum CertificateUse {
@@ -20,15 +21,21 @@ public enum CertificateUse {
 
   /** {@return the use of a certificate on a host; {@link #NEEDED} if the host does not tell} */
   public static CertificateUse of(RemoteHost host, String path) {
-    try {
-      return switch (host.run(HostScripts.sh(SCRIPT, path).asRoot()).exitStatus()) {
-        case 3 -> NOT_NEEDED;
-        case 4 -> RENEWED_BY_OPENSHIFT;
-        case 5 -> REQUESTED_BY_KUBELET;
-        default -> NEEDED;
-      };
-    } catch (RecoveryException e) {
-      return NEEDED;
-    }
+    int status =
+        Reading.of(
+                () ->
+                    HostCommands.ask(
+                            host,
+                            "looking for the users of " + path,
+                            HostScripts.sh(SCRIPT, path).asRoot())
+                        .exitStatus())
+            .orNote("whether " + path + " is in use")
+            .orElse(0);
+    return switch (status) {
+      case 3 -> NOT_NEEDED;
+      case 4 -> RENEWED_BY_OPENSHIFT;
+      case 5 -> REQUESTED_BY_KUBELET;
+      default -> NEEDED;
+    };
   }
 }

@@ -10,6 +10,7 @@ import io.clusterrecovery.HostState;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostPrograms;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
@@ -74,7 +75,7 @@ public final class PreflightScript {
 
   public HostState look(RemoteHost host) {
     Instant sent = ruler();
-    CommandResult result = host.run(command());
+    CommandResult result = HostCommands.ask(host, "the check of the host", command());
     Instant received = ruler();
     Optional<Refusal> lacking = HostPrograms.refusal(host.name(), result.wholeOut());
     if (lacking.isPresent()) {

@@ -9,12 +9,14 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs commands that must succeed. A failure names the action, such as "copying etcd's data",
- * because the first line of a script tells the operator nothing.
+ * The one way to run a command on a host. A failure names the action, such as "copying etcd's
+ * data", because the first line of a script tells the operator nothing.
  */
 public final class HostCommands {
   /** What to do about a program that cannot run. */
@@ -23,6 +25,9 @@ public final class HostCommands {
 
   /** A shell's statuses for "not executable", "not found", and an illegal instruction (SIGILL). */
   private static final Set<Integer> NOT_RUN = Set.of(126, 127, 128 + 4);
+
+  /** The status of {@code timeout} when it has ended its command (GNU coreutils). */
+  private static final int TIMED_OUT = 124;
 
   private HostCommands() {}
 
@@ -66,11 +71,49 @@ public final class HostCommands {
    * run has not said no, and fails.
    */
   public static boolean holds(RemoteHost host, String action, Command test) {
-    CommandResult result = run(host, action, test);
-    if (result.exitStatus() >= 126) {
+    CommandResult result = ask(host, action, test);
+    if (couldNotRun(result)) {
       throw failed(host, action, result);
     }
     return result.succeeded();
+  }
+
+  /**
+   * {@return the whole output of a command that changes nothing}
+   *
+   * @param absent the exit statuses by which the program says that there is no such thing
+   */
+  public static Reading<String> read(
+      RemoteHost host, String action, Command command, int... absent) {
+    return Reading.find(
+        () -> {
+          CommandResult result = run(host, action, command);
+          if (IntStream.of(absent).anyMatch(status -> status == result.exitStatus())) {
+            return Optional.empty();
+          }
+          if (!result.succeeded()) {
+            throw failed(host, action, withoutOutput(result));
+          }
+          return Optional.of(result.wholeOut());
+        });
+  }
+
+  /**
+   * Runs a command whose exit status is its answer. One that a signal or {@code timeout} has ended
+   * has not answered, and fails.
+   */
+  public static CommandResult ask(RemoteHost host, String action, Command command) {
+    CommandResult result = run(host, action, command);
+    if (result.exitStatus() == TIMED_OUT || (result.exitStatus() > 128 && !couldNotRun(result))) {
+      throw failed(host, action, withoutOutput(result));
+    }
+    return result;
+  }
+
+  /** Half an answer tells no reason, and may hold secrets. */
+  private static CommandResult withoutOutput(CommandResult result) {
+    return new CommandResult(
+        result.exitStatus(), result.signal(), "", result.err(), 0, result.took());
   }
 
   /** {@return whether all these files exist} Fails as {@link #holds} does. */
@@ -102,12 +145,15 @@ public final class HostCommands {
   }
 
   /**
-   * Runs a command whose result the caller checks. A host knows only the command. Where its failure
-   * quotes the command, the action replaces it.
+   * A host knows only the command. Where its failure quotes the command, the action replaces it.
    */
-  public static CommandResult run(RemoteHost host, String action, Command command) {
+  private static CommandResult run(RemoteHost host, String action, Command command) {
     try {
-      return PendingCalls.run(host.name() + ": " + action, () -> host.run(command));
+      CommandResult result = PendingCalls.run(host.name() + ": " + action, () -> host.run(command));
+      if (result.succeeded()) {
+        NameLookup.noteFailures(host, result);
+      }
+      return result;
     } catch (StepFailedException e) {
       String found = e.found().replace(command.toString(), action);
       throw found.equals(e.found())

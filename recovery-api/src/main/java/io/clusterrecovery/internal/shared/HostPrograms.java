@@ -43,7 +43,11 @@ public final class HostPrograms {
 
   /** {@return the refusal of a host that lacks required programs} Changes nothing. */
   public static Optional<Refusal> refusal(RemoteHost host) {
-    return refusal(host.name(), host.run(HostScripts.sh(SCRIPT, ARGUMENTS).asRoot()).wholeOut());
+    return refusal(
+        host.name(),
+        HostCommands.runChecked(
+                host, "looking for required programs", HostScripts.sh(SCRIPT, ARGUMENTS).asRoot())
+            .wholeOut());
   }
 
   /** {@return the refusal, if the output of the script names missing programs} */

@@ -40,8 +40,15 @@ public final class IpAddresses {
 
   /** {@return whether an address, or the host of a URL, is {@code localhost} or loopback} */
   public static boolean isLoopback(String host) {
-    return host.equals("localhost")
+    return host.equalsIgnoreCase("localhost")
         || parseHost(host).filter(InetAddress::isLoopbackAddress).isPresent();
+  }
+
+  /**
+   * {@return whether each host means itself by this: loopback, or the address for all interfaces}
+   */
+  public static boolean isOfEveryHost(String host) {
+    return isLoopback(host) || parseHost(host).filter(InetAddress::isAnyLocalAddress).isPresent();
   }
 
   /** {@return the address, if there are 4 or 16 bytes} */

@@ -16,7 +16,8 @@ public final class PortProbe {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   /** Arguments: host and port in turn. Prints "INDEX open" or "INDEX unresolved". */
-  private static final String SCRIPT = HostScripts.load(PortProbe.class, "peer-ports.sh");
+  private static final String SCRIPT =
+      NameLookup.FUNCTIONS + HostScripts.load(PortProbe.class, "peer-ports.sh");
 
   /** A port at an address or name. */
   public record Place(String host, int port) {}
@@ -42,7 +43,11 @@ public final class PortProbe {
     }
     List<String> arguments =
         places.stream().flatMap(place -> Stream.of(place.host(), "" + place.port())).toList();
-    CommandResult result = from.run(HostScripts.bash(SCRIPT, arguments).limit(LIMIT));
+    CommandResult result =
+        HostCommands.ask(
+            from,
+            "trying the ports of other hosts",
+            HostScripts.bash(SCRIPT, arguments).limit(LIMIT));
     List<String> lines = result.wholeOut().lines().toList();
     if (!lines.contains("asked")) {
       throw Refusals.refused(

@@ -2,8 +2,6 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.clusterrecovery.Code;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
@@ -13,6 +11,7 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.restore.RestoreProgress;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.Reading;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,16 +63,11 @@ public record RunLocks(Map<String, String> byHost, Map<String, Restore> restores
   }
 
   private static Optional<Restore> restoreOn(HostToObserve host, RestoreMethod method, String run) {
-    try {
-      return RestoreProgress.on(host.host(), method, run)
-          .map(progress -> new Restore(host.name(), progress));
-    } catch (RecoveryException e) {
-      if (e.code() == Code.INTERRUPTED) {
-        throw e;
-      }
-      // This only decides the order of the advice. Each command looks for itself.
-      return Optional.empty();
-    }
+    return Reading.find(
+            () ->
+                RestoreProgress.on(host.host(), method, run)
+                    .map(progress -> new Restore(host.name(), progress)))
+        .orNote("how far the run " + run + " has come");
   }
 
   /** {@return one cause for each run} */

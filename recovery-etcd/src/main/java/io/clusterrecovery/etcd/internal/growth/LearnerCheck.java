@@ -8,6 +8,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.internal.shared.Reading;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -73,11 +74,9 @@ final class LearnerCheck {
 
   /** A host that does not answer now cannot tell; a quota that is too small raises an alarm. */
   private OptionalLong quota() {
-    try {
-      return growth.start().quota();
-    } catch (RecoveryException e) {
-      return OptionalLong.empty();
-    }
+    return Reading.of(() -> growth.start().quota())
+        .orNote("the new member's quota")
+        .orElse(OptionalLong.empty());
   }
 
   private Poll<String> retryOrFail(Code code, String found, String next) {

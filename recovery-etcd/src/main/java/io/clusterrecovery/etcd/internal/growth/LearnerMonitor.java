@@ -3,10 +3,12 @@ package io.clusterrecovery.etcd.internal.growth;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberStarter;
+import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdConnections;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Reading;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -81,12 +83,12 @@ final class LearnerMonitor {
   private Seen look(EtcdMember member) {
     OptionalLong index =
         status(member).stream().mapToLong(EtcdClient.EndpointStatus::raftIndex).findFirst();
-    try {
-      Optional<String> failure = member.started() ? Optional.empty() : start.failure();
-      return new Seen(failure, start.received(), index);
-    } catch (RecoveryException e) {
-      return new Seen(Optional.empty(), OptionalLong.empty(), index);
-    }
+    return Reading.of(
+            () ->
+                new Seen(
+                    member.started() ? Optional.empty() : start.failure(), start.received(), index))
+        .orNote("how far " + MemberName.given(member) + " has come")
+        .orElseGet(() -> new Seen(Optional.empty(), OptionalLong.empty(), index));
   }
 
   /** {@return what the member says of itself now; empty if it does not answer} */

@@ -5,6 +5,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -86,7 +87,7 @@ record MemberListingRules(List<EtcdMember> members, Map<String, Set<String>> res
       String host = Urls.host(url);
       addresses.addAll(resolved.getOrDefault(host, Set.of(host)));
     }
-    addresses.removeIf(a -> a.startsWith("127.") || a.equals("::1"));
+    addresses.removeIf(IpAddresses::isLoopback);
     return addresses;
   }
 

@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
+import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
@@ -142,6 +143,7 @@ public record MemberRetirement(
       if (e.code() != Code.HOST_UNREACHABLE) {
         throw e;
       }
+      FailedLook.of(e).tell(host.name(), plan);
       OpenTasks.plan(
           plan,
           Task.about(

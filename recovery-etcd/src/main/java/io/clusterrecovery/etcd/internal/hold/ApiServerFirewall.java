@@ -8,6 +8,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.InetAddress;
@@ -99,7 +100,9 @@ record ApiServerFirewall(RemoteHost host, String port, Optional<InetAddress> cli
    * cloud images of RHEL 10, iptables lists rules and cannot match a port (kubernetes/kops#18724).
    */
   Trial tryRules() {
-    CommandResult result = host.run(HostScripts.sh(TRY, script()).asRoot());
+    CommandResult result =
+        HostCommands.ask(
+            host, "trying the firewall's rules", HostScripts.sh(TRY, script()).asRoot());
     return new Trial(
         result.succeeded() ? Optional.empty() : Optional.of(lastLine(result)),
         !result.wholeOut().contains("open=ipv6"));

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.hold;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -8,11 +7,14 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.NameLookup;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +33,8 @@ import java.util.stream.Stream;
  * cluster again, and the API server spreads its writes over both clusters.
  */
 public final class EtcdServerList {
+  private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(3);
+
   private EtcdServerList() {}
 
   /**
@@ -45,7 +50,7 @@ public final class EtcdServerList {
             .flatMap(EtcdServerList::urls)
             .distinct()
             .toList();
-    if (servers.stream().allMatch(EtcdServerList::isLocal)) {
+    if (servers.stream().allMatch(Urls::isLoopback)) {
       return;
     }
     Map<String, Set<String>> resolved = resolved(survivor, servers, lost);
@@ -65,6 +70,25 @@ public final class EtcdServerList {
     if (!urls.isEmpty()) {
       tell(survivor.name(), names, urls, plan);
     }
+    List<String> unknown =
+        servers.stream()
+            .filter(url -> urls.stream().noneMatch(part -> part.word().equals(url.toString())))
+            .filter(url -> lost.stream().anyMatch(member -> mayLeadTo(url, member, resolved)))
+            .map(URI::toString)
+            .toList();
+    if (!unknown.isEmpty()) {
+      FailedLook.tell(
+          survivor.name(),
+          "DNS does not tell whether --etcd-servers lists lost members: %s. Remove those that are lost, or the API server can send writes to the old cluster."
+              .formatted(String.join(", ", unknown)),
+          plan);
+    }
+  }
+
+  /** A name without an address may be that of any member. */
+  private static boolean mayLeadTo(URI url, EtcdMember member, Map<String, Set<String>> resolved) {
+    Predicate<URI> unresolved = one -> resolved.getOrDefault(Urls.host(one), Set.of()).isEmpty();
+    return !Urls.isLoopback(url) && (unresolved.test(url) || urls(member).allMatch(unresolved));
   }
 
   /** A member's own DNS name can move to its successor. Any other name stands for its address. */
@@ -89,12 +113,7 @@ public final class EtcdServerList {
   }
 
   private static Set<String> addresses(RemoteHost survivor, String host) {
-    return survivor
-        .run(Command.of("timeout", "3", "getent", "ahosts", "--", host))
-        .wholeOut()
-        .lines()
-        .map(line -> line.split("\\s+", 2)[0])
-        .collect(Collectors.toSet());
+    return Set.copyOf(NameLookup.findOrNote(survivor, host, LOOKUP_LIMIT));
   }
 
   private static void tell(
@@ -145,7 +164,7 @@ public final class EtcdServerList {
         member.clientUrls().isEmpty()
             || member.clientUrls().stream().anyMatch(own -> Urls.port(own) == Urls.port(url));
     return port
-        && !isLocal(url)
+        && !Urls.isLoopback(url)
         && urls(member)
             .anyMatch(own -> !Collections.disjoint(names(own, resolved), names(url, resolved)));
   }
@@ -154,9 +173,5 @@ public final class EtcdServerList {
     Set<String> names = new HashSet<>(resolved.getOrDefault(Urls.host(url), Set.of()));
     names.add(Urls.host(url).toLowerCase(Locale.ROOT));
     return names;
-  }
-
-  private static boolean isLocal(URI url) {
-    return Urls.host(url).matches("127\\..*|::1|(?i)localhost");
   }
 }

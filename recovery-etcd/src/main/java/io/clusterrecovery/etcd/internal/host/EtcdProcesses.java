@@ -8,9 +8,11 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.io.IOException;
 import java.net.URI;
@@ -69,7 +71,19 @@ public record EtcdProcesses(
    */
   public static EtcdProcesses at(RemoteHost host, Optional<String> data) {
     Command search = HostInventory.command(new HostInventory.Part("open-logs", data.orElse("")));
-    return parse(ReadOnlyWork.run(() -> host.run(search)));
+    try {
+      return parse(ReadOnlyWork.run(() -> HostCommands.ask(host, "the search for etcd", search)));
+    } catch (StepFailedException e) {
+      if (e.code() != Code.COMMAND_FAILED) {
+        throw e;
+      }
+      return new EtcdProcesses(
+          e.found().replaceFirst("\\.$", ""),
+          false,
+          List.of(),
+          ListeningPorts.ofKernel(List.of()),
+          List.of());
+    }
   }
 
   static EtcdProcesses parse(CommandResult result) {

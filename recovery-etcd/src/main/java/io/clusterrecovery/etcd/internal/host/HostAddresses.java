@@ -2,13 +2,18 @@ package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.NameLookup;
 import java.net.InetAddress;
 import java.util.Collection;
 
 /** How scripts find the IP addresses of their host. */
 public final class HostAddresses {
-  /** The beginning of a script: defines the shell function {@code own_addresses}. */
-  public static final String FUNCTION = HostScripts.load(HostAddresses.class, "addresses.sh");
+  /**
+   * The beginning of a script: defines the shell function {@code own_addresses}, and those of
+   * {@link NameLookup}.
+   */
+  public static final String FUNCTION =
+      NameLookup.FUNCTIONS + HostScripts.load(HostAddresses.class, "addresses.sh");
 
   private HostAddresses() {}
 

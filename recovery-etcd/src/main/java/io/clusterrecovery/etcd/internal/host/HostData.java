@@ -4,6 +4,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.time.Duration;
@@ -33,7 +34,8 @@ public sealed interface HostData {
   static OptionalLong received(RemoteHost host, String dataDirectory) {
     String script = HostScripts.load(HostData.class, "received-bytes.sh");
     Command look = HostScripts.sh(script, dataDirectory).asRoot().limit(LOOK_LIMIT);
-    CommandResult size = ReadOnlyWork.run(() -> host.run(look));
+    CommandResult size =
+        ReadOnlyWork.run(() -> HostCommands.runChecked(host, "measuring etcd's data", look));
     return size.text().matches("\\d{1,18}")
         ? OptionalLong.of(Long.parseLong(size.text()))
         : OptionalLong.empty();

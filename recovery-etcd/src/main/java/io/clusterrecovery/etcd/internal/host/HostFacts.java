@@ -106,7 +106,7 @@ public final class HostFacts {
   /** Whether a program can listen there; a host may be set to allow that on any address. */
   boolean canListenOn(String address) {
     String wanted = HostAddresses.inFull(address);
-    boolean unlisted = wanted.startsWith("127.") || wanted.startsWith("fe80:");
+    boolean unlisted = isLoopback(wanted) || wanted.startsWith("fe80:");
     return unlisted
         || UNLISTED.contains(wanted)
         || answers.is("any")

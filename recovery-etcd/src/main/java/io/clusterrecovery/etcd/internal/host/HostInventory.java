@@ -99,7 +99,7 @@ public final class HostInventory {
             .distinct()
             .collect(Collectors.joining(", ", "reading ", ""));
     CommandResult result =
-        withInnerFailure(ReadOnlyWork.run(() -> HostCommands.run(host, action, command(parts))));
+        withInnerFailure(ReadOnlyWork.run(() -> HostCommands.ask(host, action, command(parts))));
     if (!result.succeeded() || !result.wholeOut().endsWith("looked\n")) {
       String error = result.err().isBlank() ? "the output is incomplete" : result.err();
       throw HostCommands.failed(

@@ -7,6 +7,7 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.time.Duration;
 
 /** Restarts a unit of a host, until systemd calls it active again. */
@@ -49,7 +50,10 @@ public final class SystemdRestart {
   public String order(String unit) {
     UnitState before = UnitState.of(host, unit);
     if (!before.isTransient()) {
-      host.run(Command.of("systemctl", "kill", "--signal=SIGKILL", unit).asRoot());
+      HostCommands.ask(
+          host,
+          "killing " + unit,
+          Command.of("systemctl", "kill", "--signal=SIGKILL", unit).asRoot());
     }
     runChecked(
         host,

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.members.EtcdOnHost.Etcd;
 import io.clusterrecovery.etcd.internal.status.MemberStatus;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +97,9 @@ final class LostHostRules {
   static List<String> addresses(EtcdMember member, Optional<Master> given, URI survivorUrl) {
     List<String> peers = member.peerUrls().stream().map(Urls::host).toList();
     Stream<String> clients =
-        member.clientUrls().stream().map(Urls::host).filter(host -> !Witnesses.isOfEveryHost(host));
+        member.clientUrls().stream()
+            .map(Urls::host)
+            .filter(host -> !IpAddresses.isOfEveryHost(host));
     List<String> literal =
         Stream.concat(peers.stream(), clients).filter(Master::isIpAddress).distinct().toList();
     return given

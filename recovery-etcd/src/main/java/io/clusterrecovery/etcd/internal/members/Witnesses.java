@@ -1,9 +1,7 @@
 package io.clusterrecovery.etcd.internal.members;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.Witness;
@@ -11,6 +9,9 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.NameLookup;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.UnaskedWitness;
 import java.time.Duration;
 import java.util.Collections;
@@ -19,10 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Who can tell from outside whether the host of a member is on.
@@ -31,17 +29,11 @@ import org.slf4j.LoggerFactory;
  * @param hosts which host a member is on, where the caller said so, by the member's name or id
  */
 public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
-  private static final Logger LOG = LoggerFactory.getLogger(Witnesses.class);
+
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final Duration RESOLVING = Duration.ofSeconds(5);
   private static final int LOOKUPS = 3;
   private static final String UNNAMED = UnaskedWitness.UNNAMED;
-
-  /** An address as it stands in a URL of etcd: a name has other letters, or no colon. */
-  private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.%]*");
-
-  private static final Pattern OF_EVERY_HOST =
-      Pattern.compile("127\\..*|0\\.0\\.0\\.0|::1?|(?i)localhost");
 
   public Witnesses {
     all = List.copyOf(all);
@@ -99,10 +91,6 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
         .findFirst();
   }
 
-  static boolean isOfEveryHost(String address) {
-    return OF_EVERY_HOST.matcher(address).matches();
-  }
-
   private List<Master> places(EtcdMember member, RemoteHost resolver) {
     return hostOf(member)
         .map(List::of)
@@ -122,27 +110,20 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
     return Stream.concat(member.peerUrls().stream(), member.clientUrls().stream())
         .map(Urls::host)
         .distinct()
-        .flatMap(host -> ADDRESS.matcher(host).matches() ? Stream.of(host) : named(host, resolver))
-        .filter(address -> !isOfEveryHost(address))
+        .flatMap(host -> named(host, resolver))
+        .filter(address -> !IpAddresses.isOfEveryHost(address))
         .distinct()
         .toList();
   }
 
   /** One answer that gets lost must not be what keeps a witness from being asked. */
   private static Stream<String> named(String host, RemoteHost resolver) {
-    Command lookup = Command.of("getent", "ahosts", host).limit(RESOLVING);
-    for (int look = 0; look < LOOKUPS; look++) {
-      try {
-        return resolver
-            .run(lookup)
-            .wholeOut()
-            .lines()
-            .map(line -> line.split("\\s+", 2)[0])
-            .distinct();
-      } catch (RecoveryException unresolved) {
-        LOG.debug("the address of " + host + " was not found", unresolved);
+    for (int look = 1; look < LOOKUPS; look++) {
+      Reading<List<String>> found = NameLookup.findAddresses(resolver, host, RESOLVING);
+      if (!(found instanceof Reading.Failed)) {
+        return found.orRefuse().stream().flatMap(List::stream);
       }
     }
-    return Stream.empty();
+    return NameLookup.findOrNote(resolver, host, RESOLVING).stream();
   }
 }

@@ -58,7 +58,9 @@ public record UploadedTool(Path file, String path) implements TemporaryTool {
 
   /** {@return what a tool on a host can do} */
   public static RestoreTool probe(RemoteHost host, String path, String origin, RunContext run) {
-    CommandResult probed = host.run(HostScripts.sh(PROBE, path).asRoot().env("ETCDCTL_API", "3"));
+    CommandResult probed =
+        HostCommands.ask(
+            host, "trying " + origin, HostScripts.sh(PROBE, path).asRoot().env("ETCDCTL_API", "3"));
     if (HostCommands.couldNotRun(probed)) {
       throw RestoreCommand.notRun(origin, host, probed, run);
     }

@@ -129,7 +129,9 @@ public final class RehearsalExecution {
 
   /** If etcd fails later, it has run before: then the data can be the cause. */
   private String serverVersion() {
-    CommandResult said = host.run(Command.of(RehearsalFolder.ETCD, "--version").asRoot());
+    CommandResult said =
+        HostCommands.ask(
+            host, "etcd --version", Command.of(RehearsalFolder.ETCD, "--version").asRoot());
     if (!said.succeeded()) {
       String origin = brought.etcd().map(Path::toString).orElse(look.etcd());
       throw RestoreCommand.notRun("The copy of " + origin, host, said, run);

@@ -2,7 +2,6 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -22,6 +21,7 @@ import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.Comparator;
 import java.util.List;
@@ -107,11 +107,9 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
   }
 
   static ServiceState state(EtcdService service, RemoteHost host) {
-    try {
-      return service.state(host);
-    } catch (RecoveryException e) {
-      return ServiceState.UNKNOWN;
-    }
+    return Reading.of(() -> service.state(host))
+        .orNote("the state of etcd on " + host.name())
+        .orElse(ServiceState.UNKNOWN);
   }
 
   /** {@return the observation, in which members with damaged data are down unless they run now} */
@@ -173,15 +171,15 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
   }
 
   private boolean mayRun(RemoteHost host, EtcdMember member) {
-    try {
-      return settings
-          .method()
-          .dataDirectory(host)
-          .map(directory -> DataCheck.staysRunning(host, directory, member))
-          .orElse(true);
-    } catch (RecoveryException e) {
-      return true;
-    }
+    return Reading.of(
+            () ->
+                settings
+                    .method()
+                    .dataDirectory(host)
+                    .map(directory -> DataCheck.staysRunning(host, directory, member))
+                    .orElse(true))
+        .orNote("whether etcd runs on " + host.name())
+        .orElse(true);
   }
 
   /** Names the members that have more than the source of the restore. */

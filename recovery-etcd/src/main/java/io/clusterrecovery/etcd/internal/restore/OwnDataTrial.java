@@ -2,7 +2,6 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Gate;
@@ -10,6 +9,7 @@ import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.serving.ServingRules;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 
@@ -61,11 +61,12 @@ final class OwnDataTrial {
             own.data().current().stream().anyMatch(member -> !member.votes()),
             NONE);
     Plan.Builder trial = Plan.of("trial", settings.survivor().name());
-    try {
-      settings.method().prepareOwnData(order, RunContext.standalone(), trial);
-      return trial.build().refusals().isEmpty();
-    } catch (RecoveryException e) {
-      return false;
-    }
+    return Reading.of(
+            () -> {
+              settings.method().prepareOwnData(order, RunContext.standalone(), trial);
+              return trial.build().refusals().isEmpty();
+            })
+        .orNote("whether the survivor's own data could be kept")
+        .orElse(false);
   }
 }

@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.internal.storage.WalCheck;
 import io.clusterrecovery.etcd.internal.storage.WalCommit;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Reading;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -109,11 +110,9 @@ public record DataCheck(
 
   /** {@return whether the check finds the data broken} Does not read data that an etcd runs on. */
   public static boolean findsBroken(RemoteHost host, String directory, Supplier<EtcdLog> log) {
-    try {
-      return !isOpen(host, directory) && of(host, directory, log).data().isBroken();
-    } catch (RecoveryException e) {
-      return false; // a failed look shows no damage
-    }
+    return Reading.of(() -> !isOpen(host, directory) && of(host, directory, log).data().isBroken())
+        .orNote("whether the data on " + host.name() + " is damaged")
+        .orElse(false);
   }
 
   private static DataCheck of(RemoteHost host, String directory, Supplier<EtcdLog> etcdLog) {

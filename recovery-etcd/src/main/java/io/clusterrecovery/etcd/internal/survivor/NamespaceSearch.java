@@ -3,12 +3,14 @@ package io.clusterrecovery.etcd.internal.survivor;
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
 import io.clusterrecovery.Command;
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.ClusterIdentity;
 import io.clusterrecovery.etcd.internal.snapshot.NamespaceBytes;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.UnreadNotes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +49,7 @@ final class NamespaceSearch {
       }
       return found.identity();
     } catch (IOException | TimedOutException | NumberFormatException e) {
+      UnreadNotes.add("whose data is on " + host.name(), FailureText.of(e) + ".");
       return Optional.empty();
     }
   }

@@ -5,12 +5,12 @@ import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.Command;
-import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Reading;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -48,22 +48,25 @@ final class PublishedMembers {
     if (stored.members().stream().allMatch(EtcdMember::started)) {
       return stored;
     }
-    try {
-      Command looking =
-          HostScripts.sh(
-                  SCRIPT, dataDirectory, EtcdInstance.logDirectoryOrUsual(host, dataDirectory))
-              .asRoot();
-      Map<String, JsonNode> published = new HashMap<>();
-      for (String line :
-          runChecked(host, "reading the members from etcd's data", looking)
-              .out()
-              .split("(?=/0/members/)", -1)) {
-        read(line, published);
-      }
-      return stored.renamed(m -> published(m, published));
-    } catch (RecoveryException e) {
-      return stored;
-    }
+    return Reading.of(
+            () -> {
+              Command looking =
+                  HostScripts.sh(
+                          SCRIPT,
+                          dataDirectory,
+                          EtcdInstance.logDirectoryOrUsual(host, dataDirectory))
+                      .asRoot();
+              Map<String, JsonNode> published = new HashMap<>();
+              for (String line :
+                  runChecked(host, "reading the members from etcd's data", looking)
+                      .out()
+                      .split("(?=/0/members/)", -1)) {
+                read(line, published);
+              }
+              return stored.renamed(m -> published(m, published));
+            })
+        .orNote("the names of the members in the data on " + host.name())
+        .orElse(stored);
   }
 
   private static void read(String line, Map<String, JsonNode> published) {

@@ -1,9 +1,12 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.etcd.internal.storage.BoltSource;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.io.EOFException;
@@ -131,7 +134,15 @@ final class RemoteBlocks implements BoltSource {
 
   /** The output may hold secrets, so a failure is told by what was printed as an error alone. */
   private String output(Command command) throws IOException {
-    CommandResult result = ReadOnlyWork.run(() -> host.run(command.asRoot()));
+    CommandResult result;
+    try {
+      result = ReadOnlyWork.run(() -> HostCommands.ask(host, "reading the file", command.asRoot()));
+    } catch (StepFailedException e) {
+      if (e.code() != Code.COMMAND_FAILED) {
+        throw e;
+      }
+      throw new IOException(e.found(), e);
+    }
     if (!result.succeeded()) {
       String why = "reading the file ended with exit status %s: %s";
       throw new IOException(why.formatted(result.exitStatus(), result.err().strip()));

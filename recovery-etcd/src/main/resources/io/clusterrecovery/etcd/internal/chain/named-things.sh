@@ -11,7 +11,7 @@ i=0
 for thing in "$@"; do
   case $thing in
     /*) stat -L -c "$i=%s %Y %F" -- "$thing" 2> /dev/null ;;
-    *) echo "$i=$(timeout 2 getent ahosts -- "$thing" | cut -d ' ' -f 1 | sort -u | tr '\n' ' ')" & ;;
+    *) echo "$i=$(addresses_of ahosts "$thing" 2)" & ;;
   esac
   i=$((i + 1))
 done

@@ -27,7 +27,7 @@ size run_free "$(df -B1 --output=avail "$(near "$run")" | tail -n 1)"
 addresses=$(own_addresses) || exit
 echo "addresses=$addresses"
 ! grep -qs 1 /proc/sys/net/ipv[46]/ip_nonlocal_bind || echo "any=yes"
-echo "resolved=$(getent ahosts "$name" | cut -d' ' -f1 | sort -u | tr '\n' ' ')"
+echo "resolved=$(addresses_of ahosts "$name" 60)"
 sed -n "s/^$(mount_id "$(near "$run")") [^ ]* [^ ]* [^ ]* \([^ ]*\) [^ ]*noexec.*/noexec=\1/p" \
   /proc/self/mountinfo
 file_in_path() (

@@ -8,6 +8,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.CsrApi;
@@ -130,7 +131,7 @@ final class HostCertificates {
   private String on(RemoteHost host, String node, Command command) {
     String problem;
     try {
-      CommandResult result = host.run(command);
+      CommandResult result = HostCommands.ask(host, "giving the kubelet its certificate", command);
       if (result.succeeded()) {
         return result.wholeOut();
       }

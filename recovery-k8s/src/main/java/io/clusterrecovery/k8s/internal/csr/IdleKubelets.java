@@ -6,7 +6,9 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -152,17 +154,15 @@ final class IdleKubelets {
   }
 
   private static boolean pauses(RemoteHost host) {
-    try {
-      return host.run(PAUSES).succeeded();
-    } catch (RecoveryException e) {
-      return false;
-    }
+    return Reading.of(() -> HostCommands.holds(host, "reading the kubelet's age", PAUSES))
+        .orNote("whether the kubelet on " + host.name() + " pauses")
+        .orElse(false);
   }
 
   /** Without a restart the kubelet asks later: this is no reason to fail. */
   private void restart(String node, RemoteHost host) {
     try {
-      CommandResult result = host.run(RESTART);
+      CommandResult result = HostCommands.ask(host, "restarting the kubelet", RESTART);
       if (result.succeeded()) {
         started(result.wholeOut())
             .filter(since -> mayBeReady(node))

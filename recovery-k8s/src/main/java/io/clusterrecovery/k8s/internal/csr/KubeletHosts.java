@@ -7,6 +7,7 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.internal.api.PrintableText;
@@ -123,7 +124,11 @@ public final class KubeletHosts {
   private KubeletLook look(RemoteHost host, ServerTime time) {
     Instant before = time.now(clock);
     try {
-      CommandResult result = host.run(HostScripts.sh(KubeletScript.TEXT).asRoot().limit(LIMIT));
+      CommandResult result =
+          HostCommands.ask(
+              host,
+              "the check of the kubelet",
+              HostScripts.sh(KubeletScript.TEXT).asRoot().limit(LIMIT));
       return result.succeeded()
           ? KubeletScript.read(result.wholeOut(), before)
           : new Unknown("the check on " + host.name() + " failed: " + result.summary());

@@ -3,12 +3,13 @@ package io.clusterrecovery.k8s.internal.endpoint;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
-import io.clusterrecovery.Command;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.NameLookup;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.yaml.snakeyaml.error.YAMLException;
 /** Finds the addresses at which nodes and users reach the API; never judges. */
 public record EndpointObserver(RemoteHost survivor, KubeApi api) {
   static final String CLUSTER_INFO = "the ConfigMap cluster-info";
+  private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(5);
 
   /** Where kubeadm, OpenShift and set-ups by hand keep the kubeconfigs of a node. */
   private static final List<String> KUBECONFIGS =
@@ -145,11 +147,8 @@ public record EndpointObserver(RemoteHost survivor, KubeApi api) {
     if (Endpoint.isAddress(host)) {
       return Set.of(host);
     }
-    return survivor
-        .run(Command.of("timeout", "5", "getent", "ahosts", "--", host))
-        .wholeOut()
-        .lines()
-        .map(line -> Endpoint.normal(line.split("\\s+", 2)[0]))
+    return NameLookup.findOrNote(survivor, host, LOOKUP_LIMIT).stream()
+        .map(Endpoint::normal)
         .collect(Collectors.toSet());
   }
 

@@ -6,6 +6,7 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,7 +34,11 @@ public record MachineIds(Map<String, String> byNode, List<Refusal> refusals) {
     hosts.forEach(
         (node, host) -> {
           try {
-            CommandResult result = host.run(Command.of("cat", "/etc/machine-id").limit(LIMIT));
+            CommandResult result =
+                HostCommands.ask(
+                    host,
+                    "reading /etc/machine-id",
+                    Command.of("cat", "/etc/machine-id").limit(LIMIT));
             if (result.succeeded()) {
               ids.put(node, result.wholeOut().strip());
             } else {

@@ -3,9 +3,9 @@ package io.clusterrecovery.backup.internal.collect;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
-import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.SnapshotSender;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,9 +29,9 @@ public final class KubeadmConfiguration {
         .flatMap(KubeadmConfiguration::in)
         .or(
             () ->
-                Optional.of(host.run(HostScripts.sh(BY_KUBECTL).asRoot()))
-                    .filter(CommandResult::succeeded)
-                    .map(CommandResult::wholeOut))
+                HostCommands.read(
+                        host, "reading kubeadm-config", HostScripts.sh(BY_KUBECTL).asRoot())
+                    .orNote("kubeadm's " + NAME))
         .filter(text -> text.contains(NAME));
   }
 

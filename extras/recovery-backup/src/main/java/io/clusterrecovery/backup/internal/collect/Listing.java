@@ -8,6 +8,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.archive.Places;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,7 +69,10 @@ record Listing(List<Entry> files, List<String> linked) {
 
   /** {@return the owner of a path; root if it is absent} */
   static String readOwner(RemoteHost host, String path) {
-    return parse(host.run(stat(List.of(path))).out())
+    return HostCommands.read(host, "reading the owner of " + path, stat(List.of(path)), 1)
+        .orRefuse()
+        .stream()
+        .flatMap(Listing::parse)
         .map(Entry::owner)
         .findFirst()
         .orElse("root:root");

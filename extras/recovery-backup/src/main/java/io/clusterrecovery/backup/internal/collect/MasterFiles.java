@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.HostComponent;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.site.ClusterHost;
 import java.net.URI;
 import java.util.ArrayList;
@@ -131,7 +132,10 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
         .filter(HostComponent::isUnit)
         .flatMap(loaded -> Components.unit(unit(loaded), files).requiredFiles().stream())
         .filter(path -> Places.isWanted(path) && !used.contains(path))
-        .filter(path -> host.run(Command.of("test", "-f", path).asRoot()).succeeded())
+        .filter(
+            path ->
+                HostCommands.holds(
+                    host, "looking for " + path, Command.of("test", "-f", path).asRoot()))
         .toList();
   }
 

@@ -11,6 +11,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.NameLookup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +28,8 @@ record EmptyHost(RemoteHost remote) {
   /** Long enough to pull images. */
   static final Duration LIMIT = Duration.ofMinutes(20);
 
-  private static final String LOOK = HostScripts.load(EmptyHost.class, "look.sh");
+  private static final String LOOK =
+      NameLookup.FUNCTIONS + HostScripts.load(EmptyHost.class, "look.sh");
   private static final String INSTALL = HostScripts.load(EmptyHost.class, "install-file.sh");
   private static final String FOLDERS = HostScripts.load(EmptyHost.class, "install-folders.sh");
   private static final String DATA = HostScripts.load(EmptyHost.class, "data-directory.sh");

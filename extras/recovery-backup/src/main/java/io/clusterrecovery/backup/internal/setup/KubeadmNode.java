@@ -13,6 +13,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,16 +123,17 @@ record KubeadmNode(KubeadmFirstMaster first) implements MarkedStep.Planning {
                 .every(Duration.ofSeconds(1)),
             () -> {
               CommandResult pod =
-                  host()
-                      .run(
-                          kubectl(
-                              "get",
-                              "pod",
-                              "--ignore-not-found",
-                              "-o=jsonpath={.metadata.annotations}",
-                              "-n",
-                              "kube-system",
-                              "etcd-" + name));
+                  HostCommands.ask(
+                      host(),
+                      "reading etcd's pod",
+                      kubectl(
+                          "get",
+                          "pod",
+                          "--ignore-not-found",
+                          "-o=jsonpath={.metadata.annotations}",
+                          "-n",
+                          "kube-system",
+                          "etcd-" + name));
               if (!pod.succeeded()) {
                 return Poll.notYet(
                     "the API does not answer at %s. Let that lead to %s"

@@ -17,6 +17,7 @@ import io.clusterrecovery.backup.internal.collect.Omissions;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.site.FirstMaster;
 import io.clusterrecovery.site.SitePlatform;
 import java.util.List;
@@ -104,7 +105,10 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
   private void install(List<MasterFile> files, RunContext run) {
     host().begin(site.sha256(), run.runId());
     // The installer may have enabled the unit.
-    host().remote().run(EmptyHost.command("systemctl", "disable", "--", etcdUnit() + ".service"));
+    HostCommands.ask(
+        host().remote(),
+        "disabling " + etcdUnit(),
+        EmptyHost.command("systemctl", "disable", "--", etcdUnit() + ".service"));
     host().install(files, site.permissions());
     host().makeDataDirectory(old.dataDirectory(), old.dataOwner());
     host().run("reloading the units", "systemctl", "daemon-reload");
@@ -165,9 +169,10 @@ record SystemdFirstMaster(EmptyHosts site, Manifest.Host old) implements FirstMa
     return site.others().stream()
         .filter(
             master ->
-                site.host(master)
-                    .remote()
-                    .run(EmptyHost.command("systemctl", "is-enabled", "--", unit))
+                HostCommands.ask(
+                        site.host(master).remote(),
+                        "reading the state of " + unit,
+                        EmptyHost.command("systemctl", "is-enabled", "--", unit))
                     .text()
                     .equals("disabled"))
         .map(

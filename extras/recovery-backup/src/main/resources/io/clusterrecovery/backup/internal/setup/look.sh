@@ -24,7 +24,7 @@ for question in "$@"; do
     group:*) ! getent group "$value" > /dev/null || echo "group=$value" ;;
     unit:*) ! systemctl cat -- "$value.service" > /dev/null 2>&1 || echo "unit=$value" ;;
     active:*) case $(systemctl is-active -- "$value.service") in activ* | reloading) echo "active=$value" ;; esac ;;
-    resolve:*) timeout 5 getent ahosts "$value" | awk '{ print "resolved=" $1 }' ;;
+    resolve:*) lookup ahosts "$value" 5 | awk '{ print "resolved=" $1 }' ;;
     version:kubeadm) echo "kubeadm=$(kubeadm version -o short 2> /dev/null)" ;;
     version:*) echo "$value=$("$value" --version 2> /dev/null | head -n 1)" ;;
   esac

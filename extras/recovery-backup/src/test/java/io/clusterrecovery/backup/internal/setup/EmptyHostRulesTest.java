@@ -9,6 +9,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.backup.TestSite;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.NameLookup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -133,6 +134,7 @@ class EmptyHostRulesTest {
       String program, int status, int expected, @TempDir Path data) throws Exception {
     String script =
         "%s() { return %s; }\n".formatted(program, status)
+            + NameLookup.FUNCTIONS
             + HostScripts.load(EmptyHost.class, "look.sh");
 
     Process look =

@@ -32,6 +32,7 @@ import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodRules;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodService;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.UnreadNotes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -195,6 +196,7 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
               .sorted()
               .toList());
     } catch (RefusedException e) {
+      UnreadNotes.add("which members are healthy", e.found());
       return Optional.of(
           "The SDK cannot tell whether etcd keeps its quorum during the restart of %s."
               .formatted(host.name()));

@@ -9,6 +9,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -115,6 +116,7 @@ record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
   /** The host has no authority yet to check certificates by. kubeadm does that later. */
   private CommandResult get(String server, String path) {
     String url = "https://" + server + path;
-    return member.host().run(Command.of("curl", "-gsk", "-m", "5", url).asRoot());
+    return HostCommands.ask(
+        member.host(), "asking " + url, Command.of("curl", "-gsk", "-m", "5", url).asRoot());
   }
 }

@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,9 @@ public record KubeadmMaster(RemoteHost host) {
       trap 'rm -rf -- "$work"' EXIT
       sed -E "s|^( *server:).*|\\1 https://$server|" /etc/kubernetes/admin.conf > "$work/admin.conf"
       """;
+
+  /** The shell's status for a missing program. A master needs no kubectl. */
+  private static final int NO_KUBECTL = 127;
 
   /** The beginning of each script on this master. Argument: the folder of the manifests. */
   private static final String LOCAL =
@@ -154,13 +158,19 @@ public record KubeadmMaster(RemoteHost host) {
 
   /** {@return host and port of its API server, then the cluster's endpoint; as far as known} */
   List<String> addresses() {
-    return host.run(script(ADDRESSES, "")).text().lines().toList();
+    return HostCommands.read(host, "reading the API's addresses", script(ADDRESSES, ""))
+        .orNote("whether new masters reach the API")
+        .stream()
+        .flatMap(out -> out.strip().lines())
+        .toList();
   }
 
   /** {@return the quota that kubeadm gives the etcd of a new master; empty if unknown} */
   Optional<DatabaseQuota> quota() {
     String read = HostScripts.load(KubeadmMaster.class, "kubeadm-config.sh");
-    return quotaIn(host.run(script(read, "")).out());
+    return HostCommands.read(host, "reading kubeadm-config", script(read, ""), NO_KUBECTL)
+        .orNote("etcd's quota on a new master")
+        .flatMap(KubeadmMaster::quotaIn);
   }
 
   /** The setting is a key or a named entry of {@code extraArgs}, or of {@code extraEnvs}. */

@@ -29,6 +29,7 @@ import io.clusterrecovery.etcd.internal.platform.HostDataRules;
 import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodHost;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.internal.shared.InnerSteps;
+import io.clusterrecovery.internal.shared.Reading;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -158,11 +159,9 @@ public final class KubeadmStart implements Start {
   /** As long as it runs: its own promotion fails for good when another comes between its tries. */
   @Override
   public boolean promotes() {
-    try {
-      return job.result().isEmpty();
-    } catch (RecoveryException e) {
-      return true;
-    }
+    return Reading.of(() -> job.result().isEmpty())
+        .orNote("whether kubeadm join still runs")
+        .orElse(true);
   }
 
   @Override

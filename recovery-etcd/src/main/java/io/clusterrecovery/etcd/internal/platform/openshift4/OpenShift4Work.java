@@ -91,7 +91,7 @@ final class OpenShift4Work {
         HostScripts.sh(OpenShift4HostScripts.PULL, facts.image())
             .asRoot()
             .limit(run.within(order.limit()));
-    CommandResult pulled = host.run(command);
+    CommandResult pulled = HostCommands.ask(host, "pulling etcd's image", command);
     if (!pulled.succeeded()) {
       throw run.failure(
           Code.DOWNLOAD_UNREACHABLE,

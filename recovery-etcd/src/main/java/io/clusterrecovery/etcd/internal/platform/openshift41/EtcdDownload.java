@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
@@ -38,7 +39,10 @@ public final class EtcdDownload {
     }
     String url = URL.formatted(release.get(), release.get());
     CommandResult asked =
-        host.run(HostScripts.sh(ASK, url).asRoot().stdin(proxy.assignments()).limit(LIMIT));
+        HostCommands.ask(
+            host,
+            "asking for " + url,
+            HostScripts.sh(ASK, url).asRoot().stdin(proxy.assignments()).limit(LIMIT));
     if (asked.succeeded()) {
       return List.of();
     }

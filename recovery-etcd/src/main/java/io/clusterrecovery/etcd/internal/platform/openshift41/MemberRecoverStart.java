@@ -9,6 +9,7 @@ import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Start;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
@@ -127,11 +128,16 @@ public final class MemberRecoverStart implements Start {
   }
 
   private boolean reaches(int port) {
-    return host()
-        .run(
+    // A port that drops packets ends the script's own limit.
+    return HostCommands.read(
+            host(),
+            "trying the port " + port,
             HostScripts.bash(REACH, List.of(order.address(), String.valueOf(port)))
-                .limit(HostData.LOOK_LIMIT))
-        .succeeded();
+                .limit(HostData.LOOK_LIMIT),
+            1,
+            124)
+        .orRefuse()
+        .isPresent();
   }
 
   private void requireReached(int port, String what) {

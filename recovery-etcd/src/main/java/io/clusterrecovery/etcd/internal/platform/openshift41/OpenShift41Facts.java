@@ -62,7 +62,7 @@ public record OpenShift41Facts(HostAnswers answers, String kubelet, Optional<Str
             | awk '{ sub("[.]$", "", $4); if ($4) print $4 }')
           addresses=$(own_addresses) || exit
           for name in $names; do
-            for address in $(getent ahostsv4 "$name" | cut -d' ' -f1 | sort -u); do
+            for address in $(addresses_of ahostsv4 "$name" 60); do
               echo "peer=$name $address"
               case " $addresses " in *" $address "*) srv="$name $address" ;; esac
             done
@@ -76,7 +76,7 @@ public record OpenShift41Facts(HostAnswers answers, String kubelet, Optional<Str
           fi
           echo "dns=$dns"
           echo "ip=$ip"
-          echo "resolved=$(getent ahostsv4 "${dns:-none.invalid}" | cut -d' ' -f1 | sort -u | tr '\\n' ' ')"
+          echo "resolved=$(addresses_of ahostsv4 "${dns:-none.invalid}" 60)"
           echo "addresses=$addresses"
           for pod in /var/log/pods/*_etcd-member-*; do
             [ -e "$pod" ] && pod=${pod##*/} && pod=${pod#*_} && echo "podname=${pod%_*}"

@@ -5,6 +5,7 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.Refusals;
 import java.util.ArrayList;
@@ -71,7 +72,10 @@ public record ReleaseImages(String signer, String environment, String agent) {
     arguments.addAll(kubeconfigs);
     Command command = HostScripts.sh(SCRIPT, arguments).asRoot();
     CommandResult result =
-        host.run(login.map(known -> command.stdin(known.password())).orElse(command));
+        HostCommands.ask(
+            host,
+            "reading the release's images",
+            login.map(known -> command.stdin(known.password())).orElse(command));
     return parse(result.wholeOut())
         .filter(images -> result.succeeded())
         .orElseThrow(() -> refused(host, result, kubeconfigs));

@@ -13,7 +13,9 @@ import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.platform.TemporaryTool;
 import io.clusterrecovery.etcd.internal.platform.UploadedTool;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
@@ -34,16 +36,22 @@ record ImageTool(
   static Optional<TemporaryTool> of(RemoteHost host, PodManifest etcd, String path) {
     String pid =
         StaticPodProcesses.on(host).running(etcd).map(process -> "" + process.pid()).orElse("");
-    CommandResult way = host.run(HostScripts.sh(SCRIPT, "find", etcd.image(), pid, path).asRoot());
-    return way.succeeded()
-        ? Optional.of(
-            new ImageTool(
-                etcd.image(),
-                pid,
-                way.text().equals("process"),
-                StaticPodVersion.of(host, etcd),
-                path))
-        : Optional.empty();
+    return Reading.of(
+            () ->
+                HostCommands.ask(
+                    host,
+                    "looking into etcd's image",
+                    HostScripts.sh(SCRIPT, "find", etcd.image(), pid, path).asRoot()))
+        .orNote("whether etcd's image has a restore tool")
+        .filter(CommandResult::succeeded)
+        .map(
+            way ->
+                new ImageTool(
+                    etcd.image(),
+                    pid,
+                    way.text().equals("process"),
+                    StaticPodVersion.of(host, etcd),
+                    path));
   }
 
   @Override

@@ -4,7 +4,9 @@ import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Reading;
 import java.util.Optional;
 
 /** Which etcd a host has: by the program of its container, else by the name of its image. */
@@ -24,7 +26,12 @@ final class StaticPodVersion {
   }
 
   private static Optional<Version> asked(RemoteHost host, long pid) {
-    CommandResult said = host.run(HostScripts.sh(ASK, String.valueOf(pid)).asRoot());
-    return said.succeeded() ? Version.in(said.wholeOut()) : Optional.empty();
+    return Reading.of(
+            () ->
+                HostCommands.ask(
+                    host, "etcd --version", HostScripts.sh(ASK, String.valueOf(pid)).asRoot()))
+        .orNote("the version of the running etcd")
+        .filter(CommandResult::succeeded)
+        .flatMap(said -> Version.in(said.wholeOut()));
   }
 }

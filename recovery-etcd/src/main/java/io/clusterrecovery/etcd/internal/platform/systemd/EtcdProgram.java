@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.Reading;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,7 +41,13 @@ record EtcdProgram(String path, Optional<Version> version) {
     Optional<String> program =
         unit.arguments().stream().findFirst().filter(unit.programs()::contains);
     return program
-        .map(path -> host.run(HostScripts.sh(RUNS, path).asRoot()))
+        .flatMap(
+            path ->
+                Reading.of(
+                        () ->
+                            HostCommands.ask(
+                                host, "trying " + path, HostScripts.sh(RUNS, path).asRoot()))
+                    .orNote("whether " + path + " can run"))
         .filter(HostCommands::couldNotRun)
         .map(
             result ->
@@ -86,7 +93,15 @@ record EtcdProgram(String path, Optional<Version> version) {
 
   private static EtcdProgram first(RemoteHost host, List<String> words) {
     String found =
-        ReadOnlyWork.run(() -> host.run(HostScripts.sh(FIND, words).asRoot())).wholeOut();
+        Reading.of(
+                () ->
+                    ReadOnlyWork.run(
+                            () ->
+                                HostCommands.ask(
+                                    host, "etcd --version", HostScripts.sh(FIND, words).asRoot()))
+                        .wholeOut())
+            .orNote("the version of etcd on " + host.name())
+            .orElse("");
     String path = found.lines().findFirst().orElse("");
     return new EtcdProgram(path, Version.in(found.substring(path.length())));
   }

@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
-import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostData;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.Optional;
 
@@ -28,8 +28,12 @@ final class UnitFailure {
 
   /** {@return the state of the unit and its last words; empty as long as etcd may come up} */
   static Optional<String> of(RemoteHost host, String unit) {
-    CommandResult result =
-        host.run(HostScripts.sh(FAILURE, unit).asRoot().limit(HostData.LOOK_LIMIT));
-    return Optional.of(result.text()).filter(text -> !text.isEmpty());
+    return HostCommands.read(
+            host,
+            "reading the state of " + unit,
+            HostScripts.sh(FAILURE, unit).asRoot().limit(HostData.LOOK_LIMIT))
+        .orNote("whether etcd has failed on " + host.name())
+        .map(String::strip)
+        .filter(text -> !text.isEmpty());
   }
 }

@@ -9,7 +9,7 @@ if ! grep -qs '^ETCD_DNS_NAME=' /run/etcd/environment; then
     /home/core/assets/backup/etcd-member.yaml /var/lib/cluster-recovery/*/fenced-manifests/etcd-member.yaml | head -n 1)
   addresses=$(own_addresses) || exit
   for name in $(dig +short +time=2 +tries=1 SRV "_etcd-server-ssl._tcp.${domain#*=}" | sed -n 's/^[0-9 ]* \(.*\)[.]$/\1/p'); do
-    address=$(getent ahostsv4 "$name" | head -n 1 | cut -d ' ' -f 1)
+    address=$(lookup ahostsv4 "$name" 60 | head -n 1 | cut -d ' ' -f 1)
     case " $addresses " in
       *" ${address:-none} "*) printf 'ETCD_DNS_NAME=%s\nETCD_IPV4_ADDRESS=%s\n' "$name" "$address" ;;
     esac

@@ -15,7 +15,7 @@ class OpenShift41FactsTest {
   @CsvSource({"1, true", "3, false"})
   void script_pgrepFails_givesNoFacts(int status, boolean looked, @TempDir Path run) {
     String programs =
-        "pgrep() { return %s; }; crictl() { :; }; dig() { :; }; getent() { :; }\n"
+        "pgrep() { return %s; }; crictl() { :; }; dig() { :; }; timeout() { :; }\n"
             .formatted(status);
 
     CommandResult result =

@@ -19,7 +19,8 @@ final class SystemAnswers {
     shell.print("api-servers.sh", call -> "");
     shell.print("old-addresses.sh", call -> "");
     shell.print(
-        "getent", call -> call.world().at(call.argument(2)).map(Machine::address).orElse(""));
+        "ask-resolver.sh",
+        call -> call.world().at(call.argument(2)).map(Machine::address).orElse(""));
     shell.print("peer-ports.sh", call -> openPorts(call.world(), call.machine(), call.arguments()));
     shell.print("identity.sh", call -> identity(call.world(), call.machine(), call.arguments()));
   }

@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.ListeningPorts;
 import io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Facts;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
+import io.clusterrecovery.internal.shared.HostCommands;
 import java.util.List;
 
 /**
@@ -33,7 +34,9 @@ record SignerHost(RemoteHost host) {
    */
   String manifest(String hostname, String image, RunContext run) {
     CommandResult result =
-        host.run(
+        HostCommands.ask(
+            host,
+            SignerLook.SCRIPT_FILE,
             Command.of(SignerLook.SCRIPT_FILE, hostname)
                 .in(OpenShift41Facts.HOME)
                 .env("KUBE_ETCD_SIGNER_SERVER", image)
