@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +44,7 @@ record AddressChanges(List<Master> staying, List<Master> lost, List<Master> fres
 
   private static List<Master> without(List<Master> masters, List<Master> others) {
     return masters.stream()
-        .filter(master -> others.stream().noneMatch(o -> o.address().equals(master.address())))
+        .filter(master -> others.stream().noneMatch(o -> MasterIdentity.isSameHost(o, master)))
         .toList();
   }
 

@@ -2,10 +2,9 @@ package io.clusterrecovery;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.net.URI;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -38,16 +37,7 @@ public interface MemberList {
 
     /** {@return whether this is the member of that master, by any of its addresses} */
     public boolean isOn(Master master) {
-      return peerUrls.stream()
-          .map(url -> String.valueOf(url.getHost()).replaceAll("[\\[\\]]", ""))
-          .anyMatch(host -> master.addresses().stream().anyMatch(own -> isSame(own, host)));
-    }
-
-    private static boolean isSame(String one, String other) {
-      return one.equalsIgnoreCase(other)
-          || IpAddresses.parse(one)
-              .filter(ip -> IpAddresses.parse(other).equals(Optional.of(ip)))
-              .isPresent();
+      return MasterIdentity.of(master).isAt(peerUrls);
     }
 
     @Override

@@ -46,8 +46,12 @@ final class Participants {
         accepted.steps().stream()
             .filter(ahead -> !ahead.step().equals(step))
             .flatMap(ahead -> Stream.ofNullable(ahead.plan()))
-            .flatMap(plan -> Stream.concat(plan.facts().stream(), plan.changes().stream()))
-            .map(String::valueOf)
+            .flatMap(
+                plan ->
+                    Stream.concat(
+                        plan.facts().stream().map(Fact::value),
+                        plan.changes().stream()
+                            .flatMap(change -> Stream.of(change.on(), change.to()))))
             .toList();
     return now.values(NEW).stream()
         .filter(master -> covered.stream().noneMatch(address(master).asPredicate()))

@@ -22,9 +22,12 @@ final class ResumeRules {
 
   private ResumeRules() {}
 
+  /**
+   * A caller's own restore has no note. Its step has a name that journals store, and that stays.
+   */
   static boolean isRestore(String step, Plan plan) {
     String restore = RecoveryPart.RESTORE.title();
-    return step.equals(restore) || plan.operation().equals(restore);
+    return PlanNotes.RESTORE.isIn(plan) || step.equals(restore) || plan.operation().equals(restore);
   }
 
   /** {@return why this step needs a newly accepted plan} A plan that refuses says more itself. */

@@ -2,11 +2,9 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.Presenter;
 import io.clusterrecovery.internal.shared.ShortList;
-import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.internal.shared.Wrapped;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The steps of a plan without refusals, each in a few words. */
 final class StepOutline {
@@ -24,9 +22,7 @@ final class StepOutline {
       String number = "%2s. ".formatted(i + 1);
       if (own == null) {
         lines.add(
-            presenter.wrap(
-                number,
-                presenter.rename(ahead.step()) + intent(plan, ahead).map(": "::concat).orElse("")));
+            presenter.wrap(number, presenter.rename(ahead.step()) + ": " + intent(plan, ahead)));
       } else if (isSmall(plan) && own.changes().size() > 1) {
         lines.add(presenter.wrap(number, ahead.step()));
         own.changes().forEach(change -> lines.add(presenter.wrap("    - ", change.phrase())));
@@ -43,11 +39,9 @@ final class StepOutline {
         && plan.plans().stream().mapToInt(own -> own.changes().size()).sum() <= FEW_CHANGES;
   }
 
-  /** The title is enough for a harmless step. */
-  private static Optional<String> intent(RunbookPlan plan, RunbookPlan.Ahead ahead) {
+  private static String intent(RunbookPlan plan, RunbookPlan.Ahead ahead) {
     return StepIntents.of(plan, ahead.step())
-        .or(() -> Optional.of("will " + PlanSummary.undescribed(ahead.scope())))
-        .filter(words -> !StoredTexts.isHarmless(words));
+        .orElseGet(() -> "will " + PlanSummary.undescribed(ahead.scope()));
   }
 
   private static String extent(Plan plan, Presenter presenter) {

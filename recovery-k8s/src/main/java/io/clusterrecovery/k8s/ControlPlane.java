@@ -10,6 +10,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.internal.shared.Limits;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
@@ -93,7 +94,7 @@ public final class ControlPlane implements RecoveryStep<Readiness> {
             node ->
                 node.role()
                     && node.isReady()
-                    && node.internalIps().stream().anyMatch(master.addresses()::contains))
+                    && MasterIdentity.of(master).hasAnyAddress(node.internalIps()))
         .isPresent();
   }
 

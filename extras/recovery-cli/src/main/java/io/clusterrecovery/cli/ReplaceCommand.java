@@ -1,6 +1,7 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.Master;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.MasterChange;
 import io.clusterrecovery.site.Remedy;
@@ -81,7 +82,7 @@ final class ReplaceCommand extends RemedyCommand {
     List<BiPredicate<Master, Master>> matches =
         List.of(
             (one, other) -> one.name().equals(other.name()),
-            (one, other) -> one.address().equals(other.address()),
+            (one, other) -> MasterIdentity.isSameHost(one, other),
             (one, other) -> true);
     List<Master> left = new ArrayList<>(fresh);
     for (BiPredicate<Master, Master> match : matches) {

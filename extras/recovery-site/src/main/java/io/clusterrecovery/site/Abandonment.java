@@ -15,6 +15,7 @@ import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.HostLogin;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,7 +101,7 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
         .filter(
             one ->
                 cluster.hosts().stream()
-                    .noneMatch(host -> host.master().address().equals(one.address())))
+                    .noneMatch(host -> MasterIdentity.isSameHost(host.master(), one)))
         .forEach(all::add);
     List<Optional<FailedLook>> logins =
         Concurrently.map(

@@ -9,7 +9,7 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberRemover;
 import io.clusterrecovery.etcd.Membership;
-import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -53,11 +53,7 @@ record FailedMembers(EtcdCluster etcd, List<Master> failed)
         acting -> removals.stream().map(removal -> removal.act().apply(acting)).toList());
   }
 
-  /** A member that has never started has no name. */
   private static boolean isOf(Master master, EtcdMember member) {
-    return member.started()
-        ? member.name().equals(master.name())
-        : member.peerUrls().stream()
-            .anyMatch(url -> IpAddresses.bracketed(master.address()).equals(url.getHost()));
+    return MasterIdentity.of(master).hasMember(member.name(), member.peerUrls());
   }
 }

@@ -7,6 +7,7 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.internal.shared.HostLogin;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.PortProbe;
 import io.clusterrecovery.internal.shared.Refusals;
@@ -35,7 +36,7 @@ record MasterLogins(
             .filter(
                 host ->
                     fresh.stream()
-                        .noneMatch(master -> master.address().equals(host.master().address())))
+                        .noneMatch(master -> MasterIdentity.isSameHost(master, host.master())))
             .toList();
     List<Optional<FailedLook>> results =
         Concurrently.map(

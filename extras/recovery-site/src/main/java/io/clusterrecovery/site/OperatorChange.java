@@ -1,5 +1,7 @@
 package io.clusterrecovery.site;
 
+import static java.util.stream.Collectors.joining;
+
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Results;
@@ -7,6 +9,7 @@ import io.clusterrecovery.Runbook;
 import io.clusterrecovery.StepRef;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.HistoryCheck;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.EtcdSecrets;
 import io.kubernetes.client.openapi.ApiClient;
@@ -166,7 +169,7 @@ record OperatorChange(
             fresh.stream()
                 .filter(
                     master ->
-                        failed.stream().noneMatch(old -> old.address().equals(master.address())))
+                        failed.stream().noneMatch(old -> MasterIdentity.isSameHost(old, master)))
                 .toList());
     List<String> tasks = new ArrayList<>();
     if (!moved.isEmpty()) {

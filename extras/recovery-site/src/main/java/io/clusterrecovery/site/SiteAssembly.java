@@ -2,6 +2,7 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.site.ClusterHost.Role;
 import java.net.URI;
 import java.util.ArrayList;
@@ -154,7 +155,7 @@ record SiteAssembly(
     List<Master> known = new ArrayList<>(masters(others));
     for (Master master : fresh) {
       for (Master other : known) {
-        if (master.name().equals(other.name()) || master.address().equals(other.address())) {
+        if (master.name().equals(other.name()) || MasterIdentity.isSameHost(master, other)) {
           throw new IllegalArgumentException(
               "the new master %s has the name or the address of %s".formatted(master, other));
         }

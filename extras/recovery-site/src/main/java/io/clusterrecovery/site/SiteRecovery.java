@@ -19,6 +19,7 @@ import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.SettlingStep;
@@ -310,7 +311,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   /** The restore fences the host of an old master, and the growth then moves damaged data aside. */
   private boolean mayBeFenced(Master fresh) {
     return Stream.concat(settings.lost().stream(), settings.remaining().stream())
-        .anyMatch(old -> old.address().equals(fresh.address()));
+        .anyMatch(old -> MasterIdentity.isSameHost(old, fresh));
   }
 
   /** The steps that need these tunnels are planned only after the first changes. */
@@ -354,7 +355,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   private boolean isFirstMaster(Master lost) {
-    return layout().first().isPresent() && lost.address().equals(settings.survivor().address());
+    return layout().first().isPresent() && MasterIdentity.isSameHost(lost, settings.survivor());
   }
 
   /** {@return a builder of a removal through the survivor} */
@@ -456,7 +457,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                 .map(master -> Map.entry(site.host(master).name(), master.name())),
             Stream.of(layout().staying(), layout().retired(), settings.lost())
                 .flatMap(List::stream)
-                .filter(old -> mastersThere().noneMatch(now -> now.address().equals(old.address())))
+                .filter(old -> mastersThere().noneMatch(now -> MasterIdentity.isSameHost(now, old)))
                 .map(master -> Map.entry(master.address(), master.name()))));
   }
 
@@ -523,8 +524,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   private EndpointCheck endpoint(List<Master> fresh, List<Master> joined) {
     List<Master> lost =
         settings.lost().stream()
-            .filter(old -> fresh.stream().noneMatch(now -> now.address().equals(old.address())))
-            .filter(old -> !old.address().equals(settings.survivor().address()))
+            .filter(old -> fresh.stream().noneMatch(now -> MasterIdentity.isSameHost(now, old)))
+            .filter(old -> !MasterIdentity.isSameHost(old, settings.survivor()))
             .toList();
     // Nobody may have a login on masters that the Machine API has made.
     List<RemoteHost> hosts =

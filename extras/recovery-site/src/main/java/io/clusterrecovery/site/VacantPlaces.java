@@ -4,6 +4,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -78,8 +79,8 @@ record VacantPlaces(
             .filter(one -> one.started() && !ours.contains(one.name()))
             .noneMatch(
                 one ->
-                    one.name().equals(cluster.memberOf(host))
-                        || one.peerUrls().contains(host.peerUrl().get()));
+                    MasterIdentity.ofMember(cluster.memberOf(host), host.peerUrl().get())
+                        .hasMember(one.name(), one.peerUrls()));
   }
 
   /** Settings that were copied from a master name that master's record, which must stay. */

@@ -47,6 +47,10 @@ public enum PlanNotes {
   NO_LOSS("no loss: ", Reader.PROGRAM),
   /** The kind of a restore in words, for the locks. */
   RESTORE("kind of restore: ", Reader.PROGRAM),
+  /** The finding of a refusal that a restore from a copy of the database avoids. */
+  AVOIDED_BY_COPY("a copy of the database avoids: ", Reader.PROGRAM),
+  /** The source of a restore's member list, by its name in the code. */
+  MEMBER_SOURCE("source of the member list: ", Reader.PROGRAM),
   /** Marks a rollback that has to move data back. It has no value. */
   MOVES_DATA("the rollback moves data", Reader.PROGRAM),
   /** The id of a run whose locks the step takes. */

@@ -29,8 +29,6 @@ public final class StoredTexts {
 
   private static final Pattern SECTION =
       Pattern.compile("(?:^|\n)" + TASKS + "((?:\n  [- ] .*)++)\n?$");
-  private static final Pattern HARMLESS =
-      Pattern.compile("(wait|check that|save) (?!.*, (and|then) (?!change nothing)).*");
 
   private StoredTexts() {}
 
@@ -65,11 +63,6 @@ public final class StoredTexts {
   /** {@return whether a plan's warning sums up its facts named {@link #LACKS}} */
   public static boolean isAboutLoss(String warning) {
     return warning.startsWith(LACKS + ": ");
-  }
-
-  /** {@return whether a step's intent, which a runbook takes as text, changes no cluster} */
-  public static boolean isHarmless(String intent) {
-    return HARMLESS.matcher(intent).matches();
   }
 
   /** {@return a member's evidence of a crash, as a link quotes it} */

@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.status.StatusObservation;
 import io.clusterrecovery.etcd.internal.storage.WalHead;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -178,7 +179,7 @@ public record MemberLook(
 
   /** {@return whether a list's entry is meant for this host, whatever data the host has} */
   boolean isMeantBy(EtcdMember entry) {
-    return entry.name().equals(member) || entry.peerUrls().contains(peerUrl);
+    return MasterIdentity.ofMember(member, peerUrl).hasMember(entry.name(), entry.peerUrls());
   }
 
   /** {@return whether this host's database records the removal of the other host's member} */

@@ -21,6 +21,7 @@ import io.clusterrecovery.etcd.internal.members.ClusterCalls;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.FailedLook;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
@@ -57,7 +58,7 @@ public record MemberRetirement(
     }
 
     boolean is(EtcdMember member) {
-      return member.name().equals(name) || member.peerUrls().contains(peerUrl);
+      return MasterIdentity.ofMember(name, peerUrl).hasMember(member.name(), member.peerUrls());
     }
   }
 

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.NameLookup;
 import java.net.InetAddress;
 import java.util.Collection;
@@ -24,6 +25,6 @@ public final class HostAddresses {
 
   /** {@return whether an address is among others, however each is written} */
   public static boolean contain(Collection<String> addresses, String address) {
-    return addresses.stream().map(HostAddresses::inFull).anyMatch(inFull(address)::equals);
+    return MasterIdentity.ofHost(addresses).hasAddress(address);
   }
 }

@@ -50,7 +50,7 @@ public final class PeerNameRules {
               Code.NAME_RESOLUTION,
               "%s does not have the address %s of the peer URL. It has the addresses %s."
                   .formatted(host, name, addresses),
-              "Check that this is the right host. If its address has changed, give the peer URL with the new one, or give it the old address: ip address add %s dev INTERFACE."
+              "Check that this is the right host: an alias in your SSH configuration may still lead to another one. If its address has changed, give the peer URL with the new one, or give it the old address: ip address add %s dev INTERFACE."
                   .formatted(name)));
     }
     String seen = facts.resolved().isEmpty() ? "nothing" : String.join(", ", facts.resolved());

@@ -10,11 +10,11 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.NameLookup;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.UnaskedWitness;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,7 +103,7 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
 
   /** {@return whether a member has an address of a master, as the resolver's host sees it} */
   public static boolean isAt(EtcdMember member, Master master, RemoteHost resolver) {
-    return !Collections.disjoint(addresses(member, resolver), master.addresses());
+    return MasterIdentity.of(master).hasAnyAddress(addresses(member, resolver));
   }
 
   private static List<String> addresses(EtcdMember member, RemoteHost resolver) {

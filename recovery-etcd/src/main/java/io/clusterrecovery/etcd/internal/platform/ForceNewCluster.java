@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.platform;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
@@ -49,16 +50,22 @@ public final class ForceNewCluster {
   public static void judge(
       String host, Optional<Version> found, boolean learners, Plan.Builder plan) {
     if (found.isEmpty()) {
-      plan.refuse(
-          Code.ETCD_CONFIG_UNSUPPORTED,
-          "The SDK could not find out the version of etcd on %s.".formatted(host),
-          "Restore from a copy of the database with %s, or from a snapshot."
-              .formatted(Setting.DATABASE_COPY));
+      refuse(
+          plan,
+          new Refusal(
+              Code.ETCD_CONFIG_UNSUPPORTED,
+              "The SDK could not find out the version of etcd on %s.".formatted(host),
+              "Restore from a copy of the database with %s, or from a snapshot."
+                  .formatted(Setting.DATABASE_COPY)));
       return;
     }
     Version version = found.get();
-    refusal(host, version, learners).ifPresent(plan::refuse);
+    refusal(host, version, learners).ifPresent(why -> refuse(plan, why));
     notes(version).forEach(plan::note);
+  }
+
+  private static void refuse(Plan.Builder plan, Refusal why) {
+    plan.refuse(why).note(PlanNotes.AVOIDED_BY_COPY.of(why.found()));
   }
 
   /** Why it must not be done with that version, if it must not. */

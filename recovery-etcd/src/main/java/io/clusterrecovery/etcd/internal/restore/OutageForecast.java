@@ -12,11 +12,9 @@ import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -63,15 +61,16 @@ public final class OutageForecast {
     if (!settings.method().restoresOwnData()) {
       return List.of();
     }
-    Map<Boolean, List<Refusal>> byCopy =
-        find(new RestoreSource.Survivor()).stream()
-            .collect(
-                Collectors.groupingBy(
-                    why ->
-                        why.code() == Code.ETCD_CONFIG_UNSUPPORTED
-                            && Setting.DATABASE_COPY.isIn(why.next())));
-    List<Refusal> others = byCopy.getOrDefault(false, List.of());
-    return byCopy.containsKey(true)
+    if (otherData.isPresent()) {
+      return List.of(otherData.get());
+    }
+    Plan plan = plans.apply(new RestoreSource.Survivor());
+    List<String> avoided = PlanNotes.AVOIDED_BY_COPY.in(plan);
+    List<Refusal> others =
+        inOutage(plan, settings.survivor().name()).stream()
+            .filter(why -> !avoided.contains(why.found()))
+            .toList();
+    return !avoided.isEmpty()
         ? Stream.concat(others.stream(), findForAnySnapshot().stream()).distinct().toList()
         : others;
   }

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
 import io.clusterrecovery.etcd.internal.members.Quorum;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.OldData;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
@@ -88,8 +89,10 @@ final class RunningOldMembers {
     }
     List<EtcdMember> others =
         old.stream()
-            .filter(m -> !m.name().equals(settings.memberName()))
-            .filter(m -> !m.peerUrls().contains(settings.peerUrl()))
+            .filter(
+                m ->
+                    !MasterIdentity.ofMember(settings.memberName(), settings.peerUrl())
+                        .hasMember(m.name(), m.peerUrls()))
             .toList();
     Map<URI, PeerPort> ports = PeerPorts.ask(settings.survivor(), others);
     List<EtcdMember> running =

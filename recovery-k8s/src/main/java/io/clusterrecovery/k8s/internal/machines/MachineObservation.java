@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s.internal.machines;
 
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Master;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -64,6 +65,6 @@ record MachineObservation(
   static boolean isOf(JsonObject document, Master master) {
     Machine machine = MachineDocuments.read(document);
     return machine.node().equals(master.name())
-        || master.addresses().stream().anyMatch(machine.internalIps()::contains);
+        || MasterIdentity.of(master).hasAnyAddress(machine.internalIps());
   }
 }

@@ -27,6 +27,7 @@ import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.InnerSteps;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -127,7 +128,7 @@ public record MemberReset(
   }
 
   private boolean isItself(EtcdMember member) {
-    return member.name().equals(name) || member.peerUrls().contains(peerUrl);
+    return MasterIdentity.ofMember(name, peerUrl).hasMember(member.name(), member.peerUrls());
   }
 
   /** The member still counts while it is stopped, so the others must be a majority of all. */
