@@ -34,6 +34,14 @@ public final class ForbiddenTunnels {
     }
   }
 
+  /**
+   * {@return why the way to the tunnel's host has failed} That says nothing about the target
+   * either, but a new connection may work.
+   */
+  public static Optional<RecoveryException> findBreak(Tunnel tunnel) {
+    return tunnel.lastFailure().filter(failure -> failure.code() != Code.TUNNEL_REFUSED);
+  }
+
   /** {@return the refusal, if the last connection through the tunnel was forbidden} */
   public static Optional<Refusal> find(Tunnel tunnel) {
     return tunnel.lastFailure().flatMap(ForbiddenTunnels::find);

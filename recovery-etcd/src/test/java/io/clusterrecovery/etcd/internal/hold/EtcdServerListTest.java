@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.PrintedInventory;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.internal.shared.OpenTasks;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.TaskSubject;
 import java.net.URI;
 import java.util.List;
@@ -39,7 +40,7 @@ class EtcdServerListTest {
     host.prints(
             PrintedInventory.PROCESSES,
             PrintedInventory.process("/usr/bin/kube-apiserver --v=2 " + flags))
-        .prints("ahosts -- etcd-2.example.com", "10.0.0.12  STREAM etcd-2\n");
+        .prints("ahosts etcd-2.example.com", "10.0.0.12  STREAM etcd-2\n");
 
     assertThat(judged().warnings().stream().map(w -> w.replaceAll(".*servers: |\\. If.*", "")))
         .isEqualTo(names.isEmpty() ? List.of() : List.of(names));
@@ -97,6 +98,21 @@ class EtcdServerListTest {
         .singleElement()
         .asString()
         .startsWith("Remove https://10.0.0.12:2379 from");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 124, 137})
+  void judge_resolverIsDown_saysThatItCannotTell(int status) {
+    host.prints(
+            PrintedInventory.PROCESSES,
+            PrintedInventory.process(
+                "/usr/bin/kube-apiserver --etcd-servers=https://etcd-2.example.com:2379"))
+        .fails("ahosts etcd-2.example.com", status);
+
+    assertThat(PlanNotes.UNSEEN.in(judged()))
+        .singleElement()
+        .asString()
+        .contains("etcd-2.example.com", "old cluster");
   }
 
   private Plan judged() {

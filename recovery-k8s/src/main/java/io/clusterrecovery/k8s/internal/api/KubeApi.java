@@ -11,6 +11,7 @@ import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.Pair;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -214,7 +215,9 @@ public final class KubeApi {
       return Readiness.of(
           host, path, login == 401 || login == 403 ? login : answer.status(), answer.text());
     } catch (IOException | ApiException e) {
-      return Readiness.of(host, e, limit);
+      return findBreak()
+          .map(why -> Readiness.unknown(host, why))
+          .orElseGet(() -> Readiness.of(host, e, limit));
     }
   }
 
@@ -266,8 +269,17 @@ public final class KubeApi {
       TunnelSockets.tunnelOf(http)
           .flatMap(Tunnel::lastFailure)
           .ifPresent(ForbiddenTunnels::rethrow);
-      throw e;
+      throw findBreak()
+          .filter(any -> !(e instanceof InterruptedIOException))
+          .map(why -> new IOException(why, e))
+          .orElse(e);
     }
+  }
+
+  private Optional<String> findBreak() {
+    return TunnelSockets.tunnelOf(http)
+        .flatMap(ForbiddenTunnels::findBreak)
+        .map(failure -> "the tunnel has broken (%s)".formatted(failure.found()));
   }
 
   private Answer answer(String what, Call call) throws IOException {

@@ -52,7 +52,7 @@ final class Readiness {
     return Link.of(host, Part.API_SERVER, State.NOT_READY, "The connection to /readyz fails.");
   }
 
-  private static Link unknown(String host, String why) {
+  static Link unknown(String host, String why) {
     return Link.of(
         host,
         Part.API_SERVER,
