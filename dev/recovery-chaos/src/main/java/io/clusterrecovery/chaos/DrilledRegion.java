@@ -89,6 +89,9 @@ final class DrilledRegion implements AutoCloseable {
             result.length() <= 45 ? result : result.substring(0, 44) + "…",
             cluster.kills(),
             twice.size());
+    if (result.length() > 45) {
+      row += "\n  " + result;
+    }
     return twice.isEmpty() ? row : row + "\n  twice: " + String.join("; ", twice);
   }
 

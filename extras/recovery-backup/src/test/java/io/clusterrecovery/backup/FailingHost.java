@@ -10,7 +10,6 @@ import io.clusterrecovery.internal.shared.Sha256;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.net.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

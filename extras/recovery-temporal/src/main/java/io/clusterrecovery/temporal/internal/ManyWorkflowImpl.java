@@ -43,6 +43,7 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
 
   private final Map<String, ClusterStatus> clusters = new LinkedHashMap<>();
   private final Set<String> children = new HashSet<>();
+  private final Set<String> failed = new HashSet<>();
   private boolean paused;
   private boolean stopped;
   private int underWay;
@@ -67,8 +68,7 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
   }
 
   private boolean ends(SetRequest request) {
-    long failures = clusters.values().stream().filter(c -> c.state() == State.STOPPED).count();
-    return stopped || failures > request.failuresAllowed();
+    return stopped || failed.size() > request.failuresAllowed();
   }
 
   /**
@@ -87,6 +87,7 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
   }
 
   private @Nullable Void ended(ClusterStatus status) {
+    countFailure(status);
     clusters.put(status.cluster(), shortened(status, clusters.size()));
     underWay--;
     return null;
@@ -157,7 +158,22 @@ public final class ManyWorkflowImpl implements ManyWorkflow {
   @Override
   public void tell(ClusterStatus status) {
     if (children.contains(status.cluster())) {
-      clusters.computeIfPresent(status.cluster(), (name, known) -> known.ended() ? known : status);
+      ClusterStatus known = clusters.get(status.cluster());
+      if (known != null && !known.ended()) {
+        countFailure(status);
+        // An end is shown only with the cluster's result, which has its report and its tasks.
+        if (!status.ended()) {
+          clusters.put(status.cluster(), status);
+        }
+      }
+    }
+  }
+
+  private void countFailure(ClusterStatus status) {
+    if (status.state() == State.STOPPED) {
+      failed.add(status.cluster());
+    } else {
+      failed.remove(status.cluster());
     }
   }
 

@@ -1,7 +1,6 @@
 package io.clusterrecovery.etcd.internal.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterrecovery.Code;
@@ -41,13 +40,12 @@ class GrowthGoalTest {
   private Runnable atStart = () -> {};
 
   @Test
-  void expand_planIsOutdated_isRefused() {
+  void expand_planWasCarriedOutMeanwhile_changesNothing() {
     MemberExpander expander = adding().build();
     Plan before = run().plan(expander);
     run().carryOut(expander);
 
-    assertThatThrownBy(() -> expander.expand(before)).hasMessageContaining("PLAN_DRIFTED");
-    assertThat(expander.expand(expander.plan()).changed()).isEmpty();
+    assertThat(expander.expand(before).changed()).isEmpty();
   }
 
   @Test
