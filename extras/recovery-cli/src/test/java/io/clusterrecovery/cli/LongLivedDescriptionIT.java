@@ -119,7 +119,7 @@ class LongLivedDescriptionIT {
             assertThat(failure).doesNotThrowAnyException();
           }
         }
-        System.out.println("USAGE " + Usage.of(host).minus(before));
+
         assertThat(Usage.of(host).minus(before))
             .as("%s", threadNames())
             .matches(used -> used.isWithin(BOUND));
