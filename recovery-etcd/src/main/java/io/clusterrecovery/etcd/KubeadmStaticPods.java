@@ -103,6 +103,11 @@ public final class KubeadmStaticPods extends SupervisedEtcd
   }
 
   @Override
+  public boolean allowsClusterApi() {
+    return true;
+  }
+
+  @Override
   public Optional<String> dataDirectory(RemoteHost host) {
     return StaticPodService.files(host).etcd().flatMap(StaticPodRules::dataDir);
   }

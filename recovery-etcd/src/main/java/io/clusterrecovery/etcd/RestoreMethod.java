@@ -63,6 +63,14 @@ public interface RestoreMethod {
   }
 
   /**
+   * {@return whether Cluster API can own such masters; false by default} If so, a recovery looks
+   * for its traces on the survivor.
+   */
+  default boolean allowsClusterApi() {
+    return false;
+  }
+
+  /**
    * {@return how long a restore of little data usually takes, for the plan; 30 seconds by default}
    */
   default Duration usualTime() {

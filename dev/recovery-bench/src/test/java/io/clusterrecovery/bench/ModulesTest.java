@@ -147,6 +147,7 @@ class ModulesTest {
           Certificates;  CertificateFactory;                                  ''
           IpAddresses;   InetAddress\\.getByName;                             ''
           DaemonThreads; setDaemon\\(;                                        ''
+          PlatformTraits; (equals\\w*\\(|sWith\\(|case )"(kubeadm|systemd|openshift4)|(?i:platform)(\\(\\))?\\.getClass; ''
           """)
   void library_doesEachCommonJobInOneWay(String way, String byHand, String exempt)
       throws IOException {

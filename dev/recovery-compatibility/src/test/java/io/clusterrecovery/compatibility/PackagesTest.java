@@ -3,6 +3,7 @@ package io.clusterrecovery.compatibility;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -17,6 +18,13 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
+import io.clusterrecovery.site.PlatformType;
+import io.clusterrecovery.site.SitePlatform;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +74,47 @@ class PackagesTest {
         .dependOnClassesThat()
         .resideInAPackage(inside + "platform.*..")
         .check(CLASSES);
+  }
+
+  /**
+   * Code that needs a difference asks the platform for it, so that a further platform can answer
+   * too.
+   */
+  @Test
+  void library_testsForNoPlatformsClass() {
+    List<String> found =
+        CLASSES.stream()
+            .flatMap(type -> type.getInstanceofChecks().stream())
+            .filter(check -> isPlatform(check.getRawType()))
+            .map(
+                check ->
+                    check.getOwner().getOwner().getSimpleName()
+                        + ": "
+                        + check.getRawType().getSimpleName())
+            .toList();
+
+    // These two get the internal side of a public interface, which cannot name it.
+    assertThat(found)
+        .containsOnly(
+            "PlatformTraits: PlatformTraits",
+            "SupervisedEtcd: SupervisedEtcd",
+            "SupervisedEtcd: Supervised");
+  }
+
+  /** {@return whether it is a platform, or a type that only platforms have} */
+  private static boolean isPlatform(JavaClass type) {
+    List<Class<?>> ports =
+        List.of(
+            PlatformType.class,
+            SitePlatform.class,
+            RestoreMethod.class,
+            MemberStarter.class,
+            EtcdService.class,
+            EtcdRuntime.class);
+    Predicate<JavaClass> plugsIn = one -> ports.stream().anyMatch(one::isAssignableTo);
+    Set<JavaClass> below = type.getAllSubclasses();
+    return ports.stream().noneMatch(type::isEquivalentTo)
+        && (plugsIn.test(type) || (!below.isEmpty() && below.stream().allMatch(plugsIn)));
   }
 
   /** What is deleted with an add-on is missed by nobody. */

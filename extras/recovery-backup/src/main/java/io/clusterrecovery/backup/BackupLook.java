@@ -9,6 +9,7 @@ import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.archive.Places;
+import io.clusterrecovery.backup.internal.collect.BackupPlatform;
 import io.clusterrecovery.backup.internal.collect.Gaps;
 import io.clusterrecovery.backup.internal.collect.KubeadmConfiguration;
 import io.clusterrecovery.backup.internal.collect.MasterFiles;
@@ -33,7 +34,6 @@ import java.util.stream.Collectors;
 /** What the masters offer to a backup. Changes nothing. */
 record BackupLook(
     ClusterDescription cluster, Senders senders, List<MasterFiles> masters, List<String> silent) {
-  private static final String KUBEADM = "kubeadm";
 
   /**
    * Asks all members, and reads the files of all masters, at the same time. A silent host is waited
@@ -57,7 +57,9 @@ record BackupLook(
         Concurrently.start(
             () ->
                 Concurrently.map(
-                    isOpenShift(cluster) ? List.<ClusterHost>of() : cluster.hosts(),
+                    BackupPlatform.of(cluster).collectsFiles()
+                        ? cluster.hosts()
+                        : List.<ClusterHost>of(),
                     host -> read(cluster, host, logins, settings.places(), silent)));
     Senders senders =
         Senders.ask(
@@ -68,11 +70,6 @@ record BackupLook(
             .filter(one -> !senders.rules().isForeign(one.host().name()))
             .toList();
     return new BackupLook(cluster, senders, masters, silent.stream().sorted().toList());
-  }
-
-  /** OpenShift's own script saves the keys and manifests that its restore needs. */
-  static boolean isOpenShift(ClusterDescription cluster) {
-    return cluster.platform().name().startsWith("openshift4");
   }
 
   private static Optional<MasterFiles> read(
@@ -103,20 +100,18 @@ record BackupLook(
     SenderRules rules = senders.rules();
     SenderRules.Answer chosen = rules.chosen().orElseThrow();
     SnapshotSender sender = senders.chosen();
-    String platform = cluster.platform().name();
+    BackupPlatform platform = BackupPlatform.of(cluster);
     List<MasterFile> files = masters.stream().flatMap(one -> one.files().stream()).toList();
     List<String> gaps = new ArrayList<>(silent);
     gaps.addAll(rules.gaps(previous));
     masters.forEach(one -> gaps.addAll(one.gaps()));
     gaps.addAll(Gaps.of(files));
     Optional<String> kubeadm = Optional.empty();
-    if (platform.equals(KUBEADM)) {
+    if (platform.needsClusterConfiguration()) {
       kubeadm = KubeadmConfiguration.read(sender, cluster.connect(chosen.host()));
       gaps.addAll(Gaps.ofKubeadm(files, kubeadm));
-    } else if (platform.equals("openshift41")) {
-      gaps.add(
-          "On OpenShift 4.1 the backup holds only the snapshot. A restore needs a master that is left.");
     }
+    gaps.addAll(platform.gaps());
     Map<String, String> versions = new TreeMap<>(Map.of("etcd", sender.version()));
     kubeadm
         .flatMap(YamlText::parse)
@@ -128,7 +123,7 @@ record BackupLook(
             now.truncatedTo(ChronoUnit.SECONDS).toString(),
             chosen.revision(),
             !chosen.current(),
-            platform,
+            cluster.platform().name(),
             chosen.host(),
             versions,
             gaps.stream().distinct().toList(),

@@ -21,6 +21,7 @@ import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
+import io.clusterrecovery.backup.internal.collect.BackupPlatform;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.OpenShift4Snapshot;
 import io.clusterrecovery.internal.shared.PrivateFolder;
@@ -198,7 +199,7 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
   private void write(
       BackupLook look, Contents contents, SigningKey key, List<String> gaps, RunContext run) {
     List<EtcdMember> members = look.senders().chosen().members();
-    if (!cluster.platform().name().equals("openshift4")) {
+    if (!BackupPlatform.of(cluster).hasBackupScript()) {
       publish(
           contents,
           members,

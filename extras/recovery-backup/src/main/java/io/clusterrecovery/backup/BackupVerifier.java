@@ -12,6 +12,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.BackupVerdict.Level;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.ScratchFile;
+import io.clusterrecovery.backup.internal.collect.BackupPlatform;
 import io.clusterrecovery.backup.internal.collect.Gaps;
 import io.clusterrecovery.backup.internal.collect.Omissions;
 import io.clusterrecovery.etcd.EncryptedBy;
@@ -211,9 +212,9 @@ public final class BackupVerifier {
             });
     // OpenShift's keys are in its second file.
     List<EncryptedBy> missing =
-        BackupLook.isOpenShift(backups.cluster())
-            ? List.of()
-            : Gaps.missingKeys(kubernetes.encryption(), contents.files());
+        BackupPlatform.of(backups.cluster()).collectsFiles()
+            ? Gaps.missingKeys(kubernetes.encryption(), contents.files())
+            : List.of();
     if (!missing.isEmpty()) {
       throw refused(
           Code.ENCRYPTION_KEY_MISSING,

@@ -6,7 +6,6 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
-import io.clusterrecovery.etcd.KubeadmStaticPods;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Situation;
@@ -27,7 +26,7 @@ final class ClusterApi {
 
   /** {@return whether it has made a master} Changes nothing. */
   static boolean owns(RemoteHost master, RestoreMethod method) {
-    return method instanceof KubeadmStaticPods
+    return method.allowsClusterApi()
         && runScript(
                 master,
                 "looking for Cluster API",

@@ -372,10 +372,8 @@ final class ClusterConnections implements AutoCloseable {
         .map(ApiLogin::new)
         .orElseGet(
             () ->
-                site.platform() instanceof OperatedPlatform operated
-                    ? operated.chooseLogin(credentials(master))
-                    : new ApiLogin(
-                        KubeAccess.onHost(credentials(master), site.platform().kubeconfig())));
+                PlatformTraits.of(site.platform())
+                    .chooseLogin(credentials(master), site.platform().kubeconfig()));
   }
 
   /**

@@ -140,6 +140,10 @@ public final class ClusterDescription implements AutoCloseable {
         hosts().stream().map(host -> Map.entry(connections.nameOf(host.master()), host.name())));
   }
 
+  PlatformTraits traits() {
+    return PlatformTraits.of(platform());
+  }
+
   SiteDocument site() {
     return site;
   }
@@ -180,7 +184,7 @@ public final class ClusterDescription implements AutoCloseable {
 
   /** {@return whether a host is an arbiter of OpenShift} Asks the host only on that platform. */
   boolean isArbiter(ClusterHost host) {
-    return platform() instanceof OperatedPlatform && Arbiters.isArbiter(connect(host.name()));
+    return traits().allowsArbiters() && Arbiters.isArbiter(connect(host.name()));
   }
 
   List<ClusterHost> etcdHosts() {

@@ -256,7 +256,7 @@ final class ClusterDiscovery {
    * and cannot be asked stays in the description, because it may have the real cluster.
    */
   private List<EtcdMember> members(Told own) {
-    if (own.platform() instanceof OperatedPlatform && !own.members().isEmpty()) {
+    if (PlatformTraits.of(own.platform()).listsMastersInSettings() && !own.members().isEmpty()) {
       return withItself(own, withOperatorsMasters(own));
     }
     if (own.members().size() > 1) {

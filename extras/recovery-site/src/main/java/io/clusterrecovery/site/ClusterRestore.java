@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RefusedException;
@@ -163,7 +164,7 @@ public final class ClusterRestore {
   }
 
   private Runbook.Builder runbook(RecoverySite site, String name) {
-    if (cluster.platform() instanceof OperatedPlatform) {
+    if (cluster.traits().hasSpareLogin()) {
       ApiLogin login = cluster.connections().login(site.survivor());
       if (login.warning().isPresent()) {
         return site.recovery().check(login.check()).build().runbook(name);

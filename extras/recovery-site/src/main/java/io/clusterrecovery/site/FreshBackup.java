@@ -75,10 +75,7 @@ record FreshBackup(RecoverySite site, SiteSettings settings) {
   }
 
   private EtcdBackup snapshot(Path folder) {
-    EtcdBackup plain = EtcdBackup.of(settings.etcd(), folder);
-    return settings.platform() instanceof OpenShift4Platform
-        ? plain.withOpenShiftFilesFrom(site.host(settings.survivor()))
-        : plain;
+    return settings.platform().completeSnapshot(EtcdBackup.of(settings.etcd(), folder), site);
   }
 
   /**

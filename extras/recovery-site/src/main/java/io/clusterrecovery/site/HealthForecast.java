@@ -47,9 +47,7 @@ record HealthForecast(
                                   findings.warn(
                                       "%s: certificates not checked: %s.".formatted(name, file))));
           findEndingCertificates(
-                  all.hosts().values(),
-                  cluster.platform() instanceof OperatedPlatform,
-                  Instant.now())
+                  all.hosts().values(), cluster.traits().rotatesCertificates(), Instant.now())
               .ifPresent(findings::warn);
           List<Refusal> common = new ArrayList<>(all.problems());
           for (ClusterHost host : all.isClear() ? List.<ClusterHost>of() : answering) {

@@ -96,7 +96,7 @@ final class KubernetesLook {
         cause ->
             links.stream().anyMatch(link -> link.host().equals(cause.host()) && !link.isProven()));
     causes.sort(Comparator.comparing(Cause::toString));
-    if (cluster.platform() instanceof OperatedPlatform) {
+    if (cluster.traits().hasClusterOperators()) {
       ready.entrySet().stream()
           .min(Map.Entry.comparingByKey())
           .ifPresent(
@@ -260,7 +260,7 @@ final class KubernetesLook {
    * such remedy, or nobody tells}
    */
   Optional<WaitingNodes> findWaitingNodes(Consumer<String> notes, boolean mastersWork) {
-    if (ready.isEmpty() || !(cluster.platform() instanceof OperatedPlatform)) {
+    if (ready.isEmpty() || !cluster.traits().readmitsKubelets()) {
       return Optional.empty();
     }
     if (mastersWork && manyReadyWorkers) {

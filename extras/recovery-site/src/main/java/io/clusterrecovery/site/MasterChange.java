@@ -171,8 +171,9 @@ public final class MasterChange {
     List<Master> fresh = Stream.concat(successors.values().stream(), added.stream()).toList();
     SiteAssembly.requireDistinct(
         fresh, Stream.concat(others.stream(), rejoining.stream()).toList());
-    if (cluster.platform() instanceof OperatedPlatform operated) {
-      return byOperator(operated, others, fresh);
+    Optional<MemberOperator> operator = cluster.traits().memberOperator();
+    if (operator.isPresent()) {
+      return byOperator(operator.get(), others, fresh);
     }
     SitePlatform platform =
         cluster.platform().onSite(cluster.site().platformSettings(), others.get(0).master());
@@ -270,8 +271,7 @@ public final class MasterChange {
         .findFirst();
   }
 
-  private Remedy byOperator(
-      OperatedPlatform platform, List<ClusterHost> others, List<Master> fresh) {
+  private Remedy byOperator(MemberOperator operator, List<ClusterHost> others, List<Master> fresh) {
     if (!byMachines.isEmpty() && !fresh.isEmpty()) {
       throw new IllegalArgumentException(
           "give new hosts or let the Machine API make them, not both");
@@ -305,9 +305,9 @@ public final class MasterChange {
             .toList();
     return new Remedy(
         String.join(", ", words),
-        platform.change(
+        operator.change(
             cluster,
-            new OperatedPlatform.Request(
+            new MemberOperator.Request(
                 staying, gone, List.copyOf(rejoining), fresh, !byMachines.isEmpty(), histories)),
         cluster.connect(working.host().name()),
         Optional.empty());

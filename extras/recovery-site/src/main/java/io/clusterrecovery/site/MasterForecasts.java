@@ -199,7 +199,7 @@ record MasterForecasts(
       return false;
     }
     boolean replaces =
-        cluster.platform() instanceof OperatedPlatform
+        cluster.traits().memberOperator().isPresent()
             || findings
                 .attempt(
                     Scenario.about(all),

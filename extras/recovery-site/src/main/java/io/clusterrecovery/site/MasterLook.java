@@ -38,7 +38,7 @@ record MasterLook(Map<String, String> found, boolean hasUsualCertificate) {
         .lines()
         .forEach(path -> found.put("kubeconfig", path));
     if (!found.containsKey("kubeconfig")
-        && platform instanceof OperatedPlatform
+        && PlatformTraits.of(platform).allowsArbiters()
         && Arbiters.isArbiter(host)) {
       // The masters have it.
       found.put("kubeconfig", platform.kubeconfig());

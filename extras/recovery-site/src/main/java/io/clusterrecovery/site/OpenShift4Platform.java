@@ -7,6 +7,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.etcd.EtcdBackup;
 import io.clusterrecovery.etcd.OpenShift4;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
@@ -78,6 +79,11 @@ public final class OpenShift4Platform implements SitePlatform {
   /** {@return this platform, leaving OVN-Kubernetes on the workers to you} */
   public OpenShift4Platform withoutOvnOnWorkers() {
     return new OpenShift4Platform(restore, ovn, false);
+  }
+
+  @Override
+  public EtcdBackup completeSnapshot(EtcdBackup snapshot, RecoverySite site) {
+    return snapshot.withOpenShiftFilesFrom(site.host(site.survivor()));
   }
 
   @Override

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import okhttp3.Request;
 
 /** Masters of OpenShift 4.12 and later. */
-final class OpenShift4Type implements PlatformType, OperatedPlatform {
+final class OpenShift4Type implements PlatformType, PlatformTraits, MemberOperator {
   private static final String RESOURCES = "/etc/kubernetes/static-pod-resources/";
   private static final String CERTIFICATES = RESOURCES + "etcd-certs/";
 
@@ -123,8 +123,43 @@ final class OpenShift4Type implements PlatformType, OperatedPlatform {
   }
 
   @Override
-  public ApiLogin chooseLogin(RemoteHost master) {
-    return new RecoveryKubeconfig(master, kubeconfig(), RESOURCES).chooseLogin(Instant.now());
+  public Optional<MemberOperator> memberOperator() {
+    return Optional.of(this);
+  }
+
+  @Override
+  public boolean listsMastersInSettings() {
+    return true;
+  }
+
+  @Override
+  public boolean allowsArbiters() {
+    return true;
+  }
+
+  @Override
+  public boolean rotatesCertificates() {
+    return true;
+  }
+
+  @Override
+  public boolean readmitsKubelets() {
+    return true;
+  }
+
+  @Override
+  public boolean hasClusterOperators() {
+    return true;
+  }
+
+  @Override
+  public boolean hasSpareLogin() {
+    return true;
+  }
+
+  @Override
+  public ApiLogin chooseLogin(RemoteHost master, String usualKubeconfig) {
+    return new RecoveryKubeconfig(master, usualKubeconfig, RESOURCES).chooseLogin(Instant.now());
   }
 
   @Override

@@ -56,7 +56,7 @@ public final class Remedy {
    *     server is ready
    */
   public static Remedy renewing(ClusterDescription cluster, String... names) {
-    if (cluster.platform() instanceof OperatedPlatform) {
+    if (cluster.traits().readmitsKubelets()) {
       KubeletRenewal renewal = KubeletRenewal.connect(cluster, List.of(names));
       return new Remedy(
           "renew certificates",

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.etcd.EtcdBackup;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
@@ -106,5 +107,13 @@ public interface SitePlatform {
   /** {@return the name of etcd's member on the master of that name; the same by default} */
   default String memberName(String master) {
     return master;
+  }
+
+  /**
+   * {@return the step that saves a snapshot after a recovery, with the further files that a restore
+   * of this platform needs; by default none}
+   */
+  default EtcdBackup completeSnapshot(EtcdBackup snapshot, RecoverySite site) {
+    return snapshot;
   }
 }

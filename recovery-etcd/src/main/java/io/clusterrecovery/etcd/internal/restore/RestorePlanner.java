@@ -10,13 +10,9 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.EtcdMember;
-import io.clusterrecovery.etcd.RestoreMethod.Gate;
-import io.clusterrecovery.etcd.RestoreMethod.Order;
-import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.RestoreMethod.Restart;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.RestoreResult;
-import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.hold.ControllerHold;
 import io.clusterrecovery.etcd.internal.hold.EtcdServerList;
@@ -36,7 +32,6 @@ import io.clusterrecovery.internal.shared.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks at snapshot, members and host, and makes the plan of a restore. */
 public final class RestorePlanner {
   private final RestoreSettings settings;
+  private final RestoreMode mode;
   private final ControllerHoldPolicy holdPolicy;
   private final boolean inRecovery;
   private final RunContext run;
@@ -84,6 +80,7 @@ public final class RestorePlanner {
       Patience patience) {
     this.patience = patience;
     this.settings = settings;
+    this.mode = RestoreMode.of(settings, run);
     this.holdPolicy = holdPolicy;
     this.inRecovery = inRecovery;
     this.run = run;
@@ -97,7 +94,7 @@ public final class RestorePlanner {
   /** A caller's own method may pass no gate, and an earlier attempt may have passed it already. */
   private static boolean isGateAhead(RestoreSettings settings, RunContext run) {
     return settings.service().isPresent()
-        && !settings.rewind()
+        && RestoreMode.of(settings, run).provesQuorumLost()
         && RestoreCheckpoint.of(run).isEmpty();
   }
 
@@ -129,11 +126,8 @@ public final class RestorePlanner {
         Concurrently.start(() -> SurvivorData.of(settings.survivor(), settings.method()));
     CompletableFuture<List<Refusal>> expired =
         Concurrently.start(() -> RestoreRefusals.expiredCertificates(settings));
-    // A cluster can be rewound to one snapshot more than once.
     List<RestoreRecord> records =
-        RestoreRecord.readAll(settings.survivor()).stream()
-            .filter(record -> !settings.rewind() || record.run().equals(run.runId().value()))
-            .toList();
+        RestoreRecord.readAll(settings.survivor()).stream().filter(mode::counts).toList();
     Comparison comparison = Comparison.of(settings, source, own, run.clock().now());
     if (records.isEmpty()) {
       comparison.begin();
@@ -255,13 +249,8 @@ public final class RestorePlanner {
   }
 
   private @Nullable RestoreSource source() {
-    if (settings.snapshot().isEmpty()) {
-      return settings.kind().databaseCopy()
-          ? new RestoreSource.DatabaseCopy()
-          : new RestoreSource.Survivor();
-    }
     try {
-      return RestoreSource.FromSnapshot.open(settings.snapshot().get(), run, plan);
+      return mode.openSource(plan);
     } catch (RefusedException e) {
       e.refusals().forEach(plan::refuse);
       return null;
@@ -312,12 +301,8 @@ public final class RestorePlanner {
     }
     RestoreCheckpoint memory =
         new RestoreCheckpoint(source.id(), votersKnown ? seen.listed() : List.of(), kubernetes);
-    RestoreCheckpoint.of(run).map(m -> m.refusals(source)).stream()
-        .flatMap(List::stream)
-        .forEach(plan::refuse);
-    RestoreCheckpoint.of(run)
-        .flatMap(begun -> RestoreMarker.rolledBack(settings.survivor(), run.runId()))
-        .ifPresent(plan::refuse);
+    checkEarlierAttempt(source);
+
     Supplier<QuorumObservation> again =
         () -> ReadOnlyWork.run(() -> data.applyTo(observer.observeAgain(seen, own)));
     Supplier<RestoreGate> ordinary =
@@ -328,66 +313,53 @@ public final class RestorePlanner {
                 observer::survivorStatus,
                 acting -> RunningOldMembers.requireNoneBack(settings, seen, acting));
     PlannedGate gate =
-        settings.rewind()
-            ? new RewindGate(
-                settings, seen, again, () -> histories.givenUp(source), kubernetes, run)
-            : ordinary.get();
+        mode.chooseGate(
+            ordinary,
+            () ->
+                new RewindGate(
+                    settings, seen, again, () -> histories.givenUp(source), kubernetes, run));
     Set<String> fenced = MemberFence.addAll(settings, seen, gate, run, plan);
     boolean waiting = kubernetes && isHolding(gate);
-    if (settings.rewind()) {
-      fenceSurvivor(gate);
-    }
+    // Last of all fences, since the hold must find the controllers where they run.
+    mode.fenceSurvivor(gate, plan);
+
     Plan.Builder looked = Plan.of(settings.method().toString(), settings.survivor().name());
     RestoreRevisions revisions = RestoreRevisions.of(settings, source, seen, own, kubernetes, run);
-    Restoration restoration = restoration(source, seen, own, revisions, gate, ordinary, looked);
+    Restoration restoration = mode.prepare(source, seen, own, revisions, gate, ordinary, looked);
     revisions.describe(restoration, plan);
     Consumer<RunContext> restart =
         restart(new Restart(settings.survivor(), restoration.raisesRevisions(), waiting), looked);
+
+    boolean replacing = !restoration.inPlace();
     LossLine loss = new LossLine(settings.memberName(), source);
-    if (!restoration.inPlace() && gate.isOpen() && !settings.rewind()) {
+    if (replacing && gate.isOpen() && mode.provesQuorumLost()) {
       data.tell(source, seen, own, loss, plan);
       histories.tellLoss(source, seen, loss);
       LossConfirmation.tell(
           seen.members(), fenced, settings.reused(), settings.witnesses().hosts(), plan);
       if (kubernetes) {
-        List<EtcdMember> gone =
-            seen.lost().stream()
-                .filter(member -> !member.peerUrls().contains(settings.peerUrl()))
-                .toList();
-        settings.apiHosts().forEach(host -> EtcdServerList.judge(host, gone, plan));
+        checkServerLists(seen);
       }
     }
     new RestoreRefusals(settings, data, run)
         .of(source, seen, own, restoration, gate)
         .forEach(plan::refuse);
-    if (!restoration.inPlace()) {
-      boolean uploaded = source.size() > 0;
-      long size = uploaded ? source.size() : own.size();
-      plan.takes(RestoreTime.of(settings.method().usualTime(), size, uploaded));
-      if (!settings.rewind()) {
-        own.tell(plan);
-      }
-      source
-          .serving(own)
-          .map(rules -> ServingCheck.refusals(rules, settings, own))
-          .ifPresent(found -> found.forEach(plan::refuse));
-    }
-    if (!restoration.inPlace()) {
+    if (replacing) {
+      checkSource(source, own);
       plan.addAll(gate.isOpen() ? loss.addTo(comparison.found()) : comparison.found());
-      if (settings.rewind() && kubernetes) {
-        ExtractAdvice.INSTEAD_OF_REWIND.forEach(plan::note);
+      if (kubernetes) {
+        mode.alternatives().forEach(plan::note);
       }
     }
-    if (!restoration.inPlace() || histories.hasNewWord()) {
+    if (replacing || histories.hasNewWord()) {
       histories.tell(source, seen, plan);
     }
     OldDataWatch old =
-        restoration.inPlace()
-            ? OldDataWatch.ofOthers(settings, seen, data, run)
-            : OldDataWatch.of(settings, seen, own, data, histories.revisions(), run);
-    old.tell(restoration.inPlace() || source instanceof RestoreSource.FromSnapshot, plan);
-    SafetySnapshots safety =
-        new SafetySnapshots(settings, seen.status().isPresent() && !restoration.inPlace());
+        replacing
+            ? OldDataWatch.of(settings, seen, own, data, histories.revisions(), run)
+            : OldDataWatch.ofOthers(settings, seen, data, run);
+    old.tell(!replacing || mode.discardsOwnData(source), plan);
+    SafetySnapshots safety = new SafetySnapshots(settings, seen.status().isPresent() && replacing);
     safety.describe(Math.max(source.size(), own.size()), plan);
     plan.addAll(looked.build());
     RestoreExecution execution =
@@ -406,64 +378,39 @@ public final class RestorePlanner {
     return new Prepared<>(plan.build(), acting -> execution.execute(acting.at("etcd")));
   }
 
-  /** Last of all fences, since the hold must find the controllers where they run. */
-  private void fenceSurvivor(PlannedGate gate) {
-    SurvivorFence fence = SurvivorFence.prepare(settings, run, plan);
-    Plan.Builder own = Plan.of("fence", settings.survivor().name());
-    fence.changes().forEach(own::change);
-    gate.addFence(fence::carryOut, own.build(), plan);
+  private void checkEarlierAttempt(RestoreSource source) {
+    RestoreCheckpoint.of(run).map(m -> m.refusals(source)).stream()
+        .flatMap(List::stream)
+        .forEach(plan::refuse);
+    RestoreCheckpoint.of(run)
+        .flatMap(begun -> RestoreMarker.rolledBack(settings.survivor(), run.runId()))
+        .ifPresent(plan::refuse);
+  }
+
+  private void checkServerLists(QuorumObservation seen) {
+    List<EtcdMember> gone =
+        seen.lost().stream()
+            .filter(member -> !member.peerUrls().contains(settings.peerUrl()))
+            .toList();
+    settings.apiHosts().forEach(host -> EtcdServerList.judge(host, gone, plan));
+  }
+
+  /** Tells how long its restore takes, and refuses content with which etcd would not serve. */
+  private void checkSource(RestoreSource source, SurvivorData own) {
+    boolean uploaded = source.size() > 0;
+    long size = uploaded ? source.size() : own.size();
+    plan.takes(RestoreTime.of(settings.method().usualTime(), size, uploaded));
+    mode.tellOwnData(own, plan);
+    source
+        .serving(own)
+        .map(rules -> ServingCheck.refusals(rules, settings, own))
+        .ifPresent(found -> found.forEach(plan::refuse));
   }
 
   private Consumer<RunContext> restart(Restart order, Plan.Builder looked) {
-    Consumer<RunContext> lift =
-        settings.rewind() || settings.kind().databaseCopy()
-            ? SurvivorFence.prepareLift(settings, looked)
-            : nothing -> {};
-    return lift.andThen(settings.method().prepareRestart(order, run, looked))
+    return mode.prepareLift(looked)
+        .andThen(settings.method().prepareRestart(order, run, looked))
         .andThen(ApiHosts.prepareRestart(settings, order, looked));
-  }
-
-  private Order order(Snapshot snapshot, RestoreRevisions revisions, Gate gate) {
-    return new Order(
-        settings.survivor(),
-        snapshot,
-        settings.memberName(),
-        settings.peerUrl(),
-        run.once("token", () -> "recovery-" + UUID.randomUUID()),
-        revisions.bump(),
-        gate);
-  }
-
-  private Restoration restoration(
-      RestoreSource source,
-      QuorumObservation seen,
-      SurvivorData own,
-      RestoreRevisions revisions,
-      Gate gate,
-      Supplier<RestoreGate> unfenced,
-      Plan.Builder looked) {
-    if (source instanceof RestoreSource.FromSnapshot from) {
-      return settings.method().prepare(order(from.snapshot(), revisions, gate), run, looked);
-    }
-    if (source instanceof RestoreSource.DatabaseCopy) {
-      return DatabaseCopyRestoration.prepare(
-          settings,
-          own,
-          (copy, through) -> order(copy, revisions, through),
-          gate,
-          unfenced.get(),
-          run,
-          looked);
-    }
-    OwnDataOrder order =
-        new OwnDataOrder(
-            settings.survivor(),
-            settings.etcd(),
-            settings.memberName(),
-            settings.peerUrl(),
-            seen.members().stream().anyMatch(m -> !m.member().votes()),
-            gate);
-    return settings.method().prepareOwnData(order, run, looked);
   }
 
   /** An etcd that something else uses has no controllers. */
@@ -516,7 +463,7 @@ public final class RestorePlanner {
       plan.warn(
           "The SDK knows only the members in the snapshot. Make sure that masters that joined later are off too.");
     }
-    if (!settings.rewind()) {
+    if (mode.provesQuorumLost()) {
       plan.fact("quorum", QuorumDecision.proof(seen.members(), votersKnown));
     }
   }

@@ -54,15 +54,11 @@ public final class Omissions {
         .distinct();
   }
 
-  /**
-   * A restore starts etcd and the enabled units. kubeadm sets a new master's kubelet up by itself.
-   */
+  /** A restore starts etcd and the enabled units. */
   private static Stream<Manifest.Unit> units(Contents backup, Manifest.Host host) {
     return host.units().stream()
         .filter(unit -> unit.enabled() || (unit.name() + unit.program()).contains("etcd"))
-        .filter(
-            unit ->
-                !(unit.name().equals("kubelet") && backup.manifest().platform().equals("kubeadm")));
+        .filter(unit -> !BackupPlatform.named(backup.manifest().platform()).installs(unit.name()));
   }
 
   private static boolean isOmitted(Contents backup, Manifest.Host host, String path) {

@@ -4,6 +4,7 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.backup.internal.collect.BackupPlatform;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.FirstMaster;
 import java.util.Map;
@@ -11,14 +12,18 @@ import java.util.function.Function;
 
 /** Chooses how a platform's first master is set up. */
 public final class FirstMasters {
-  private static final Map<String, Function<EmptyHosts, FirstMaster>> BY_PLATFORM =
-      Map.of("kubeadm", KubeadmFirstMaster::of, "systemd", SystemdFirstMaster::of);
+  private static final Map<BackupPlatform, Function<EmptyHosts, FirstMaster>> BY_PLATFORM =
+      Map.of(
+          BackupPlatform.KUBEADM,
+          KubeadmFirstMaster::of,
+          BackupPlatform.SYSTEMD,
+          SystemdFirstMaster::of);
 
   private FirstMasters() {}
 
   /** {@return whether the cluster's platform can be recovered on empty hosts} */
   public static boolean supports(ClusterDescription cluster) {
-    return BY_PLATFORM.containsKey(cluster.platform().name());
+    return BY_PLATFORM.containsKey(BackupPlatform.of(cluster));
   }
 
   /** {@return what sets up the first of the hosts} */
@@ -37,6 +42,6 @@ public final class FirstMasters {
               .formatted(hosts.contents().manifest().platform(), platform),
           "Correct 'platform' in the site file.");
     }
-    return requireNonNull(BY_PLATFORM.get(platform)).apply(hosts);
+    return requireNonNull(BY_PLATFORM.get(BackupPlatform.named(platform))).apply(hosts);
   }
 }

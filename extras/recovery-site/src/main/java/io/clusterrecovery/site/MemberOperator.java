@@ -1,17 +1,16 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.Master;
-import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.HistoryCheck;
 import java.util.List;
 import java.util.function.Function;
 
 /**
- * A platform whose operator adds the members of etcd, so that its masters change in another way
- * than {@link MasterChange} does by itself.
+ * An operator that adds the members of etcd, so that the masters change in another way than {@link
+ * MasterChange} does by itself.
  */
-interface OperatedPlatform {
+interface MemberOperator {
   /**
    * What is to change.
    *
@@ -32,7 +31,4 @@ interface OperatedPlatform {
 
   /** {@return what makes the runbook of that change, from its name} */
   Function<String, Runbook.Builder> change(ClusterDescription cluster, Request request);
-
-  /** {@return the login to a master's API server, if the site names no kubeconfig} */
-  ApiLogin chooseLogin(RemoteHost master);
 }
