@@ -182,9 +182,17 @@ public final class ClusterDescription implements AutoCloseable {
         .anyMatch(url -> url.getHost() == null || IpAddresses.parseHost(url.getHost()).isEmpty());
   }
 
-  /** {@return whether a host is an arbiter of OpenShift} Asks the host only on that platform. */
+  /**
+   * {@return whether a host is an arbiter: it has only the role etcd, on a platform with arbiters}
+   * If the description has no such host, it may predate the role, so the host is asked.
+   */
   boolean isArbiter(ClusterHost host) {
-    return traits().allowsArbiters() && Arbiters.isArbiter(connect(host.name()));
+    if (!traits().allowsArbiters()) {
+      return false;
+    }
+    return hosts().stream().allMatch(each -> each.runs(ClusterHost.Role.API))
+        ? Arbiters.isArbiter(connect(host.name()))
+        : !host.runs(ClusterHost.Role.API);
   }
 
   List<ClusterHost> etcdHosts() {

@@ -12,6 +12,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.Snapshot;
+import io.clusterrecovery.internal.shared.Arbiters;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.NameLookup;
@@ -73,12 +74,16 @@ final class ClusterDiscovery {
     this.snapshot = snapshot;
   }
 
-  /** {@return the text of a site file} */
-  String text() {
-    return ReadOnlyWork.run(this::discover);
+  /**
+   * {@return the text of a site file}
+   *
+   * @param lasting whether the file is kept, which is worth a login at each host to learn its roles
+   */
+  String text(boolean lasting) {
+    return ReadOnlyWork.run(() -> discover(lasting));
   }
 
-  private String discover() {
+  private String discover(boolean lasting) {
     Optional<PlatformType> platform = platform(seed).or(this::withoutUnit);
     if (platform.isEmpty()) {
       return fromApiHost();
@@ -91,14 +96,49 @@ final class ClusterDiscovery {
             || HostTest.holds(seed, "[ -e /etc/kubernetes/admin.conf ]");
     List<ClusterHost> hosts =
         hosts(own, members(own), stacked ? EnumSet.allOf(Role.class) : EnumSet.of(Role.ETCD), true);
-    return new NewSiteFile(
-            user,
-            own.platform(),
-            own.unitLines(),
-            hosts,
-            own.setup(),
-            MasterLook.at(seed, platform.get(), own.setup()))
+    MasterLook look = MasterLook.at(seed, own.platform(), own.setup());
+    if (PlatformTraits.of(own.platform()).allowsArbiters()) {
+      // Only a master has the kubeconfig.
+      boolean arbiter = look.get("kubeconfig").isEmpty() && Arbiters.isArbiter(seed);
+      if (arbiter) {
+        look = look.orKubeconfig(own.platform().kubeconfig());
+      }
+      if (lasting) {
+        hosts = withArbiters(hosts);
+      }
+    }
+    return new NewSiteFile(user, own.platform(), own.unitLines(), hosts, own.setup(), look)
         .text(access.choices());
+  }
+
+  /**
+   * Gives no role unless all hosts have answered: once a description has an arbiter, no host is
+   * asked again.
+   */
+  private List<ClusterHost> withArbiters(List<ClusterHost> hosts) {
+    if (hosts.stream().anyMatch(host -> host.ssh().isEmpty())) {
+      return hosts;
+    }
+    List<Reply<Boolean>> replies =
+        otherHosts.askAll(
+            hosts.stream().map(host -> new Other(host.ssh(), host.master().address())).toList(),
+            host -> Optional.of(Arbiters.isArbiter(host)));
+    if (replies.stream().anyMatch(reply -> reply.answer().isEmpty())) {
+      return hosts;
+    }
+    return hosts.stream()
+        .map(
+            host ->
+                replies.get(hosts.indexOf(host)).answer().orElseThrow()
+                    ? new ClusterHost(
+                        host.master(),
+                        host.member(),
+                        EnumSet.of(Role.ETCD),
+                        host.ssh(),
+                        host.peerUrl(),
+                        host.dns())
+                    : host)
+        .toList();
   }
 
   /**

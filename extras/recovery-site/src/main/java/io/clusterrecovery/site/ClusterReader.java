@@ -208,7 +208,7 @@ public final class ClusterReader {
     HostAccess access = access();
     try (RemoteHost seed = access.open(host, false)) {
       return new ClusterDiscovery(host, seed, access, platforms(), Optional.ofNullable(snapshot))
-          .text();
+          .text(/* lasting= */ true);
     } finally {
       access.closeIdle();
     }
@@ -219,7 +219,7 @@ public final class ClusterReader {
     try {
       String text =
           new ClusterDiscovery(target, seed, access, platforms(), Optional.ofNullable(snapshot))
-              .text();
+              .text(/* lasting= */ false);
       return described(
           parse(text, target, access),
           target,

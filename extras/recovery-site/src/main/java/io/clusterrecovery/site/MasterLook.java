@@ -4,7 +4,6 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdSetup;
-import io.clusterrecovery.internal.shared.Arbiters;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,13 +36,15 @@ record MasterLook(Map<String, String> found, boolean hasUsualCertificate) {
         .wholeOut()
         .lines()
         .forEach(path -> found.put("kubeconfig", path));
-    if (!found.containsKey("kubeconfig")
-        && PlatformTraits.of(platform).allowsArbiters()
-        && Arbiters.isArbiter(host)) {
-      // The masters have it.
-      found.put("kubeconfig", platform.kubeconfig());
-    }
+
     return new MasterLook(found, platform.certificate(host).isPresent());
+  }
+
+  /** {@return this look, with that kubeconfig unless it has found one} */
+  MasterLook orKubeconfig(String path) {
+    Map<String, String> all = new HashMap<>(found);
+    all.putIfAbsent("kubeconfig", path);
+    return new MasterLook(all, hasUsualCertificate);
   }
 
   Optional<String> get(String name) {

@@ -82,7 +82,7 @@ final class NewSiteFile {
   String text(Set<SshChoice> choices) {
     lines.add("");
     lines.add("# Each master with its IP address.");
-    if (hosts.stream().anyMatch(host -> host.roles().size() == 1)) {
+    if (!isStacked()) {
       lines.add(
           "# etcd has hosts of its own. Add each host of an API server that is missing here:");
       lines.add("#   NAME: {address: ADDRESS, roles: [api]}");
@@ -108,6 +108,10 @@ final class NewSiteFile {
         + (user.isEmpty()
             ? "#  user: core"
             : "  user: " + quoted(user.substring(0, user.length() - 1)));
+  }
+
+  private boolean isStacked() {
+    return hosts.stream().anyMatch(host -> host.roles().size() > 1);
   }
 
   private boolean isPlain() {
@@ -163,8 +167,7 @@ final class NewSiteFile {
       keys.add("  tls: false");
     } else {
       lines.add("# Files on the masters by which a client reaches etcd.");
-      boolean stacked = hosts.stream().allMatch(host -> host.roles().size() > 1);
-      if (stacked && look.get("etcd-certfile").isPresent()) {
+      if (isStacked() && look.get("etcd-certfile").isPresent()) {
         keys.add("  ca: " + plain(look.get("etcd-cafile").orElse("")));
         keys.add("  certificate: " + plain(look.get("etcd-certfile").orElse("")));
         keys.add("  key: " + plain(look.get("etcd-keyfile").orElse("")));

@@ -59,7 +59,8 @@ record SiteAssembly(
                 cluster.hosts().stream()
                     .filter(host -> !host.runs(Role.ETCD) && !lost.contains(host))
                     .toList()),
-            isStacked(cluster, survivor),
+            // An arbiter does not make etcd external. The plan refuses it as the survivor.
+            cluster.traits().allowsArbiters() || isStacked(cluster, survivor),
             first,
             chosen,
             Optional.of(cluster));

@@ -119,6 +119,47 @@ class InstallersTest {
   }
 
   @Test
+  void isArbiter_siteFileHasTheRole_asksNoHost() throws IOException {
+    host.unreachable(true);
+    write(
+        "/site.yaml",
+        "{platform: openshift4, masters: {a: {address: 192.0.2.1, roles: [etcd]}, b: 192.0.2.2}}");
+
+    try (ClusterDescription cluster =
+        ClusterDescription.reader()
+            .hosts(Map.of(host.name(), host, LOST.address(), host))
+            .read(root.resolve("site.yaml"))) {
+      assertThat(cluster.hosts())
+          .filteredOn(cluster::isArbiter)
+          .extracting(ClusterHost::name)
+          .containsExactly("a");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"arbiter, true", "master, false"})
+  void siteFile_hostOfOpenShift_hasOnlyTheRoleEtcdIfItIsAnArbiter(String role, boolean arbiter)
+      throws IOException {
+    write("/kubelet.service", "--node-labels=node-role.kubernetes.io/" + role);
+    String settings =
+        """
+   export NODE_a_IP="192.0.2.1"
+   export NODE_a_ETCD_NAME="a"
+   export NODE_a_ETCD_URL_HOST="192.0.2.1"
+   export ETCDCTL_CERT="/etc/kubernetes/static-pod-certs/secrets/etcd-all-certs/etcd-peer-a.crt"
+   """;
+    String file =
+        "/etc/kubernetes/static-pod-resources/etcd-certs/configmaps/etcd-scripts/etcd.env";
+    write(file, settings);
+    host.file(file, settings);
+
+    String text = reader().siteFile(host.name());
+
+    assertThat(text).contains("platform: openshift4").doesNotContain("hosts of its own");
+    assertThat(text.contains("roles: [etcd]")).as(text).isEqualTo(arbiter);
+  }
+
+  @Test
   void check_arbiter_isNoSurvivor() throws IOException {
     write("/kubelet.service", "--node-labels=node-role.kubernetes.io/arbiter");
     CheckFindings findings = new CheckFindings();
