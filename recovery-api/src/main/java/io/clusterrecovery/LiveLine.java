@@ -1,6 +1,7 @@
 package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.Wrapped;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveLine {
   private static final String TO_THE_START = "\r\u001b[K";
-  private static final int WIDTH = 79;
+  private static final int WIDTH = Wrapped.WIDTH - 1;
 
   /** The columns that are left after the time. */
   static final int ROOM = WIDTH - 10;

@@ -4,6 +4,7 @@ import io.clusterrecovery.Printable;
 import io.clusterrecovery.internal.shared.DaemonThreads;
 import io.clusterrecovery.internal.shared.PendingCalls;
 import io.clusterrecovery.internal.shared.Questions;
+import io.clusterrecovery.internal.shared.Wrapped;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
  */
 final class WaitingLine {
   private static final Duration SLOW_CALL = Duration.ofSeconds(1);
-  private static final int WIDTH = 79;
+  private static final int WIDTH = Wrapped.WIDTH - 1;
   private static final String ERASE = "\r\u001b[K";
 
   private final PrintWriter screen;

@@ -13,15 +13,14 @@ import java.util.stream.Stream;
  * cluster leaves the task too, because the nightly backup has a site file.
  */
 final class SiteFileTask {
-  private static final String TEXT =
-      "Correct 'masters' in your site file, if you keep one: backups need that list. 'recover init HOST' reads it from a working master.";
 
   private SiteFileTask() {}
 
   /** {@return the step, with the task if the masters have changed} */
   static <R> RecoveryStep<R> addTo(RecoveryStep<R> step, boolean changed) {
     return changed
-        ? OpenTasks.leaving(step, TaskSubject.SITE_FILE.name(), () -> Optional.of(TEXT))
+        ? OpenTasks.leaving(
+            step, TaskSubject.SITE_FILE.name(), () -> Optional.of(OpenTasks.CORRECT_SITE_FILE))
         : step;
   }
 

@@ -5,14 +5,22 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.CertPathBuilder;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.CollectionCertStoreParameters;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.stream.Collectors;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** Parses X.509 certificates in PEM or DER. It does not verify them. */
+/** Parses X.509 certificates in PEM or DER, and tells whether an authority has issued them. */
 public final class Certificates {
   /** What to do about an expired certificate. */
   public static final String RENEW =
@@ -46,6 +54,59 @@ public final class Certificates {
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     trust.init(authorities);
     return (X509TrustManager) trust.getTrustManagers()[0];
+  }
+
+  /**
+   * {@return whether a path leads from the chain's first certificate to one of the authorities} As
+   * in Go's {@code Certificate.Verify} (crypto/x509/verify.go), the further certificates are only
+   * candidates for that path, in any order. Today's date does not count, because callers report an
+   * expiry as such.
+   */
+  public static boolean isTrusted(List<X509Certificate> chain, List<X509Certificate> authorities) {
+    if (chain.isEmpty() || authorities.isEmpty()) {
+      return false;
+    }
+    X509Certificate leaf = chain.get(0);
+    return authorities.stream().anyMatch(one -> one.equals(leaf) || hasIssued(one, leaf))
+        || chain.stream().anyMatch(one -> hasPathAtStartOf(one, chain, authorities));
+  }
+
+  /**
+   * The JDK builds no path for a self-signed certificate, such as an authority that was renewed
+   * with its old key. Go accepts that one.
+   */
+  private static boolean hasIssued(X509Certificate authority, X509Certificate leaf) {
+    try {
+      leaf.verify(authority.getPublicKey());
+      return leaf.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  /** A path that was ever valid was so when its newest certificate began. */
+  private static boolean hasPathAtStartOf(
+      X509Certificate newest, List<X509Certificate> chain, List<X509Certificate> authorities) {
+    X509CertSelector leaf = new X509CertSelector();
+    leaf.setCertificate(chain.get(0));
+    try {
+      PKIXBuilderParameters search =
+          new PKIXBuilderParameters(
+              authorities.stream()
+                  .map(one -> new TrustAnchor(one, null))
+                  .collect(Collectors.toSet()),
+              leaf);
+      search.addCertStore(
+          CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
+      search.setRevocationEnabled(false);
+      search.setDate(newest.getNotBefore());
+      CertPathBuilder.getInstance("PKIX").build(search);
+      return true;
+    } catch (CertPathBuilderException e) {
+      return false;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("each JDK has PKIX", e);
+    }
   }
 
   private static CertificateFactory factory() throws CertificateException {

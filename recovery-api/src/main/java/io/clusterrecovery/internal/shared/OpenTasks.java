@@ -16,6 +16,9 @@ import java.util.stream.Stream;
  * are no part of its fingerprint.
  */
 public final class OpenTasks {
+  /** The task after the masters have changed. */
+  public static final String CORRECT_SITE_FILE =
+      "Correct 'masters' in your site file, if you keep one: backups need that list. 'recover init HOST' reads it from a working master.";
 
   private OpenTasks() {}
 

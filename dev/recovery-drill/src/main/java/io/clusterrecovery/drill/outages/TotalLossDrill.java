@@ -54,7 +54,7 @@ public final class TotalLossDrill {
     List<String> gone = lab.members().stream().filter(old -> !names.contains(old)).toList();
     checks.add(
         LeftTasks.check(
-            List.of(LeftTasks.wiping(gone), "Put the new masters into the site file"), tasks));
+            List.of(LeftTasks.wiping(gone), "Correct 'masters' in your site file"), tasks));
     checks.add(
         Check.equal(
             "secrets left here",

@@ -34,13 +34,7 @@ class SlowAnswerTest {
   @Test
   void rollback_clientWritesMeanwhile_isRefused() {
     cluster.stopEtcd("b", "c");
-    QuorumRestorer restorer =
-        cluster
-            .restorer("a")
-            .memberHost("b", cluster.host("b"))
-            .memberHost("c", cluster.host("c"))
-            .fromOwnData()
-            .build();
+    QuorumRestorer restorer = restorerOfA();
 
     assertRefused(
         restorer.undoing(cluster.carryOut(restorer)),
@@ -71,13 +65,7 @@ class SlowAnswerTest {
   @Test
   void rollback_restoreGoesOnAfterThePlan_isRefused() {
     cluster.stopEtcd("b", "c");
-    QuorumRestorer restorer =
-        cluster
-            .restorer("a")
-            .memberHost("b", cluster.host("b"))
-            .memberHost("c", cluster.host("c"))
-            .fromOwnData()
-            .build();
+    QuorumRestorer restorer = restorerOfA();
     RunContext other = RunContext.builder().clock(cluster.clock()).build();
     List<Prepared<RollbackResult>> planned = new ArrayList<>();
     RunContext.builder()
@@ -99,13 +87,7 @@ class SlowAnswerTest {
   @Test
   void add_hostHasJoinedAfterThePlan_keepsItsData() {
     cluster.stopEtcd("b", "c");
-    cluster.carryOut(
-        cluster
-            .restorer("a")
-            .memberHost("b", cluster.host("b"))
-            .memberHost("c", cluster.host("c"))
-            .fromOwnData()
-            .build());
+    cluster.carryOut(restorerOfA());
     MemberExpander growth =
         MemberExpander.on(cluster.etcd("a"))
             .starter(cluster.memberStarter())
@@ -134,5 +116,14 @@ class SlowAnswerTest {
 
     assertThatThrownBy(() -> asking.carryOut(step))
         .isInstanceOfSatisfying(RefusedException.class, e -> assertThat(e.code()).isEqualTo(code));
+  }
+
+  private QuorumRestorer restorerOfA() {
+    return cluster
+        .restorer("a")
+        .memberHost("b", cluster.host("b"))
+        .memberHost("c", cluster.host("c"))
+        .fromOwnData()
+        .build();
   }
 }

@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.client.PeerKey;
 import io.clusterrecovery.etcd.internal.client.PemFile;
 import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
+import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.internal.shared.LogQuotes;
 import java.net.URI;
 import java.security.cert.CertificateException;
@@ -103,7 +104,7 @@ record CertificateTrial(RemoteHost host, Instant now) {
         PeerConnection.open(
             host,
             url,
-            chain -> PeerConnection.isTrusted(chain, trusted),
+            chain -> Certificates.isTrusted(chain, trusted),
             key.stream().toArray(PeerKey[]::new));
     if (shown.chain().isEmpty()) {
       return Optional.empty();
@@ -146,7 +147,7 @@ record CertificateTrial(RemoteHost host, Instant now) {
 
   private static Optional<String> distrust(
       ClientSettings client, URI url, List<X509Certificate> chain, PemFile authority) {
-    if (!PeerConnection.isTrusted(chain, authority.certificates())) {
+    if (!Certificates.isTrusted(chain, authority.certificates())) {
       return Optional.of(
           "%s does not trust the certificate at %s: its authority '%s' is not in %s."
               .formatted(

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.host.HostAddresses;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
 import io.clusterrecovery.etcd.internal.members.PeerPorts;
+import io.clusterrecovery.etcd.internal.setup.EncryptionConfig;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
@@ -212,10 +213,11 @@ public record MasterValues(
         && (file == SharedFile.ENCRYPTION ? encryption().isEmpty() : digests(file).isEmpty());
   }
 
-  Optional<EncryptionKeys> encryption() {
+  Optional<EncryptionConfig> encryption() {
     return names(SharedFile.ENCRYPTION)
-        ? EncryptionKeys.parse(files.getOrDefault(SharedFile.ENCRYPTION, ""))
-        : Optional.of(EncryptionKeys.NONE);
+        ? EncryptionConfig.parse(files.getOrDefault(SharedFile.ENCRYPTION, "").getBytes(UTF_8))
+            .filter(config -> !config.byResource().isEmpty())
+        : Optional.of(EncryptionConfig.NONE);
   }
 
   List<X509Certificate> certificates(SharedFile file) {

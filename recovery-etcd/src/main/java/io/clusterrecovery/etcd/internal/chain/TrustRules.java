@@ -3,7 +3,8 @@ package io.clusterrecovery.etcd.internal.chain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.etcd.internal.client.PeerCertificate;
-import io.clusterrecovery.etcd.internal.client.PeerConnection;
+import io.clusterrecovery.etcd.internal.setup.EncryptionConfig;
+import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.LogQuotes;
 import io.clusterrecovery.internal.shared.ShortList;
@@ -111,7 +112,7 @@ record TrustRules(List<MasterValues> masters, Differences found) {
             having(authority).stream()
                 .allMatch(
                     other ->
-                        PeerConnection.isTrusted(
+                        Certificates.isTrusted(
                             master.certificates(certificate), other.certificates(authority))),
         (odd, others) ->
             found.addFault(
@@ -228,21 +229,21 @@ record TrustRules(List<MasterValues> masters, Differences found) {
   private void compareEncryption() {
     List<MasterValues> known =
         masters.stream().filter(master -> master.encryption().isPresent()).toList();
-    List<EncryptionKeys> all =
+    List<EncryptionConfig> all =
         known.stream().map(master -> master.encryption().orElseThrow()).toList();
     all.stream()
         .flatMap(keys -> keys.byResource().keySet().stream())
         .distinct()
         .collect(
             Collectors.groupingBy(
-                resource -> all.stream().map(keys -> keys.of(resource)).toList(),
+                resource -> all.stream().map(keys -> keys.keysOf(resource)).toList(),
                 LinkedHashMap::new,
                 Collectors.toList()))
         .values()
         .forEach(
             resources -> {
               Function<MasterValues, List<String>> keys =
-                  master -> master.encryption().orElseThrow().of(resources.get(0));
+                  master -> master.encryption().orElseThrow().keysOf(resources.get(0));
               compareUse(
                   master ->
                       "The key for the encryption of %s, in %s,"

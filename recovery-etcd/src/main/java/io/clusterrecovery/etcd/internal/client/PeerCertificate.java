@@ -1,9 +1,11 @@
 package io.clusterrecovery.etcd.internal.client;
 
+import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.InetAddress;
+import java.net.URI;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -56,6 +58,11 @@ public record PeerCertificate(List<String> names, boolean selfSigned) {
         .anyMatch(
             name ->
                 address.isEmpty() ? fits(name, host) : address.equals(IpAddresses.parseHost(name)));
+  }
+
+  /** {@return whether a member that connects to that peer URL accepts these names} */
+  public boolean isAcceptedAt(URI peerUrl) {
+    return selfSigned || isFor(Urls.host(peerUrl));
   }
 
   /** A wildcard stands for one label. */

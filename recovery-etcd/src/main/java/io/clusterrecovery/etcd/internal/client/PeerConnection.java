@@ -87,24 +87,6 @@ public record PeerConnection(
         .findFirst();
   }
 
-  /** Only signatures count: Java's further rules for a path are not etcd's. */
-  public static boolean isTrusted(List<X509Certificate> chain, List<X509Certificate> authorities) {
-    return chain.stream()
-        .anyMatch(
-            one ->
-                authorities.stream()
-                    .anyMatch(authority -> one.equals(authority) || isSignedBy(one, authority)));
-  }
-
-  private static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
-    try {
-      certificate.verify(authority.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
-  }
-
   /** With TLS 1.3, a client learns of its rejection only when it reads (RFC 8446, 4.4.2.4). */
   private static int request(Tunnel tunnel, String path, ShownChain shown, KeyManager[] keys)
       throws GeneralSecurityException, IOException {

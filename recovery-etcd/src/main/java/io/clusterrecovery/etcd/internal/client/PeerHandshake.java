@@ -5,6 +5,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.LogQuotes;
 import java.io.IOException;
@@ -138,7 +139,7 @@ public final class PeerHandshake {
   private static Optional<Result> checkName(URI url, X509Certificate shown) {
     try {
       return Optional.of(PeerCertificate.of(shown))
-          .filter(names -> !names.selfSigned() && !names.isFor(Urls.host(url)))
+          .filter(names -> !names.isAcceptedAt(url))
           .map(
               names ->
                   new Result(
@@ -181,6 +182,6 @@ public final class PeerHandshake {
   }
 
   private boolean isTrusted(List<X509Certificate> chain) {
-    return PeerConnection.isTrusted(chain, authorities);
+    return Certificates.isTrusted(chain, authorities);
   }
 }

@@ -66,8 +66,12 @@ record OperatorRules(ClusterLook seen, Roster roster, EtcdOperator operator) {
   private Advice newHosts(String beginning, List<MemberLook> gone) {
     return Advices.of(
         Action.REPLACE,
-        "%s a new host take %s place. This keeps all data that etcd serves. %s"
-            .formatted(beginning, gone.size() == 1 ? "its" : "each one's", operator.newHostNote()),
+        "%s a new host take %s place. %s %s"
+            .formatted(
+                beginning,
+                gone.size() == 1 ? "its" : "each one's",
+                DiagnosisRules.KEEPS_SERVED,
+                operator.newHostNote()),
         Roster.names(gone),
         Need.HOST);
   }

@@ -52,7 +52,7 @@ public record PeerCertificateRules(List<Shown> shown) {
   /** Why a certificate is not the one for that peer URL. */
   public static Optional<Refusal> against(PeerCertificate certificate, URI peerUrl, String whose) {
     String host = Urls.host(peerUrl);
-    if (certificate.selfSigned() || certificate.isFor(host)) {
+    if (certificate.isAcceptedAt(peerUrl)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import io.clusterrecovery.etcd.internal.setup.EncryptionConfig;
 import java.util.Set;
 
 /** What the API server on a host can decrypt, seen on the host itself. */

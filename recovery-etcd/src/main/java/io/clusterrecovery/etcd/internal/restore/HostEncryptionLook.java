@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
+import io.clusterrecovery.etcd.internal.setup.EncryptionConfig;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.HashSet;

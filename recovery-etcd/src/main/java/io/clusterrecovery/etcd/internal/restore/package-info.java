@@ -47,7 +47,6 @@
  *   <li>{@link EncryptionFit} decides whether the API server can read what the snapshot holds.
  *   <li>{@link HostEncryptionLook} finds the configuration of encryption on the host.
  *   <li>{@link HostEncryption} is what was found.
- *   <li>{@link EncryptionConfig} reads its file.
  *   <li>{@link SafetySnapshots} are taken before the restore and after it.
  *   <li>{@link RestoreExecution} carries the plan out, by the platform's own way.
  *   <li>{@link ExtractAdvice} tells how to get the lost objects back.

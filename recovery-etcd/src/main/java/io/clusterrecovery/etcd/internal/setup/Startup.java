@@ -6,6 +6,7 @@ import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.internal.shared.LocalBalancers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,6 @@ import java.util.stream.Stream;
  * @param containers empty for a unit, and for a manifest that is not valid
  */
 public record Startup(String name, String file, Optional<Unit> unit, List<PodManifest> containers) {
-  /** These can serve the cluster's endpoint on the masters (kubeadm, ha-considerations.md). */
-  private static final List<String> BALANCERS = List.of("haproxy", "keepalived");
 
   /**
    * The facts of a unit.
@@ -53,7 +52,7 @@ public record Startup(String name, String file, Optional<Unit> unit, List<PodMan
                     units.stream().map(HostInventory.Part::unit),
                     Stream.of(
                         HostInventory.Part.PROCESSES,
-                        HostInventory.Part.servicesWith(BALANCERS),
+                        HostInventory.Part.servicesWith(LocalBalancers.UNITS),
                         HostInventory.Part.PODS))
                 .toArray(HostInventory.Part[]::new));
     Map<String, Startup> found = new LinkedHashMap<>();
@@ -63,7 +62,7 @@ public record Startup(String name, String file, Optional<Unit> unit, List<PodMan
           && (units.contains(unit.name())
               || (unit.running()
                   && (CachingProgram.of(start.command()).isPresent()
-                      || BALANCERS.contains(unit.name()))))) {
+                      || LocalBalancers.UNITS.contains(unit.name()))))) {
         found.putIfAbsent(unit.name(), ofUnit(inventory, unit, start));
       }
     }

@@ -37,7 +37,7 @@ class PeerHandshakeTest {
     CertificateAuthority issuer = trusted ? authority : CertificateAuthority.create("other");
     KeyAndCertificate own = authority.issue("own", List.of(), List.of("192.0.2.1"));
 
-    try (ServerSocket peer = serve(issuer.issue("peer", List.of(), List.of(address)));
+    try (ServerSocket peer = serve(issuer.issue("peer", List.of(), List.of(address)), authority);
         FakeHost host = FakeHost.named("own")) {
       host.file("/ca", authority.certificate())
           .file("/crt", own.certificate())
@@ -51,11 +51,13 @@ class PeerHandshakeTest {
     }
   }
 
-  private static ServerSocket serve(KeyAndCertificate shown)
+  /** Anybody can append the cluster's authority to a certificate, so that must prove nothing. */
+  private static ServerSocket serve(KeyAndCertificate shown, CertificateAuthority appended)
       throws IOException, GeneralSecurityException {
     PeerKey key =
         PeerKey.of(
-            PemFile.of("certificate", shown.certificate().getBytes(UTF_8)),
+            PemFile.of(
+                "certificate", (shown.certificate() + appended.certificate()).getBytes(UTF_8)),
             PemFile.of("key", shown.key().getBytes(UTF_8)));
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(new KeyManager[] {key}, null, null);

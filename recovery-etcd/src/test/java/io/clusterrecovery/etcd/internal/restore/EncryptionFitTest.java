@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.EncryptedBy;
 import io.clusterrecovery.etcd.KubernetesContents;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.SnapshotFixture;
+import io.clusterrecovery.etcd.internal.setup.EncryptionConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,7 +144,8 @@ class EncryptionFitTest {
 
   @Test
   void names_keyNameWithAColon_matchesItsFirstPart() {
-    EncryptionConfig config = new EncryptionConfig(Set.of("aescbc:2026-01-01T10:00"), Map.of());
+    EncryptionConfig config =
+        new EncryptionConfig(Set.of("aescbc:2026-01-01T10:00"), Map.of(), Map.of());
 
     assertThat(config.names(new EncryptedBy("aescbc", "v1", "2026-01-01T10", 1))).isTrue();
     assertThat(config.names(new EncryptedBy("aescbc", "v1", "2026", 1))).isFalse();

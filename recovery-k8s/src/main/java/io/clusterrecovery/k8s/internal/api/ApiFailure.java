@@ -1,10 +1,12 @@
 package io.clusterrecovery.k8s.internal.api;
 
 import io.clusterrecovery.FailureText;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /** A call to the Kubernetes API that did not give what it should; never leaves this module. */
@@ -111,5 +113,14 @@ public final class ApiFailure extends RuntimeException {
       }
       return Optional.empty();
     }
+  }
+
+  /**
+   * {@return whether the client has rejected the server's certificate, for its authority or its
+   * names}
+   */
+  public static boolean isDistrust(Exception failure) {
+    return failure instanceof SSLPeerUnverifiedException
+        || failure.getCause() instanceof CertificateException;
   }
 }

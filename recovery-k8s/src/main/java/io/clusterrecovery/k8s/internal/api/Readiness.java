@@ -5,10 +5,8 @@ import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
 import io.clusterrecovery.internal.shared.LogQuotes;
 import java.io.InterruptedIOException;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.stream.Collectors;
-import javax.net.ssl.SSLPeerUnverifiedException;
 
 /** Judges the answer of an API server's {@code /readyz}. */
 final class Readiness {
@@ -45,8 +43,7 @@ final class Readiness {
     if (failure instanceof InterruptedIOException) {
       return unknown(host, "/readyz has not answered within %s s".formatted(limit.toSeconds()));
     }
-    if (failure instanceof SSLPeerUnverifiedException
-        || failure.getCause() instanceof CertificateException) {
+    if (ApiFailure.isDistrust(failure)) {
       return unknown(host, "the SDK's kubeconfig does not accept the server's certificate");
     }
     return Link.of(host, Part.API_SERVER, State.NOT_READY, "The connection to /readyz fails.");

@@ -8,20 +8,19 @@ import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.k8s.internal.access.NamedTlsSockets;
+import io.clusterrecovery.k8s.internal.api.ApiFailure;
 import io.clusterrecovery.k8s.internal.api.TunnelSockets;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.SocketFactory;
 import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.ConnectionPool;
@@ -51,11 +50,10 @@ public record EndpointProbe(OkHttpClient own) {
 
   private record Problem(String text, Failure kind) {
     static Problem of(IOException e) {
-      boolean distrusted =
-          e instanceof SSLPeerUnverifiedException || e.getCause() instanceof CertificateException;
+
       return new Problem(
           FailureText.of(e),
-          distrusted
+          ApiFailure.isDistrust(e)
               ? Failure.CERTIFICATE
               : e instanceof InterruptedIOException ? Failure.TIME_OUT : Failure.OTHER);
     }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.backup.internal.archive;
 
+import io.clusterrecovery.internal.shared.LocalBalancers;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -29,9 +30,6 @@ public record Places(List<String> paths, List<String> units, List<String> creden
           "/var/lib/kubelet/kubeconfig",
           "/var/lib/kubelet/kubelet-config.yaml",
           "/var/lib/kubelet/pki");
-
-  /** The units that can serve the cluster's endpoint. Their places count where they run. */
-  public static final List<String> BALANCERS = List.of("haproxy", "keepalived");
 
   private static final List<String> KUBERNETES =
       List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet");
@@ -90,7 +88,7 @@ public record Places(List<String> paths, List<String> units, List<String> creden
         "/etc/sysconfig/" + unit);
   }
 
-  /** {@return these places, with the settings of some of the {@link #BALANCERS}} */
+  /** {@return these places, with the settings of some of the {@link LocalBalancers}} */
   public Places withBalancers(List<String> balancers) {
     Stream<String> more =
         balancers.stream().flatMap(unit -> Stream.concat(Stream.of("/etc/" + unit), ofUnit(unit)));
@@ -136,7 +134,7 @@ public record Places(List<String> paths, List<String> units, List<String> creden
   /** {@return whether a file is in one of the places} */
   public boolean contain(String path) {
     return isPlain(path)
-        && withBalancers(BALANCERS).paths.stream().anyMatch(place -> isIn(path, place));
+        && withBalancers(LocalBalancers.UNITS).paths.stream().anyMatch(place -> isIn(path, place));
   }
 
   /** {@return whether a path is that place, or below it} */

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.HostComponent;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.LocalBalancers;
 import io.clusterrecovery.site.ClusterHost;
 import java.net.URI;
 import java.util.ArrayList;
@@ -40,7 +41,9 @@ public record MasterFiles(Manifest.Host host, List<MasterFile> files, List<Strin
     CompletableFuture<EtcdSetup> reading = Concurrently.start(() -> EtcdSetup.on(host, method));
     List<HostComponent> all = EtcdSetup.componentsOn(host, places.units());
     List<HostComponent> balancers =
-        all.stream().filter(one -> one.isUnit() && Places.BALANCERS.contains(one.name())).toList();
+        all.stream()
+            .filter(one -> one.isUnit() && LocalBalancers.UNITS.contains(one.name()))
+            .toList();
     // A recovery needs and starts each unit in the manifest; a balancer only if the site names it.
     List<HostComponent> components =
         all.stream()

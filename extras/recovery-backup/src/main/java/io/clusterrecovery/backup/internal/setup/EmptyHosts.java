@@ -8,6 +8,7 @@ import io.clusterrecovery.backup.internal.archive.Manifest;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
 import io.clusterrecovery.etcd.EtcdSetup;
+import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import io.clusterrecovery.site.SiteSection;
@@ -74,11 +75,9 @@ public record EmptyHosts(
     List<Master> described = cluster.hosts().stream().map(ClusterHost::master).toList();
     boolean same = Set.copyOf(described).equals(Set.copyOf(masters));
     if (SigningKey.isAtHandFor(cluster.settings().section("backup"))) {
-      return same ? Optional.empty() : Optional.of("Put the new masters into the site file.");
+      return same ? Optional.empty() : Optional.of(OpenTasks.CORRECT_SITE_FILE);
     }
     return Optional.of(
-        same
-            ? "Take a new backup."
-            : "Put the new masters into the site file, and take a new backup.");
+        same ? "Take a new backup." : OpenTasks.CORRECT_SITE_FILE + " Then take a new backup.");
   }
 }

@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.internal.shared.CertificateTexts;
+import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -50,11 +51,7 @@ final class RenewableCertificates {
       List<X509Certificate> authority = texts.certificates(file(pki, place.authority()));
       texts.certificates(place.path()).stream()
           .limit(1)
-          .filter(
-              old ->
-                  authority.stream()
-                      .anyMatch(
-                          ca -> ca.getSubjectX500Principal().equals(old.getIssuerX500Principal())))
+          .filter(old -> Certificates.isTrusted(List.of(old), authority))
           .forEach(
               old ->
                   nameOf(place, old)

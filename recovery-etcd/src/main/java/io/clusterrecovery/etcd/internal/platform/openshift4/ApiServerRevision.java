@@ -5,12 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.clusterrecovery.etcd.EncryptedBy;
-import io.clusterrecovery.etcd.internal.restore.EncryptionConfig;
+import io.clusterrecovery.etcd.internal.setup.EncryptionConfig;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +31,6 @@ record ApiServerRevision(String folder, EncryptionConfig keys) {
   static final String KEYS = "/secrets/encryption-config/encryption-config";
   static final Pattern FOLDER = Pattern.compile(RESOURCES + "/kube-apiserver-pod-\\d+");
 
-  private static final EncryptionConfig NO_KEYS = new EncryptionConfig(Set.of(), Map.of());
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
   /**
@@ -53,7 +50,7 @@ record ApiServerRevision(String folder, EncryptionConfig keys) {
             .flatMap(ApiServerRevision::flag)
             .flatMap(inPod -> files.apply(inPod.replace(RESOURCES, folder)))
             .flatMap(EncryptionConfig::parse)
-            .orElse(NO_KEYS);
+            .orElse(EncryptionConfig.NONE);
     return Optional.of(new ApiServerRevision(folder, keys));
   }
 
@@ -77,6 +74,6 @@ record ApiServerRevision(String folder, EncryptionConfig keys) {
     return "%s with %s"
         .formatted(
             folder.substring(folder.lastIndexOf('/') + 1),
-            keys.equals(NO_KEYS) ? "no encryption keys" : "the keys " + keys.describe());
+            keys.isEmpty() ? "no encryption keys" : "the keys " + keys.describe());
   }
 }

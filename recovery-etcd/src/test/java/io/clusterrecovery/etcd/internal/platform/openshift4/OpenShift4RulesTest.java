@@ -115,8 +115,7 @@ class OpenShift4RulesTest {
         "systemctl() { echo --node-labels=node-role.kubernetes.io/%s; }; crictl() { :; }; podman() { :; }\n"
             .formatted(role);
 
-    String printed =
-        RunHere.run(HostScripts.sh(programs + OpenShift4Facts.SCRIPT, run.toString())).out();
+    String printed = runFactsScript(programs, run);
 
     assertThat(facts(printed).isArbiter()).isEqualTo(arbiter);
   }
@@ -128,8 +127,7 @@ class OpenShift4RulesTest {
     String programs =
         "pgrep() { return %s; }; crictl() { return %s; }; podman() { :; }\n"
             .formatted(pgrep, crictl);
-    String printed =
-        RunHere.run(HostScripts.sh(programs + OpenShift4Facts.SCRIPT, run.toString())).out();
+    String printed = runFactsScript(programs, run);
 
     assertThat(printed).contains("looked=yes");
     assertThat(scriptRefusals(GOOD + printed, "m0", PEER))
@@ -165,5 +163,9 @@ class OpenShift4RulesTest {
   private static List<Refusal> scriptRefusals(String printed, String name, URI url) {
     return new OpenShift4Rules("m0", facts(printed, "etcdctl", "etcd"))
         .scriptRefusals(OpenShift4Source.OWN_DATA, name, url);
+  }
+
+  private static String runFactsScript(String programs, Path run) {
+    return RunHere.run(HostScripts.sh(programs + OpenShift4Facts.SCRIPT, run.toString())).out();
   }
 }
