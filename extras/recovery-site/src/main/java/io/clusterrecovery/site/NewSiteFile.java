@@ -110,8 +110,12 @@ final class NewSiteFile {
             : "  user: " + quoted(user.substring(0, user.length() - 1)));
   }
 
+  /** An arbiter does not make etcd external. */
   private boolean isStacked() {
-    return hosts.stream().anyMatch(host -> host.roles().size() > 1);
+    return hosts.stream()
+        .allMatch(
+            host ->
+                host.runs(Role.ETCD) && (host.runs(Role.API) || !platform.allowsExternalEtcd()));
   }
 
   private boolean isPlain() {

@@ -84,7 +84,10 @@ public final class Certificates {
     }
   }
 
-  /** A path that was ever valid was so when its newest certificate began. */
+  /**
+   * A path that was ever valid was so when its newest certificate began. An anchor is only a name
+   * and a key, so that an authority may have been renewed since.
+   */
   private static boolean hasPathAtStartOf(
       X509Certificate newest, List<X509Certificate> chain, List<X509Certificate> authorities) {
     X509CertSelector leaf = new X509CertSelector();
@@ -93,7 +96,9 @@ public final class Certificates {
       PKIXBuilderParameters search =
           new PKIXBuilderParameters(
               authorities.stream()
-                  .map(one -> new TrustAnchor(one, null))
+                  .map(
+                      one ->
+                          new TrustAnchor(one.getSubjectX500Principal(), one.getPublicKey(), null))
                   .collect(Collectors.toSet()),
               leaf);
       search.addCertStore(
