@@ -103,6 +103,9 @@ class PackagesTest {
 
   /** {@return whether it is a platform, or a type that only platforms have} */
   private static boolean isPlatform(JavaClass type) {
+    if (Set.of("PlatformTraits", "Supervised").contains(type.getSimpleName())) {
+      return true;
+    }
     List<Class<?>> ports =
         List.of(
             PlatformType.class,
