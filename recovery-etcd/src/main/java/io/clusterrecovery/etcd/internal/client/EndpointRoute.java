@@ -37,14 +37,6 @@ public final class EndpointRoute implements AutoCloseable {
     return endpoint;
   }
 
-  /**
-   * {@return where to connect to, for jetcd} Its resolver of URLs knows no host name with an
-   * underscore, and its resolver of addresses no IPv6.
-   */
-  String target() {
-    return dialled.getHost() == null ? "ip:///" + dialled.getAuthority() : dialled.toString();
-  }
-
   InetSocketAddress address() {
     return new InetSocketAddress(Urls.host(dialled), Urls.port(dialled));
   }

@@ -2,7 +2,6 @@ package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.internal.shared.Causes;
-import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.Status;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
@@ -58,6 +57,8 @@ final class EtcdAnswers {
       Thread.currentThread().interrupt();
       throw new EtcdCallException(
           EtcdCallException.Kind.NO_ANSWER, way.endpoint(), name, "interrupted", e);
+    } finally {
+      answer.cancel(true);
     }
   }
 
@@ -101,11 +102,8 @@ final class EtcdAnswers {
     };
   }
 
-  /** Some of jetcd's calls give its own exception, which no longer carries the status. */
   private static Status.Code code(Throwable cause) {
-    return cause instanceof EtcdException own
-        ? Status.Code.valueOf(own.getErrorCode().name())
-        : Status.fromThrowable(cause).getCode();
+    return Status.fromThrowable(cause).getCode();
   }
 
   /**

@@ -2,63 +2,69 @@ package io.clusterrecovery.etcd.internal.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
 import io.clusterrecovery.Code;
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
 import io.clusterrecovery.internal.shared.Refusals;
-import io.etcd.jetcd.ByteSequence;
-import io.etcd.jetcd.Client;
-import io.etcd.jetcd.ClientBuilder;
-import io.etcd.jetcd.KeyValue;
-import io.etcd.jetcd.Maintenance;
-import io.etcd.jetcd.Watch;
-import io.etcd.jetcd.cluster.Member;
-import io.etcd.jetcd.kv.GetResponse;
-import io.etcd.jetcd.maintenance.AlarmType;
-import io.etcd.jetcd.maintenance.StatusResponse;
-import io.etcd.jetcd.op.Cmp;
-import io.etcd.jetcd.op.CmpTarget;
-import io.etcd.jetcd.op.Op;
-import io.etcd.jetcd.options.DeleteOption;
-import io.etcd.jetcd.options.GetOption;
-import io.etcd.jetcd.options.WatchOption;
-import io.etcd.jetcd.watch.WatchEvent;
-import io.netty.handler.ssl.SslContext;
-import java.io.IOException;
+import io.etcd.jetcd.api.AlarmMember;
+import io.etcd.jetcd.api.AlarmRequest;
+import io.etcd.jetcd.api.AlarmType;
+import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.HashKVRequest;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.Member;
+import io.etcd.jetcd.api.MemberAddRequest;
+import io.etcd.jetcd.api.MemberListRequest;
+import io.etcd.jetcd.api.MemberPromoteRequest;
+import io.etcd.jetcd.api.MemberRemoveRequest;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.SnapshotRequest;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** An endpoint reached by jetcd. */
+/**
+ * An endpoint, reached by jetcd's plain gRPC stubs. jetcd's {@code Client} needs Vert.x 5, and
+ * fails in an application that has Vert.x 4, such as one of Quarkus 3.
+ */
 public final class JetcdClient implements EtcdClient {
   /** As an end of a range it means: to the last one. */
-  private static final ByteSequence FIRST_KEY = ByteSequence.from(new byte[] {0});
+  private static final ByteString FIRST_KEY = bytes("\0");
+
+  /** The number of that alarm in etcd's api/etcdserverpb/rpc.proto. jetcd's copy lacks it. */
+  static final int CORRUPT = 2;
 
   private final EndpointRoute way;
   private final URI endpoint;
-  private final Client client;
-  private final MainChannel channel;
+  private final EtcdChannel channel;
   private final @Nullable PasswordLogin login;
   private final Duration limit;
 
   private JetcdClient(
-      EndpointRoute way,
-      Client client,
-      MainChannel channel,
-      @Nullable PasswordLogin login,
-      Duration limit) {
+      EndpointRoute way, EtcdChannel channel, @Nullable PasswordLogin login, Duration limit) {
     this.way = way;
     this.endpoint = way.endpoint();
-    this.client = client;
     this.channel = channel;
     this.login = login;
     this.limit = limit;
@@ -66,42 +72,7 @@ public final class JetcdClient implements EtcdClient {
 
   public static EtcdClient connect(
       EndpointRoute way, @Nullable EtcdTls tls, @Nullable PasswordLogin login, Duration limit) {
-    ClientBuilder builder =
-        Client.builder()
-            .target(way.target())
-            .authority(way.authority())
-            .connectTimeout(limit)
-            // etcd answers pings on an idle connection with "too_many_pings" (PermitWithoutStream
-            // in server/embed/etcd.go).
-            .keepaliveWithoutCalls(false)
-            .retryMaxAttempts(0)
-            // Nothing is retried here; all the same it has to be longer than a pause between
-            // retries.
-            .retryMaxDuration(limit.plusSeconds(1))
-            .waitForReady(false);
-    if (tls != null) {
-      builder.sslContext(sslContext(way.endpoint(), tls));
-    }
-    MainChannel channel = new MainChannel(way.endpoint());
-    // The first interceptor runs last, so a call has its token by then.
-    builder.interceptor(channel);
-    if (login != null) {
-      builder.interceptor(login);
-    }
-    return new JetcdClient(way, builder.build(), channel, login, limit);
-  }
-
-  static SslContext sslContext(URI endpoint, EtcdTls tls) {
-    try {
-      return tls.context();
-    } catch (IOException | IllegalArgumentException e) {
-      throw new EtcdCallException(
-          EtcdCallException.Kind.ACCESS_DENIED,
-          endpoint,
-          "reading the certificates " + tls,
-          FailureText.of(e),
-          e);
-    }
+    return new JetcdClient(way, new EtcdChannel(way, tls, limit), login, limit);
   }
 
   @Override
@@ -111,13 +82,13 @@ public final class JetcdClient implements EtcdClient {
 
   @Override
   public EtcdClient withLimit(Duration least) {
-    return least.compareTo(limit) > 0 ? new JetcdClient(way, client, channel, login, least) : this;
+    return least.compareTo(limit) > 0 ? new JetcdClient(way, channel, login, least) : this;
   }
 
   @Override
   public EndpointStatus status() {
     StatusResponse answer =
-        call("status", () -> maintenanceOnMainChannel().statusMember(way.target()));
+        call("status", () -> maintenance().status(StatusRequest.getDefaultInstance()));
     return new EndpointStatus(
         Long.toHexString(answer.getHeader().getClusterId()),
         Long.toHexString(answer.getHeader().getMemberId()),
@@ -125,16 +96,17 @@ public final class JetcdClient implements EtcdClient {
         answer.getRaftIndex(),
         answer.getHeader().getRevision(),
         answer.getVersion(),
-        role(answer.isLearner()),
+        role(answer.getIsLearner()),
         answer.getDbSize());
   }
 
   @Override
   public List<EtcdMember> members() {
     List<Member> listed =
-        call("member list", () -> client.getClusterClient().listMember()).getMembers();
+        call("member list", () -> cluster().memberList(MemberListRequest.getDefaultInstance()))
+            .getMembersList();
     // The proxy lists proxies, without ids (server/proxy/grpcproxy/cluster.go).
-    if (listed.stream().anyMatch(member -> member.getId() == 0)) {
+    if (listed.stream().anyMatch(member -> member.getID() == 0)) {
       throw Refusals.refused(
           Code.ETCD_CONFIG_UNSUPPORTED,
           "The endpoint %s is etcd's gRPC proxy, which hides the members of the cluster."
@@ -146,19 +118,19 @@ public final class JetcdClient implements EtcdClient {
 
   @Override
   public void linearizableRead() {
-    call("linearizable read", () -> client.getKVClient().get(bytes("io.clusterrecovery/read")));
+    read("linearizable read", only("io.clusterrecovery/read"));
   }
 
   @Override
   public void writeTest(String key) {
-    ByteSequence name = bytes(key);
-    call("write test: put", () -> client.getKVClient().put(name, bytes("written")));
+    PutRequest put = PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes("written")).build();
+    call("write test: put", () -> kv().put(put));
     String read =
-        call("write test: get", () -> client.getKVClient().get(name)).getKvs().stream()
-            .map(kv -> kv.getValue().toString(UTF_8))
+        read("write test: get", only(key)).getKvsList().stream()
+            .map(kv -> kv.getValue().toStringUtf8())
             .findFirst()
             .orElse("nothing");
-    call("write test: delete", () -> client.getKVClient().delete(name));
+    call("write test: delete", () -> kv().deleteRange(deletion(key)));
     if (!read.equals("written")) {
       throw new EtcdCallException(
           EtcdCallException.Kind.REFUSED,
@@ -174,7 +146,8 @@ public final class JetcdClient implements EtcdClient {
     return loggedIn(
         () -> {
           SnapshotDownload download = new SnapshotDownload(endpoint, stalled);
-          client.getMaintenanceClient().snapshot(download);
+          MaintenanceGrpc.newStub(channel())
+              .snapshot(SnapshotRequest.getDefaultInstance(), download);
           try {
             return download.begun();
           } catch (EtcdCallException e) {
@@ -191,166 +164,178 @@ public final class JetcdClient implements EtcdClient {
     if (now <= revision) {
       return Set.of();
     }
-    Set<String> keys = new ConcurrentSkipListSet<>();
-    CompletableFuture<Set<String>> all = new CompletableFuture<>();
-    WatchOption everything =
-        WatchOption.builder().withRevision(revision + 1).withRange(FIRST_KEY).build();
-    Watch.Listener listener =
-        Watch.listener(
-            response -> {
-              response.getEvents().forEach(e -> keys.add(e.getKeyValue().getKey().toString(UTF_8)));
-              if (response.getEvents().stream().anyMatch(e -> modified(e) >= now)) {
-                all.complete(keys);
-              }
-            },
-            all::completeExceptionally);
-    Watch.Watcher watcher = client.getWatchClient().watch(FIRST_KEY, everything, listener);
-    try {
-      return call("watch for changes until revision " + now, () -> all);
-    } finally {
-      watcher.close();
-    }
+    WatchCreateRequest everything =
+        WatchCreateRequest.newBuilder()
+            .setKey(FIRST_KEY)
+            .setRangeEnd(FIRST_KEY)
+            .setStartRevision(revision + 1)
+            .build();
+    return call(
+        "watch for changes until revision " + now,
+        () -> WrittenKeys.watch(channel(), everything, now));
   }
 
   @Override
   public long keysAt(long revision) {
-    GetOption count =
-        GetOption.builder().withRange(FIRST_KEY).withCountOnly(true).withRevision(revision).build();
-    return call("count of keys", () -> client.getKVClient().get(FIRST_KEY, count)).getCount();
+    return read("count of keys", below("").setCountOnly(true).setRevision(revision)).getCount();
   }
 
   @Override
   public List<String> alarms() {
-    return call("alarm list", () -> client.getMaintenanceClient().listAlarms()).getAlarms().stream()
-        .map(a -> a.getAlarmType() + " of member " + Long.toHexString(a.getMemberId()))
+    return listAlarms().stream()
+        .map(alarm -> kind(alarm) + " of member " + Long.toHexString(alarm.getMemberID()))
         .toList();
   }
 
-  /** jetcd disarms no other alarm, whatever alarm it is given. */
   @Override
   public void disarmNoSpace() {
-    call("alarm list", () -> client.getMaintenanceClient().listAlarms()).getAlarms().stream()
-        .filter(alarm -> alarm.getAlarmType() == AlarmType.NOSPACE)
-        .forEach(
-            alarm -> call("alarm disarm", () -> client.getMaintenanceClient().alarmDisarm(alarm)));
+    listAlarms().stream()
+        .filter(alarm -> alarm.getAlarm() == AlarmType.NOSPACE)
+        .forEach(this::deactivate);
   }
 
   @Override
   public void disarm(String memberId) {
-    call("alarm list", () -> client.getMaintenanceClient().listAlarms()).getAlarms().stream()
-        .filter(alarm -> Long.toHexString(alarm.getMemberId()).equals(memberId))
-        .forEach(
-            alarm -> call("alarm disarm", () -> client.getMaintenanceClient().alarmDisarm(alarm)));
+    listAlarms().stream()
+        .filter(alarm -> Long.toHexString(alarm.getMemberID()).equals(memberId))
+        .forEach(this::deactivate);
+  }
+
+  private static String kind(AlarmMember alarm) {
+    return alarm.getAlarmValue() == CORRUPT ? "CORRUPT" : alarm.getAlarm().name();
+  }
+
+  private List<AlarmMember> listAlarms() {
+    AlarmRequest all = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
+    return call("alarm list", () -> maintenance().alarm(all)).getAlarmsList();
+  }
+
+  private void deactivate(AlarmMember alarm) {
+    AlarmRequest request =
+        AlarmRequest.newBuilder()
+            .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+            .setMemberID(alarm.getMemberID())
+            .setAlarmValue(alarm.getAlarmValue())
+            .build();
+    call("alarm disarm", () -> maintenance().alarm(request));
   }
 
   @Override
   public Optional<byte[]> value(String key) {
-    GetOption own = GetOption.builder().withSerializable(true).build();
-    return call("read", () -> client.getKVClient().get(bytes(key), own)).getKvs().stream()
-        .map(kv -> kv.getValue().getBytes())
+    return read("read", only(key).setSerializable(true)).getKvsList().stream()
+        .map(kv -> kv.getValue().toByteArray())
         .findFirst();
   }
 
   @Override
   public Optional<String> findKey(String suffix) {
     // Pages are small, because etcd 3.5 loads the values too (mvcc/kvstore_txn.go).
-    GetOption page =
-        GetOption.builder()
-            .withRange(bytes("\0"))
-            .withLimit(1000)
-            .withKeysOnly(true)
-            .withSerializable(true)
-            .build();
-    ByteSequence next = bytes("\0");
+    RangeRequest.Builder page = below("").setLimit(1000).setKeysOnly(true).setSerializable(true);
     while (true) {
-      ByteSequence from = next;
-      GetResponse answer = call("list of keys", () -> client.getKVClient().get(from, page));
-      List<KeyValue> keys = answer.getKvs();
+      RangeResponse answer = read("list of keys", page);
+      List<KeyValue> keys = answer.getKvsList();
       Optional<String> found =
           keys.stream()
-              .map(kv -> kv.getKey().toString(UTF_8))
+              .map(kv -> kv.getKey().toStringUtf8())
               .filter(key -> key.endsWith(suffix))
               .findFirst();
-      if (found.isPresent() || !answer.isMore()) {
+      if (found.isPresent() || !answer.getMore()) {
         return found;
       }
-      next = keys.get(keys.size() - 1).getKey().concat(bytes("\0"));
+      page.setKey(keys.get(keys.size() - 1).getKey().concat(FIRST_KEY));
     }
   }
 
   @Override
   public KeyHash hash(long revision) {
-    var answer = call("hash", () -> maintenanceOnMainChannel().hashKV(way.target(), revision));
-    return new KeyHash(answer.getCompacted(), answer.getHash());
+    HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
+    var answer = call("hash", () -> maintenance().hashKV(request));
+    return new KeyHash(answer.getCompactRevision(), answer.getHash());
   }
 
   @Override
   public Map<String, Long> keysBelow(String prefix) {
-    // etcd takes no empty key (ErrGRPCEmptyKey).
-    ByteSequence from = prefix.isEmpty() ? FIRST_KEY : bytes(prefix);
-    GetOption.Builder names = GetOption.builder().withKeysOnly(true);
-    GetOption below =
-        (prefix.isEmpty() ? names.withRange(FIRST_KEY) : names.isPrefix(true)).build();
-    return call("list of keys", () -> client.getKVClient().get(from, below)).getKvs().stream()
+    return read("list of keys", below(prefix).setKeysOnly(true)).getKvsList().stream()
         .collect(
             Collectors.toMap(
-                kv -> kv.getKey().toString(UTF_8), KeyValue::getModRevision, Math::max));
+                kv -> kv.getKey().toStringUtf8(), KeyValue::getModRevision, Math::max));
   }
 
   @Override
   public boolean deleteUnchanged(String key, long revision) {
-    Cmp unchanged = new Cmp(bytes(key), Cmp.Op.EQUAL, CmpTarget.modRevision(revision));
-    Op delete = Op.delete(bytes(key), DeleteOption.DEFAULT);
-    return call("delete", () -> client.getKVClient().txn().If(unchanged).Then(delete).commit())
-        .isSucceeded();
-  }
-
-  private static long modified(WatchEvent event) {
-    return event.getKeyValue().getModRevision();
+    Compare.Builder unchanged =
+        Compare.newBuilder()
+            .setKey(bytes(key))
+            .setTarget(Compare.CompareTarget.MOD)
+            .setResult(Compare.CompareResult.EQUAL)
+            .setModRevision(revision);
+    TxnRequest request =
+        TxnRequest.newBuilder()
+            .addCompare(unchanged)
+            .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(deletion(key)))
+            .build();
+    return call("delete", () -> kv().txn(request)).getSucceeded();
   }
 
   @Override
   public String add(URI peerUrl, EtcdMember.Role role) {
-    boolean learner = role == EtcdMember.Role.LEARNER;
-    long id =
-        call("member add", () -> client.getClusterClient().addMember(List.of(peerUrl), learner))
-            .getMember()
-            .getId();
-    return Long.toHexString(id);
+    MemberAddRequest request =
+        MemberAddRequest.newBuilder()
+            .addPeerURLs(peerUrl.toString())
+            .setIsLearner(role == EtcdMember.Role.LEARNER)
+            .build();
+    return Long.toHexString(
+        call("member add", () -> cluster().memberAdd(request)).getMember().getID());
   }
 
   @Override
   public void promote(String memberId) {
-    long id = Long.parseUnsignedLong(memberId, 16);
-    call("member promote", () -> client.getClusterClient().promoteMember(id));
+    var request = MemberPromoteRequest.newBuilder().setID(Long.parseUnsignedLong(memberId, 16));
+    call("member promote", () -> cluster().memberPromote(request.build()));
   }
 
   @Override
   public void remove(String memberId) {
-    long id = Long.parseUnsignedLong(memberId, 16);
-    call("member remove", () -> client.getClusterClient().removeMember(id));
+    var request = MemberRemoveRequest.newBuilder().setID(Long.parseUnsignedLong(memberId, 16));
+    call("member remove", () -> cluster().memberRemove(request.build()));
   }
 
   @Override
   public void close() {
-    client.close();
+    channel.close();
     way.close();
   }
 
-  private <T> T call(String name, Supplier<CompletableFuture<T>> call) {
+  private <T> T call(String name, Supplier<Future<T>> call) {
     try {
       return loggedIn(() -> EtcdAnswers.await(way, name, limit, call));
     } catch (EtcdCallException e) {
       if (e.kind() == EtcdCallException.Kind.NO_ANSWER) {
-        channel.doubt();
+        // Only a new connection shows whether the member is silent.
+        channel.renew();
       }
       throw e;
     }
   }
 
-  private Maintenance maintenanceOnMainChannel() {
-    channel.capture(client.getMaintenanceClient()::listAlarms);
-    return client.getMaintenanceClient();
+  private RangeResponse read(String name, RangeRequest.Builder range) {
+    return call(name, () -> kv().range(range.build()));
+  }
+
+  private KVGrpc.KVFutureStub kv() {
+    return KVGrpc.newFutureStub(channel());
+  }
+
+  private ClusterGrpc.ClusterFutureStub cluster() {
+    return ClusterGrpc.newFutureStub(channel());
+  }
+
+  private MaintenanceGrpc.MaintenanceFutureStub maintenance() {
+    return MaintenanceGrpc.newFutureStub(channel());
+  }
+
+  private Channel channel() {
+    return login == null ? channel.get() : ClientInterceptors.intercept(channel.get(), login);
   }
 
   private <T> T loggedIn(Supplier<T> call) {
@@ -359,18 +344,36 @@ public final class JetcdClient implements EtcdClient {
 
   private static EtcdMember member(Member member) {
     return new EtcdMember(
-        Long.toHexString(member.getId()),
+        Long.toHexString(member.getID()),
         member.getName(),
-        member.getPeerURIs(),
-        member.getClientURIs(),
-        role(member.isLearner()));
+        member.getPeerURLsList().stream().map(URI::create).toList(),
+        member.getClientURLsList().stream().map(URI::create).toList(),
+        role(member.getIsLearner()));
   }
 
   private static EtcdMember.Role role(boolean learner) {
     return learner ? EtcdMember.Role.LEARNER : EtcdMember.Role.VOTER;
   }
 
-  private static ByteSequence bytes(String text) {
-    return ByteSequence.from(text, UTF_8);
+  private static RangeRequest.Builder only(String key) {
+    return RangeRequest.newBuilder().setKey(bytes(key));
+  }
+
+  private static RangeRequest.Builder below(String prefix) {
+    if (prefix.isEmpty()) {
+      // etcd takes no empty key (ErrGRPCEmptyKey).
+      return RangeRequest.newBuilder().setKey(FIRST_KEY).setRangeEnd(FIRST_KEY);
+    }
+    byte[] end = prefix.getBytes(UTF_8);
+    end[end.length - 1]++; // UTF-8 has no byte 0xff.
+    return only(prefix).setRangeEnd(ByteString.copyFrom(end));
+  }
+
+  private static DeleteRangeRequest deletion(String key) {
+    return DeleteRangeRequest.newBuilder().setKey(bytes(key)).build();
+  }
+
+  private static ByteString bytes(String text) {
+    return ByteString.copyFromUtf8(text);
   }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.internal.shared.Traffic;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
@@ -12,10 +11,8 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import java.net.URI;
 import java.time.Duration;
@@ -101,27 +98,14 @@ public final class PasswordLogin implements ClientInterceptor {
   }
 
   private String authenticate(EndpointRoute way, Duration limit) {
-    Traffic.logEtcdConnection(way.endpoint());
-    ManagedChannel channel = channel(way);
-    try {
-      return EtcdAnswers.await(way, CALL, limit, () -> send(channel)).getToken();
+    try (EtcdChannel channel = new EtcdChannel(way, tls, limit)) {
+      return EtcdAnswers.await(way, CALL, limit, () -> send(channel.get())).getToken();
     } catch (EtcdCallException e) {
       if (e.says("authentication is not enabled")) {
         return "";
       }
       throw e;
-    } finally {
-      channel.shutdownNow();
     }
-  }
-
-  private ManagedChannel channel(EndpointRoute way) {
-    NettyChannelBuilder channel =
-        NettyChannelBuilder.forAddress(way.address()).overrideAuthority(way.authority());
-    return (tls == null
-            ? channel.usePlaintext()
-            : channel.sslContext(JetcdClient.sslContext(way.endpoint(), tls)))
-        .build();
   }
 
   /** With "hasleader", a member without a leader says so at once (v3rpc/interceptor.go). */

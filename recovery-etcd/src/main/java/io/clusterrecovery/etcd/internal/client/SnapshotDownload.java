@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.client;
 
-import io.etcd.jetcd.maintenance.SnapshotResponse;
+import io.etcd.jetcd.api.SnapshotResponse;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,7 +3,6 @@ package io.clusterrecovery.etcd.internal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.internal.client.EtcdCallException.Kind;
-import io.etcd.jetcd.common.exception.EtcdExceptionFactory;
 import io.grpc.Status;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
@@ -35,13 +34,11 @@ class EtcdAnswersTest {
   void failure_byStatusAndWords_isOfThatKind(Status.Code code, String words, Kind kind) {
     Exception plain = code.toStatus().withDescription(words).asRuntimeException();
 
-    for (Throwable cause : new Throwable[] {plain, EtcdExceptionFactory.toEtcdException(plain)}) {
-      EtcdCallException failure =
-          EtcdAnswers.failure(ENDPOINT, "member list", new ExecutionException(cause));
-      assertThat(failure.kind()).as(cause.toString()).isEqualTo(kind);
-      assertThat(failure).hasMessageContaining("member list at https://a:2379: ");
-      assertThat(failure.says(words)).isTrue();
-    }
+    EtcdCallException failure =
+        EtcdAnswers.failure(ENDPOINT, "member list", new ExecutionException(plain));
+    assertThat(failure.kind()).as(plain.toString()).isEqualTo(kind);
+    assertThat(failure).hasMessageContaining("member list at https://a:2379: ");
+    assertThat(failure.says(words)).isTrue();
   }
 
   @Test
@@ -93,9 +90,7 @@ class EtcdAnswersTest {
             .withCause(new IOException(raw))
             .asRuntimeException();
 
-    for (Throwable cause : new Throwable[] {netty, EtcdExceptionFactory.toEtcdException(netty)}) {
-      assertThat(EtcdAnswers.failure(ENDPOINT, "status", new ExecutionException(cause)))
-          .hasMessage("status at https://a:2379: " + words);
-    }
+    assertThat(EtcdAnswers.failure(ENDPOINT, "status", new ExecutionException(netty)))
+        .hasMessage("status at https://a:2379: " + words);
   }
 }

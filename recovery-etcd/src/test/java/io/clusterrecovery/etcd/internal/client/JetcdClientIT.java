@@ -15,6 +15,9 @@ import io.clusterrecovery.etcd.EtcdStore;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException.Kind;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.api.AlarmRequest;
+import io.etcd.jetcd.api.AlarmType;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.PutOption;
 import java.net.InetAddress;
@@ -109,6 +112,59 @@ class JetcdClientIT {
   }
 
   @Test
+  void alarms_corruptAndNoSpace_areNamedAndDisarmedApart(@TempDir Path folder) throws Exception {
+    try (EtcdProcess own = EtcdProcess.start(folder);
+        EtcdClient client = connect(own.endpoint()).withLimit(Duration.ofSeconds(20));
+        EtcdChannel channel = new EtcdChannel(EndpointRoute.direct(own.endpoint()), null, LIMIT)) {
+      for (int type : List.of(AlarmType.NOSPACE_VALUE, JetcdClient.CORRUPT)) {
+        var raise =
+            AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                .setMemberID(0xab)
+                .setAlarmValue(type);
+        MaintenanceGrpc.newBlockingStub(channel.get()).alarm(raise.build());
+      }
+
+      assertThat(client.alarms())
+          .containsExactlyInAnyOrder("NOSPACE of member ab", "CORRUPT of member ab");
+      assertThat(own.etcdctl("alarm", "list")).contains("CORRUPT");
+      client.disarmNoSpace();
+      client.disarm("cd");
+      assertThat(client.alarms()).containsExactly("CORRUPT of member ab");
+      client.disarm("ab");
+      assertThat(client.alarms()).isEmpty();
+    }
+  }
+
+  @Test
+  void writtenSince_compactedRevision_isRefused() throws Exception {
+    try (EtcdClient client = connect(etcd.endpoint())) {
+      client.writeTest("compacted");
+      etcd.etcdctl("compact", Long.toString(client.status().revision()));
+
+      EtcdCallException failure = failure(() -> client.writtenSince(1));
+
+      assertThat(failure.kind()).isEqualTo(Kind.REFUSED);
+      assertThat(failure).hasMessageContaining("has been compacted");
+    }
+  }
+
+  @Test
+  void status_afterACallWithoutAnswer_connectsAgain() throws Exception {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        EtcdClient client = connect(URI.create("http://127.0.0.1:" + silent.getLocalPort()))) {
+      silent.setSoTimeout(10_000);
+      assertThat(failure(client::members).kind()).isEqualTo(Kind.NO_ANSWER);
+      assertThat(failure(client::status).kind()).isEqualTo(Kind.NO_ANSWER);
+
+      try (var first = silent.accept();
+          var second = silent.accept()) {
+        assertThat(second.getPort()).isNotEqualTo(first.getPort());
+      }
+    }
+  }
+
+  @Test
   void store_nobodyThere_isRefusedWithItsEndpoint() {
     URI nobody = URI.create("http://127.0.0.1:" + EtcdProcess.freePort());
     EtcdStore store = EtcdStore.of(EtcdCluster.at(nobody).build());
@@ -169,10 +225,10 @@ class JetcdClientIT {
       }
     }
     long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-    List<String> left = threadsOfJetcd();
+    List<String> left = threadsOfGrpc();
     while (!left.isEmpty() && System.nanoTime() < end) {
       Thread.onSpinWait();
-      left = threadsOfJetcd();
+      left = threadsOfGrpc();
     }
     assertThat(left).isEmpty();
   }
@@ -195,10 +251,10 @@ class JetcdClientIT {
     }
   }
 
-  private static List<String> threadsOfJetcd() {
+  private static List<String> threadsOfGrpc() {
     return Thread.getAllStackTraces().keySet().stream()
         .map(Thread::getName)
-        .filter(name -> name.startsWith("vert.x-") || name.startsWith("jetcd-"))
+        .filter(name -> name.startsWith("grpc-"))
         .toList();
   }
 

@@ -13,7 +13,7 @@ import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
 import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
-import io.etcd.jetcd.maintenance.SnapshotResponse;
+import io.etcd.jetcd.api.SnapshotResponse;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,11 +115,10 @@ class SnapshotSavingTest {
   }
 
   private static SnapshotResponse message(String bytes, long remaining) {
-    return new SnapshotResponse(
-        io.etcd.jetcd.api.SnapshotResponse.newBuilder()
-            .setBlob(ByteString.copyFromUtf8(bytes))
-            .setRemainingBytes(remaining)
-            .build());
+    return SnapshotResponse.newBuilder()
+        .setBlob(ByteString.copyFromUtf8(bytes))
+        .setRemainingBytes(remaining)
+        .build();
   }
 
   private void assertRefused(Code code) {
