@@ -218,5 +218,7 @@ public enum Code {
   /** A host that is to join and a member do not reach or do not accept each other. */
   PEER_CONNECTION_FAILED,
   /** A value of the site file cannot be used. */
-  SITE_INVALID
+  SITE_INVALID,
+  /** Libraries of the program do not work together, or one is missing. */
+  LIBRARY_CONFLICT
 }

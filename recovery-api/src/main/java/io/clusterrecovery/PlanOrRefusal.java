@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.PendingCalls;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.Refusals;
@@ -30,7 +31,7 @@ final class PlanOrRefusal {
 
   private static <R> Prepared<R> look(RecoveryStep<R> step, RunContext run) {
     try {
-      return step.prepare(run);
+      return LibraryConflicts.refusing(() -> step.prepare(run));
     } catch (RecoveryException e) {
       return refused(step, Refusals.reasons(e), e);
     } catch (RuntimeException e) {

@@ -9,6 +9,7 @@ import io.clusterrecovery.internal.journal.TaskLog;
 import io.clusterrecovery.internal.locks.HostLocks;
 import io.clusterrecovery.internal.locks.Person;
 import io.clusterrecovery.internal.report.TimeLedger;
+import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Replanning;
 import io.clusterrecovery.internal.shared.SetOnce;
@@ -395,7 +396,9 @@ public final class RunContext {
     RunContext own = forStep(step);
     own.changes.tasks().plan(OpenTasks.of(plan));
     try {
-      R result = settings.locks().proving(() -> prepared.act().apply(own));
+      R result =
+          LibraryConflicts.refusing(
+              () -> settings.locks().proving(() -> prepared.act().apply(own)));
       own.changes.tasks().commitPlanned();
       return result;
     } catch (RuntimeException e) {

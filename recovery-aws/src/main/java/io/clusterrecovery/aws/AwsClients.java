@@ -2,6 +2,7 @@ package io.clusterrecovery.aws;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
@@ -169,7 +170,7 @@ public final class AwsClients implements AutoCloseable {
      * @throws IllegalStateException if no region is given and none can be found
      */
     public AwsClients build() {
-      return new AwsClients(this);
+      return LibraryConflicts.refusing(() -> new AwsClients(this));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.TimedOutException;
+import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
@@ -53,7 +54,7 @@ final class CheckFindings {
    */
   <T> Optional<T> attempt(Set<Scenario> scenarios, Supplier<T> look) {
     try {
-      return Optional.of(look.get());
+      return Optional.of(LibraryConflicts.refusing(look));
     } catch (TimedOutException e) {
       refuse(
           new Refusal(

@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,6 +56,10 @@ public final class ClusterDiagnoser {
    * @throws RefusedException if the snapshot cannot be used, or the platform has no diagnosis
    */
   public Diagnosis diagnose() {
+    return LibraryConflicts.refusing(this::look);
+  }
+
+  private Diagnosis look() {
     ClusterConnections connections = cluster.connections();
     Set<String> notes = new ConcurrentSkipListSet<>();
     cluster.site().snapshotFolderWarning().ifPresent(notes::add);

@@ -2,6 +2,7 @@ package io.clusterrecovery.aws.internal.calls;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.internal.shared.DaemonThreads;
+import io.clusterrecovery.internal.shared.LibraryConflicts;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -44,6 +45,7 @@ public final class BoundedCall {
       task.cancel(true);
       throw ApiCallTimeoutException.create(limit.toMillis());
     } catch (ExecutionException e) {
+      LibraryConflicts.rethrow(e);
       throw asThrown(e);
     }
   }

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.client;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.internal.shared.Causes;
+import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.grpc.Status;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
@@ -63,6 +64,7 @@ final class EtcdAnswers {
   }
 
   static EtcdCallException failure(URI endpoint, String call, ExecutionException failure) {
+    LibraryConflicts.rethrow(failure);
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     return new EtcdCallException(kind(cause), endpoint, call, words(cause), failure);
   }
