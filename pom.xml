@@ -54,6 +54,22 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- This project's own programs need neither of these HTTP clients. -->
+      <dependency>
+        <groupId>io.clusterrecovery</groupId>
+        <artifactId>recovery-backup</artifactId>
+        <version>${project.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
@@ -288,6 +304,19 @@
             <!-- Without it, a machine without a locale reads some sources as ASCII. -->
             <additionalJOption>-J-Dfile.encoding=UTF-8</additionalJOption>
           </configuration>
+          <executions>
+            <!-- One site for all published modules: see bin/install. -->
+            <execution>
+              <id>site</id>
+              <configuration>
+                <overview>${maven.multiModuleProjectDirectory}/dev/javadoc-overview.html</overview>
+                <doctitle>Control-plane recovery SDK</doctitle>
+                <windowtitle>Control-plane recovery SDK</windowtitle>
+                <bottom>Version ${project.version}</bottom>
+                <legacyMode>true</legacyMode>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>

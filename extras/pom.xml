@@ -12,6 +12,7 @@
   <description>Modules that build on the five operations.</description>
 
   <modules>
+    <module>recovery-modules-bom</module>
     <module>recovery-bom</module>
     <module>recovery-site</module>
     <module>recovery-backup</module>

@@ -40,6 +40,8 @@
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
+    <!-- With its HTTP clients: Maven follows only the nearest path to s3, so an exclusion here would
+         take them from an application that gets s3 through another library. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>

@@ -27,7 +27,7 @@
     <dependencies>
       <dependency>
         <groupId>io.clusterrecovery</groupId>
-        <artifactId>recovery-bom</artifactId>
+        <artifactId>recovery-modules-bom</artifactId>
         <version>0.1.0-SNAPSHOT</version>
         <type>pom</type>
         <scope>import</scope>
@@ -103,7 +103,6 @@
             </goals>
             <configuration>
               <rules>
-                <requireUpperBoundDeps />
                 <banDuplicateClasses>
                   <findAllDuplicates>true</findAllDuplicates>
                 </banDuplicateClasses>

@@ -116,6 +116,23 @@ class ManualProgramsTest {
   }
 
   @Test
+  void javadocOverview_hasTheClassesOfTheGuideAndAnExampleThatCompiles(@TempDir Path folder)
+      throws IOException {
+    String overview = Files.readString(Checkout.file("dev/javadoc-overview.html"));
+    List<String> links =
+        Pattern.compile("\\| `([A-Z]\\w+)` \\| `([a-z0-9]+)` \\|")
+            .matcher(Files.readString(Checkout.file("docs/java.md")))
+            .results()
+            .map(row -> "{@link io.clusterrecovery.%s.%s}".formatted(row.group(2), row.group(1)))
+            .toList();
+    String example = overview.split("<pre>\\{@code|}</pre>", -1)[1];
+
+    assertThat(links).hasSizeGreaterThan(5);
+    assertThat(overview).contains(links);
+    assertThat(errors(AROUND_STATEMENTS.formatted(example), ALL_MODULES, folder)).isEmpty();
+  }
+
+  @Test
   void readme_itsCode_isPartOfTheProgramThatTheLabRuns() throws IOException {
     assertThat(ManualCode.find("docs/java.md", "FiveOperations"))
         .containsIgnoringWhitespaces(ManualCode.blocks("README.md").toArray(String[]::new));
