@@ -41,12 +41,23 @@ lint_python() {
 # A plain project that has only what was deployed. Its JUnit test recovers a cluster in memory, and
 # its programs run on the class path and the module path.
 build_consumer() {
-  local project=recovery-examples/consumer target=recovery-examples/consumer/target
+  local project=$1 target=$1/target
   mvn -B -q -f "$project" "-Drecovery.repository=$repository" clean package &&
     grep 'Tests run: [1-9].*Skipped: 0' "$target/surefire-reports/example.RecoveryTest.txt" &&
     java -cp "$target/consumer-1.jar:$target/lib/*" example.CheckBackup "$snapshot" &&
     java -cp "$target/consumer-1.jar:$target/lib/*" example.EachClient &&
     java "@$project/module-path.txt" -p "$target/consumer-1.jar:$target/lib" -m consumer/example.EachClient
+}
+
+# The same project as releases showed it: it leaves the versions of libraries to recovery-bom.
+build_released_consumer() {
+  local project=target/released-consumer
+  local library='<dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId></dependency>'
+  rm -rf "$project" && mkdir -p "$project" &&
+    cp -r recovery-examples/consumer/{src,module-path.txt} "$project" &&
+    sed -e 's|recovery-modules-bom|recovery-bom|' -e 's|<rules>|&<requireUpperBoundDeps/>|' \
+      -e "s|^  <dependencies>|&$library|" recovery-examples/consumer/pom.xml > "$project/pom.xml" &&
+    build_consumer "$project"
 }
 
 # A project with the dependencies of the manual's page, without the BOM, gets one version of Netty.
@@ -109,7 +120,7 @@ ask_once() {
     grep '"answer etcd at ' "$2.out" && ! grep -E '^WARNING:.*(restricted|Unsafe)' "$2.out"
 }
 
-# A project outside of this build, with versions that Spring Boot chooses.
+# A project outside of this build, with versions that its framework chooses.
 embed() {
   mvn -B -ntp -f "$1" "-Drecovery.repository=$repository" \
     "-Dlab.jvm=$PWD/extras/recovery-testkit/jvm/bin/java" clean verify

@@ -15,6 +15,7 @@
 
   <properties>
     <java.version>17</java.version>
+    <aws.version>2.59.7</aws.version>
     <recovery.version>0.1.0-SNAPSHOT</recovery.version>
     <!-- Where the SDK was deployed to. -->
     <recovery.repository>file://${user.home}/.m2/repository</recovery.repository>
@@ -35,8 +36,15 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>bom</artifactId>
+        <version>${aws.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>io.clusterrecovery</groupId>
-        <artifactId>recovery-bom</artifactId>
+        <artifactId>recovery-modules-bom</artifactId>
         <version>${recovery.version}</version>
         <type>pom</type>
         <scope>import</scope>
@@ -50,20 +58,8 @@
       <artifactId>spring-boot-starter-web</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.clusterrecovery</groupId>
-      <artifactId>recovery-ssh</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.clusterrecovery</groupId>
-      <artifactId>recovery-etcd</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.clusterrecovery</groupId>
-      <artifactId>recovery-k8s</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.clusterrecovery</groupId>
-      <artifactId>recovery-aws</artifactId>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
     </dependency>
     <dependency>
       <groupId>io.clusterrecovery</groupId>
@@ -84,10 +80,17 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <jvm>${lab.jvm}</jvm>
           <environmentVariables>
+            <!-- The lab's S3 would store the checksum as a part of the object. -->
+            <AWS_REQUEST_CHECKSUM_CALCULATION>when_required</AWS_REQUEST_CHECKSUM_CALCULATION>
+            <AWS_REGION>us-east-1</AWS_REGION>
             <AWS_ACCESS_KEY_ID>lab</AWS_ACCESS_KEY_ID>
             <AWS_SECRET_ACCESS_KEY>lab</AWS_SECRET_ACCESS_KEY>
           </environmentVariables>

@@ -1,53 +1,21 @@
 package example;
 
-import io.clusterrecovery.Master;
-import io.clusterrecovery.aws.AwsClients;
-import io.clusterrecovery.etcd.EtcdCluster;
-import io.clusterrecovery.k8s.KubeAccess;
-import io.clusterrecovery.ssh.SshHost;
-import io.kubernetes.client.openapi.ApiClient;
+import io.clusterrecovery.site.ClusterDescription;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import software.amazon.awssdk.services.s3.S3AsyncClient;
 
-/** The ways to the cluster, which Spring closes in the end. */
+/** The connections of this service, which Spring closes in the end. */
 @Configuration
 class Clients {
   @Bean
-  SshHost survivor(ClusterSettings cluster) {
-    return host(cluster, cluster.survivor());
+  ClusterDescription cluster(ClusterSettings settings) {
+    return ClusterDescription.read(settings.site());
   }
 
+  /** The service's own client. Region and credentials come from the environment. */
   @Bean
-  SshHost fresh(ClusterSettings cluster) {
-    return host(cluster, cluster.fresh());
-  }
-
-  @Bean
-  EtcdCluster etcd(ClusterSettings cluster) {
-    ClusterSettings.Etcd etcd = cluster.etcd();
-    return EtcdCluster.at(etcd.endpoint()).tls(etcd.ca(), etcd.cert(), etcd.key()).build();
-  }
-
-  @Bean
-  ApiClient api(ClusterSettings cluster) {
-    return KubeAccess.kubeconfig(cluster.kubeconfig()).client();
-  }
-
-  @Bean
-  AwsClients aws(ClusterSettings cluster) {
-    AwsClients.Builder clients = AwsClients.fromEnvironment().region(cluster.aws().region());
-    if (cluster.aws().endpoint() != null) {
-      clients.endpoint(cluster.aws().endpoint());
-    }
-    return clients.build();
-  }
-
-  private static SshHost host(ClusterSettings cluster, Master master) {
-    ClusterSettings.Ssh ssh = cluster.ssh();
-    return SshHost.at(master.address())
-        .user(ssh.user())
-        .identity(ssh.identity())
-        .knownHosts(ssh.knownHosts())
-        .build();
+  S3AsyncClient s3() {
+    return S3AsyncClient.create();
   }
 }

@@ -1,13 +1,16 @@
 package example;
 
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.Report;
+import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.Running;
-import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Optional;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
@@ -19,35 +22,44 @@ import org.springframework.web.server.ResponseStatusException;
 @RequestMapping("/recovery")
 class Recoveries {
   private final RecoveryBook book;
-  private final ClusterSettings cluster;
+  private final ShownPlans shown;
   private Running<Report> running;
 
-  Recoveries(RecoveryBook book, ClusterSettings cluster) {
+  Recoveries(RecoveryBook book, ShownPlans shown) {
     this.book = book;
-    this.cluster = cluster;
+    this.shown = shown;
   }
 
-  /** Looks, and changes nothing. */
-  @GetMapping("/plan")
+  /** Shows the plan, and changes nothing in the cluster. */
+  @GetMapping(path = "/plan", produces = "text/plain")
   String plan() {
-    return book.journalled(journal()).plan().toString();
+    RunbookPlan plan = book.runbook().plan();
+    shown.save(plan);
+    return plan + "\nTo approve: POST /recovery/" + plan.fingerprint();
   }
 
-  @PostMapping
+  /** Runs the plan that was shown. The run refuses if the cluster has changed since then. */
+  @PostMapping("/{fingerprint}")
   @ResponseStatus(HttpStatus.ACCEPTED)
-  synchronized String start() {
+  synchronized String start(@PathVariable String fingerprint) {
     if (running != null && !running.ended()) {
       throw new ResponseStatusException(HttpStatus.CONFLICT, running.progress().toString());
     }
-    running = book.journalled(journal()).start();
+    RunbookPlan approved =
+        shown
+            .find(fingerprint)
+            .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND, "no such plan"));
+    running = book.runbook().start(approved);
     return running.progress().toString();
   }
 
   /** The report once it has ended, and until then how far it is. */
   @GetMapping
-  synchronized String state() throws InterruptedException {
+  synchronized ResponseEntity<String> state() throws InterruptedException {
     Running<Report> recovery = started();
-    return recovery.ended() ? recovery.await().toString() : recovery.progress().toString();
+    return recovery.ended()
+        ? ResponseEntity.ok(recovery.await().toString())
+        : ResponseEntity.accepted().body(recovery.progress().toString());
   }
 
   /** Ends it at the next safe point. */
@@ -61,7 +73,9 @@ class Recoveries {
         .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND, "none was started"));
   }
 
-  private Path journal() {
-    return cluster.journals().resolve("recovery-" + Instant.now().toEpochMilli() + ".journal");
+  @ExceptionHandler
+  @ResponseStatus(HttpStatus.CONFLICT)
+  String refused(RefusedException refusal) {
+    return refusal.code() + ": " + refusal.found() + " " + refusal.next();
   }
 }

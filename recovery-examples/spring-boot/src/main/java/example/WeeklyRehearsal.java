@@ -3,7 +3,7 @@ package example;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.etcd.RehearsalResult;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.ssh.SshHost;
+import io.clusterrecovery.site.ClusterDescription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -14,12 +14,12 @@ import org.springframework.stereotype.Component;
 class WeeklyRehearsal {
   private static final Logger LOG = LoggerFactory.getLogger(WeeklyRehearsal.class);
 
-  private final ClusterSettings cluster;
-  private final SshHost survivor;
+  private final ClusterSettings settings;
+  private final ClusterDescription cluster;
 
-  WeeklyRehearsal(ClusterSettings cluster, SshHost survivor) {
+  WeeklyRehearsal(ClusterSettings settings, ClusterDescription cluster) {
     this.cluster = cluster;
-    this.survivor = survivor;
+    this.settings = settings;
   }
 
   @Scheduled(cron = "${cluster.rehearsal:0 0 4 * * SUN}")
@@ -32,6 +32,6 @@ class WeeklyRehearsal {
   }
 
   RehearsalResult rehearse() {
-    return Snapshot.inspect(cluster.snapshot()).rehearse(survivor);
+    return Snapshot.inspect(settings.snapshot()).rehearse(cluster.connect(settings.survivor()));
   }
 }

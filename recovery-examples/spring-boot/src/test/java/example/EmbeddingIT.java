@@ -5,98 +5,83 @@ import static org.awaitility.Awaitility.await;
 
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.Snapshot;
-import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.testkit.Lab;
-import io.clusterrecovery.testkit.LabHost;
-import io.kubernetes.client.openapi.ApiClient;
+import io.clusterrecovery.testkit.LabBuilder;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
-import org.springframework.core.env.Environment;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import software.amazon.awssdk.services.s3.S3AsyncClient;
 
-/** Every client of the SDK really connects, with the versions that Spring Boot chooses. */
+/** The service recovers a real etcd, with the library versions that Spring Boot chooses. */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 class EmbeddingIT {
   private static final Lab LAB =
-      Lab.builder().hosts("a").kubernetes(true).aws(true).start();
+      Lab.builder().hosts("a", "b", "c").etcd(LabBuilder.ETCD_VERSION).aws(true).start();
   private static final Path SNAPSHOT = LAB.directory().resolve("snapshot.db");
 
-  private final HttpClient http = HttpClient.newHttpClient();
+  @Value("http://127.0.0.1:${local.server.port}/recovery")
+  private String service;
 
-  @Autowired private Environment environment;
-  @Autowired private ApiClient api;
+  @Autowired private S3AsyncClient s3;
   @Autowired private WeeklyRehearsal rehearsal;
-
-  @DynamicPropertySource
-  static void settings(DynamicPropertyRegistry settings) {
-    LabHost a = LAB.host("a");
-    EtcdCluster etcd =
-        EtcdCluster.at(LAB.etcd().endpoint(a))
-            .tls(LAB.etcd().ca(), LAB.etcd().cert(), LAB.etcd().key())
-            .build();
-    Snapshot.save(etcd, SNAPSHOT);
-    master(settings, "survivor", "a", a.address());
-    settings.add("cluster.peer-url", () -> "https://etcd-0." + LAB.zone() + ":2380");
-    master(settings, "lost[0]", "b", "10.255.255.2");
-    master(settings, "fresh", "c", LAB.create("c").address());
-    settings.add("cluster.fresh-peer-url", () -> "https://etcd-1." + LAB.zone() + ":2380");
-    settings.add("cluster.ssh.user", () -> "core");
-    settings.add("cluster.ssh.identity", LAB::sshKey);
-    settings.add("cluster.ssh.known-hosts", LAB::knownHosts);
-    settings.add("cluster.etcd.endpoint", () -> LAB.etcd().endpoint(a));
-    settings.add("cluster.etcd.ca", () -> LAB.etcd().ca());
-    settings.add("cluster.etcd.cert", () -> LAB.etcd().cert());
-    settings.add("cluster.etcd.key", () -> LAB.etcd().key());
-    settings.add("cluster.kubeconfig", LAB::kubeconfig);
-    settings.add("cluster.aws.endpoint", LAB::awsEndpoint);
-    settings.add("cluster.aws.region", () -> "us-east-1");
-    settings.add("cluster.aws.zone", LAB::zoneId);
-    settings.add("cluster.aws.names", () -> "etcd-0,etcd-1");
-    settings.add("cluster.aws.group", LAB::internalTargetGroup);
-    settings.add("cluster.snapshot", () -> SNAPSHOT);
-    settings.add("cluster.journals", LAB::directory);
-  }
-
-  private static void master(
-      DynamicPropertyRegistry settings, String which, String name, String address) {
-    settings.add("cluster." + which + ".name", () -> name);
-    settings.add("cluster." + which + ".address", () -> address);
-  }
 
   @AfterAll
   static void close() {
     LAB.close();
   }
 
-  @Test
-  void plan_clusterThatHasQuorum_showsTheRefusalAndNoProblemOfAnotherKind() throws Exception {
-    assertThat(answer("/plan", HttpRequest.Builder::GET))
-        .contains("QUORUM_IS_THERE")
-        .doesNotContain("UNREACHABLE", "Exception", "NoSuch");
+  @DynamicPropertySource
+  static void settings(DynamicPropertyRegistry settings) throws IOException {
+    System.setProperty("aws.endpointUrl", LAB.awsEndpoint().toString());
+    String fresh = LAB.create("d").address();
+    Path site = writeSite();
+    saveSnapshot(SNAPSHOT);
+    settings.add("cluster.site", () -> site);
+    settings.add("cluster.survivor", () -> "a");
+    settings.add("cluster.lost", () -> "b,c");
+    settings.add("cluster.fresh.name", () -> "d");
+    settings.add("cluster.fresh.address", () -> fresh);
+    settings.add("cluster.snapshot", () -> SNAPSHOT);
+    settings.add("cluster.journals", LAB::directory);
+    settings.add("cluster.bucket", () -> "plans");
   }
 
   @Test
-  void start_clusterThatHasQuorum_refusesAndTellsWhy() throws Exception {
-    answer("", to -> to.POST(HttpRequest.BodyPublishers.noBody()));
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () ->
-                assertThat(answer("", HttpRequest.Builder::GET))
-                    .contains("REFUSED")
-                    .contains("QUORUM_IS_THERE"));
+  void start_twoMastersLost_runsOnlyThePlanThatWasShown() throws Exception {
+    s3.createBucket(bucket -> bucket.bucket("plans")).join();
+    Path newer = LAB.directory().resolve("newer.db");
+    etcdctl("put key saved");
+    saveSnapshot(newer);
+    etcdctl("put key later");
+    assertThat(showPlan()).contains("QUORUM_IS_THERE");
+    LAB.host("b").powerOff();
+    LAB.host("c").powerOff();
+    assertThat(send("POST", service + "/unknown").statusCode()).isEqualTo(404);
+
+    String outdated = showPlan();
+    Files.move(newer, SNAPSHOT, StandardCopyOption.REPLACE_EXISTING);
+    assertThat(approve(outdated)).contains("PLAN_DRIFTED");
+    assertThat(etcdctl("get key --consistency=s")).contains("later");
+
+    assertThat(approve(showPlan())).containsIgnoringCase("succeeded");
+    assertThat(etcdctl("get key")).contains("saved");
+    assertThat(etcdctl("member list")).hasLineCount(2).contains("started, d,");
   }
 
   @Test
@@ -104,20 +89,80 @@ class EmbeddingIT {
     assertThat(rehearsal.rehearse().toString()).contains("revision");
   }
 
-  @Test
-  void approver_inThisClassPath_talksToTheApi() {
-    CsrApprover approver =
-        CsrApprover.on(api).expectNode("d", "10.255.255.4").createdAfter(Instant.now()).build();
-    assertThat(approver.plan().refusals()).isEmpty();
+  private String showPlan() throws Exception {
+    return send("GET", service + "/plan").body();
   }
 
-  private String answer(String path, Function<HttpRequest.Builder, HttpRequest.Builder> method)
-      throws Exception {
-    URI to =
-        URI.create(
-            "http://localhost:%s/recovery%s"
-                .formatted(environment.getRequiredProperty("local.server.port"), path));
-    return http.send(method.apply(HttpRequest.newBuilder(to)).build(), BodyHandlers.ofString())
+  /** {@return the report or the refusal} */
+  private String approve(String plan) throws Exception {
+    assertThat(send("POST", service + plan.substring(plan.lastIndexOf('/'))).statusCode())
+        .as(plan)
+        .isEqualTo(202);
+    return await("the end of the run")
+        .atMost(Duration.ofMinutes(5))
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> send("GET", service), state -> state.statusCode() != 202)
         .body();
+  }
+
+  private static Path writeSite() throws IOException {
+    return Files.writeString(
+        LAB.directory().resolve("site.yaml"),
+        """
+        platform: systemd
+        masters:
+          a: %s
+          b: %s
+          c: %s
+        ssh: {user: core, identity: %s, knownHosts: %s}
+        etcd:
+          ca: /etc/etcd/pki/ca.crt
+          certificate: /etc/etcd/pki/peer.crt
+          key: /etc/etcd/pki/peer.key
+        snapshotFolder: snapshots
+        aws: {endpoint: "%s", zone: %s}
+        """
+            .formatted(
+                master("a", 0),
+                master("b", 1),
+                master("c", 2),
+                LAB.sshKey(),
+                LAB.knownHosts(),
+                LAB.awsEndpoint(),
+                LAB.zoneId()));
+  }
+
+  private static String master(String name, int index) {
+    String record = "etcd-" + index + "." + LAB.zone();
+    return "{address: %s, roles: [etcd], dns: %s, peerUrl: 'https://%s:2380'}"
+        .formatted(LAB.host(name).address(), record, record);
+  }
+
+  private static void saveSnapshot(Path file) {
+    Snapshot.save(
+        EtcdCluster.at(LAB.etcd().endpoint(LAB.host("a")))
+            .tls(LAB.etcd().ca(), LAB.etcd().cert(), LAB.etcd().key())
+            .build(),
+        file);
+  }
+
+  private static String etcdctl(String arguments) {
+    return LAB.host("a")
+        .script(
+            "cd /etc/etcd/pki && etcdctl --cacert ca.crt --cert peer.crt --key peer.key"
+                + " --endpoints https://127.0.0.1:2379 "
+                + arguments)
+        .orThrow();
+  }
+
+  private static HttpResponse<String> send(String method, String url) throws Exception {
+    var request =
+        HttpRequest.newBuilder(URI.create(url))
+            .method(method, BodyPublishers.noBody())
+            .timeout(Duration.ofMinutes(5));
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .build()
+        .send(request.build(), BodyHandlers.ofString());
   }
 }
