@@ -301,8 +301,11 @@
             <!-- What is below internal promises nothing to callers. -->
             <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
             <doclint>none</doclint>
-            <!-- Without it, a machine without a locale reads some sources as ASCII. -->
-            <additionalJOption>-J-Dfile.encoding=UTF-8</additionalJOption>
+            <additionalJOptions>
+              <!-- Without it, a machine without a locale reads some sources as ASCII. -->
+              <additionalJOption>-J-Dfile.encoding=UTF-8</additionalJOption>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+            </additionalJOptions>
           </configuration>
           <executions>
             <!-- One site for all published modules: see bin/install. -->
