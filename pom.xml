@@ -307,19 +307,6 @@
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             </additionalJOptions>
           </configuration>
-          <executions>
-            <!-- One site for all published modules: see bin/install. -->
-            <execution>
-              <id>site</id>
-              <configuration>
-                <overview>${maven.multiModuleProjectDirectory}/dev/javadoc-overview.html</overview>
-                <doctitle>Control-plane recovery SDK</doctitle>
-                <windowtitle>Control-plane recovery SDK</windowtitle>
-                <bottom>Version ${project.version}</bottom>
-                <legacyMode>true</legacyMode>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -352,4 +339,35 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <!-- For bin/install: one Javadoc of all modules, which must be installed already. -->
+    <profile>
+      <id>linked-javadoc</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>site</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>aggregate-no-fork</goal>
+                </goals>
+                <inherited>false</inherited>
+                <configuration>
+                  <overview>${maven.multiModuleProjectDirectory}/dev/javadoc-overview.html</overview>
+                  <doctitle>Control-plane recovery SDK</doctitle>
+                  <windowtitle>Control-plane recovery SDK</windowtitle>
+                  <bottom>Version ${project.version}</bottom>
+                  <legacyMode>true</legacyMode>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
