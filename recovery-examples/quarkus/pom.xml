@@ -116,7 +116,7 @@
         <version>3.6.1</version>
         <configuration>
           <jvm>${lab.jvm}</jvm>
-          <argLine>-Djava.util.logging.manager=org.jboss.logmanager.LogManager</argLine>
+          <argLine>-XX:TieredStopAtLevel=1 -Djava.util.logging.manager=org.jboss.logmanager.LogManager</argLine>
           <environmentVariables>
             <!-- The lab's S3 would store the checksum as a part of the object. -->
             <AWS_REQUEST_CHECKSUM_CALCULATION>when_required</AWS_REQUEST_CHECKSUM_CALCULATION>

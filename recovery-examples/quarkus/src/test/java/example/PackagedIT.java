@@ -54,7 +54,13 @@ class PackagedIT {
           .pollInterval(Duration.ofSeconds(1))
           .ignoreExceptionsInstanceOf(IOException.class)
           .until(() -> send("POST", SERVICE + "/unknown").statusCode() == 404);
-      String plan = send("GET", SERVICE + "/plan").body();
+      // On a busy machine, the first handshake of a new JVM can exceed the limit of a call.
+      String plan =
+          await("a plan for which etcd has answered")
+              .atMost(Duration.ofMinutes(3))
+              .until(
+                  () -> send("GET", SERVICE + "/plan").body(),
+                  text -> !text.contains("ETCD_UNREACHABLE"));
       assertThat(plan).contains("To approve");
 
       var report = send("POST", SERVICE + plan.substring(plan.lastIndexOf('/')));

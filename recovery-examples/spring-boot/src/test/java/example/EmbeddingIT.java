@@ -79,7 +79,7 @@ class EmbeddingIT {
     assertThat(approve(outdated)).contains("PLAN_DRIFTED");
     assertThat(etcdctl("get key --consistency=s")).contains("later");
 
-    assertThat(approve(showPlan())).containsIgnoringCase("succeeded");
+    assertThat(approve(showPlan())).contains("'recover a': DONE");
     assertThat(etcdctl("get key")).contains("saved");
     assertThat(etcdctl("member list")).hasLineCount(2).contains("started, d,");
   }
