@@ -49,6 +49,13 @@ build_consumer() {
     java "@$project/module-path.txt" -p "$target/consumer-1.jar:$target/lib" -m consumer/example.EachClient
 }
 
+# Maven chooses this SLF4J for a project that names an AWS service first.
+use_older_slf4j() {
+  local project=recovery-examples/consumer target=recovery-examples/consumer/target
+  mvn -B -q -f "$project" "-Drecovery.repository=$repository" dependency:copy -Dartifact=org.slf4j:slf4j-api:1.7.36 &&
+    java -cp "$target/dependency/*:$target/consumer-1.jar:$target/lib/*" example.EachClient
+}
+
 # The same project as releases showed it: it leaves the versions of libraries to recovery-bom.
 build_released_consumer() {
   local project=target/released-consumer

@@ -3,6 +3,7 @@ package io.clusterrecovery;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.internal.text.EventText;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -12,9 +13,13 @@ import org.slf4j.event.Level;
  *
  * <p>{@code INFO}: steps, plans, changes, and the start and end of waits. {@code WARN}: failures,
  * refusals, reached limits and repeated attempts. {@code DEBUG}: the progress of waits, lines of
- * output and finished transfers. The key {@code step} has the step's name.
+ * output and finished transfers. With SLF4J 2, the key {@code step} has the step's name.
  */
 public final class LoggedProgress implements EventListener {
+  /** The AWS SDK brings SLF4J 1.7, which has no keys. */
+  private static final boolean HAS_KEYS =
+      Stream.of(Logger.class.getMethods()).anyMatch(method -> method.getName().equals("atLevel"));
+
   private final Logger log;
 
   private LoggedProgress(Logger log) {
@@ -34,8 +39,17 @@ public final class LoggedProgress implements EventListener {
   @Override
   public void on(Event event) {
     String text = text(event).strip();
-    if (!text.isEmpty()) {
+    if (text.isEmpty()) {
+      return;
+    }
+    if (HAS_KEYS) {
       log.atLevel(level(event)).addKeyValue("step", Printable.line(event.step())).log("{}", text);
+      return;
+    }
+    switch (level(event)) {
+      case WARN -> log.warn("{}", text);
+      case DEBUG -> log.debug("{}", text);
+      default -> log.info("{}", text);
     }
   }
 

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.internal.shared.Setting;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -58,8 +60,11 @@ public final class AwsClients implements AutoCloseable {
     this.provider = AwsProfile.of(profile).openCredentials();
     this.credentials = (SdkAutoCloseable) provider;
     this.http = AwsHttp.client(profile, CONNECTION_LIMIT, SOCKET_LIMIT);
-    this.route53 = set(Route53Client.builder()).build();
-    this.loadBalancing = set(ElasticLoadBalancingV2Client.builder()).build();
+    this.route53 = orUnusable(Route53Client.class, () -> set(Route53Client.builder()).build());
+    this.loadBalancing =
+        orUnusable(
+            ElasticLoadBalancingV2Client.class,
+            () -> set(ElasticLoadBalancingV2Client.builder()).build());
   }
 
   /** {@return a builder of clients that use the environment and the builder's settings} */
@@ -109,6 +114,28 @@ public final class AwsClients implements AutoCloseable {
     profile.ifPresent(name -> builder.overrideConfiguration(c -> c.defaultProfileName(name)));
     endpoint.ifPresent(builder::endpointOverride);
     return builder;
+  }
+
+  /**
+   * {@return the client} If AWS's jars do not fit each other, each call of the client throws that
+   * failure. So the plans that need AWS refuse, and the program can still use the other operations.
+   */
+  private static <C> C orUnusable(Class<C> type, Supplier<C> client) {
+    try {
+      return client.get();
+    } catch (LinkageError conflict) {
+      InvocationHandler failing =
+          (self, method, arguments) ->
+              switch (method.getName()) {
+                case "close" -> null;
+                case "toString" -> "unusable " + type.getSimpleName();
+                case "hashCode" -> System.identityHashCode(self);
+                case "equals" -> self == arguments[0];
+                default -> throw conflict;
+              };
+      return type.cast(
+          Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, failing));
+    }
   }
 
   private static Region region(Builder settings) {

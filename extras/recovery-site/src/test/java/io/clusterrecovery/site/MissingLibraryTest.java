@@ -8,15 +8,12 @@ import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.aws.DnsUpdater;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.MemberRemover;
-import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.testkit.internal.machine.ChildJvm;
 import java.io.File;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +28,7 @@ class MissingLibraryTest {
     "aws, metrics-spi-, route53-, software.amazon.awssdk:bom",
     "aws, endpoints-spi-, sdk-core-, software.amazon.awssdk:bom"
   })
-  void look_jarIsMissing_blamesTheLibrariesAndNotTheServer(
+  void plan_jarIsMissing_blamesTheLibrariesAndNotTheServer(
       String client, String missing, String user, String bom, @TempDir Path folder)
       throws Exception {
     String jars =
@@ -63,18 +60,14 @@ class MissingLibraryTest {
     assertThat(output).content().startsWith("LIBRARY_CONFLICT").contains(user, bom);
   }
 
-  /** Prints the findings of one look, as a check makes it. */
+  /** Prints the refusals of one plan. */
   static final class Look {
     private Look() {}
 
     public static void main(String[] arguments) {
       URI server = URI.create(arguments[1]);
-      CheckFindings findings = new CheckFindings();
-      findings.ask(
-          Set.of(),
-          () -> (arguments[0].equals("etcd") ? planRemoval(server) : planDns(server)).refusals());
-      findings
-          .list(new MasterNames(Map.of()))
+      Plan plan = arguments[0].equals("etcd") ? planRemoval(server) : planDns(server);
+      plan.refusals()
           .forEach(why -> System.out.println(why.code() + " " + why.found() + " " + why.next()));
     }
 
