@@ -3,6 +3,7 @@ package example;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.testkit.Lab;
@@ -139,11 +140,15 @@ class EmbeddingIT {
   }
 
   private static void saveSnapshot(Path file) {
-    Snapshot.save(
+    EtcdCluster etcd =
         EtcdCluster.at(LAB.etcd().endpoint(LAB.host("a")))
             .tls(LAB.etcd().ca(), LAB.etcd().cert(), LAB.etcd().key())
-            .build(),
-        file);
+            .build();
+    // On a busy machine, the first handshake of a new JVM can be too slow for etcd.
+    await("a snapshot")
+        .atMost(Duration.ofMinutes(2))
+        .ignoreException(RefusedException.class)
+        .untilAsserted(() -> Snapshot.save(etcd, file));
   }
 
   private static String etcdctl(String arguments) {
