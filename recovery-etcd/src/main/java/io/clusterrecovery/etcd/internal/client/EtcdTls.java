@@ -9,7 +9,9 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.Setting;
 import io.grpc.netty.GrpcSslContexts;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -183,11 +185,16 @@ public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles {
           "Give the certificate and the key that were made together.",
           null);
     }
-    return GrpcSslContexts.forClient()
-        .keyStoreType("JKS")
-        .trustManager(ca.certificates())
-        .keyManager(own, chain)
-        .build();
+    SslContext context =
+        GrpcSslContexts.forClient()
+            .keyStoreType("JKS")
+            .trustManager(ca.certificates())
+            .keyManager(own, chain)
+            .build();
+    // For its first engine, Netty 4.1 loads all of Bouncy Castle's provider. On a busy machine that
+    // takes seconds, which must not count against the limits of a handshake and a call.
+    ReferenceCountUtil.release(context.newEngine(UnpooledByteBufAllocator.DEFAULT));
+    return context;
   }
 
   private static RefusedException refused(String found) {
