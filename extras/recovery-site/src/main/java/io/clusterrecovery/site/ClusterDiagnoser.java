@@ -66,7 +66,8 @@ public final class ClusterDiagnoser {
     notes.addAll(cluster.site().sharedAddressWarnings());
     notes.addAll(cluster.warnings());
     Set<String> unproven = new ConcurrentSkipListSet<>();
-    KubernetesLook kubernetes = new KubernetesLook(cluster, unproven::add);
+    ApiServerLook servers = new ApiServerLook(cluster, unproven::add);
+    WebhookLook webhooks = new WebhookLook(servers);
 
     NewestBackup newest = new NewestBackup(cluster);
     EtcdDiagnoser.Builder etcd =
@@ -87,7 +88,7 @@ public final class ClusterDiagnoser {
     etcd.backupMembers(newest::awaitMembers);
     for (ClusterHost host : cluster.hosts()) {
       Master master = host.master();
-      Supplier<List<Cause>> api = () -> kubernetes.findWebhooks(host.name());
+      Supplier<List<Cause>> api = () -> webhooks.findWebhooks(host.name());
       if (host.runs(ClusterHost.Role.ETCD)) {
         etcd.member(
             host.name(),
@@ -101,12 +102,12 @@ public final class ClusterDiagnoser {
       }
     }
     List<Link> links = new ArrayList<>();
-    EtcdDiagnosis found = etcd.build().diagnose(kubernetes::prove, links::add);
-    if (kubernetes.hasMissedWebhooks()) {
+    EtcdDiagnosis found = etcd.build().diagnose(servers::prove, links::add);
+    if (webhooks.hasMissedWebhooks()) {
       links.clear();
-      found = etcd.build().diagnose(kubernetes::prove, links::add);
+      found = etcd.build().diagnose(servers::prove, links::add);
     }
-    kubernetes
+    webhooks
         .explainUnreadWebhooks()
         .ifPresent(
             note -> {
@@ -123,19 +124,20 @@ public final class ClusterDiagnoser {
       boolean differ =
           found.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.MASTERS_DIFFER);
       Supplier<List<Cause>> differences =
-          differ ? List::of : Concurrently.supply(kubernetes::compareServers);
-      OtherNodes others = kubernetes.findOtherNodes().orElse(OtherNodes.NONE);
+          differ ? List::of : Concurrently.supply(servers::compareServers);
+      NodeLook nodes = new NodeLook(cluster, servers, unproven::add);
+      OtherNodes others = nodes.findOtherNodes().orElse(OtherNodes.NONE);
       links.addAll(others.links());
       notes.addAll(others.notes());
       unproven.addAll(others.unproven());
       Optional<WaitingNodes> waiting =
-          kubernetes.findWaitingNodes(notes::add, new Chain(links).isProven());
+          nodes.findWaitingNodes(notes::add, new Chain(links).isProven());
       found =
           LaterCauses.add(
               waiting.isPresent() ? waiting.get().addTo(found) : found,
               Stream.concat(differences.get().stream(), others.causes().stream()).toList());
     }
-    found = LaterCauses.add(found, kubernetes.findReportedFaults(links));
+    found = LaterCauses.add(found, servers.findReportedFaults(links));
     unproven.addAll(new Chain(links).unproven());
 
     ClusterApi.findNote(cluster, found).ifPresent(notes::add);

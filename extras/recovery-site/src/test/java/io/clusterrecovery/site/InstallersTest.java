@@ -113,7 +113,7 @@ class InstallersTest {
     write("/kubelet.service", "--node-labels=node-role.kubernetes.io/" + role);
 
     try (ClusterDescription cluster = read("openshift4")) {
-      assertThat(new KubernetesLook(cluster, claim -> {}).prove("a", Duration.ofSeconds(1)))
+      assertThat(new ApiServerLook(cluster, claim -> {}).prove("a", Duration.ofSeconds(1)))
           .hasSize(links);
     }
   }
