@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -29,6 +30,23 @@ final class Participants {
         .forEachOrdered(master -> facts.add(new Fact(LOST, master)));
     recovery.given().forEach(master -> facts.add(new Fact(NEW, text(master))));
     return facts;
+  }
+
+  /**
+   * {@return the new masters for a screen, which may also say that a host of the same name is off}
+   */
+  static List<String> joining(Plan plan) {
+    return plan.values(NEW).stream()
+        .map(
+            master ->
+                plan.values(LOST).stream().map(Participants::name).anyMatch(name(master)::equals)
+                    ? "a new host as " + master
+                    : master)
+        .toList();
+  }
+
+  private static String name(String master) {
+    return master.split(AT, 2)[0];
   }
 
   static List<Fact> in(Plan plan) {

@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+
 import io.clusterrecovery.internal.shared.LossEntry;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Presenter;
@@ -133,7 +134,7 @@ final class PlanSummary {
     }
     // A loss that grows while a person reads the plan is a note, and so not in the fingerprint.
     all(plans, PlanNotes.LOSS::in).forEach(loss -> lines.add(presenter.wrap("  lost     ", loss)));
-    add("  joins    ", all(plans, plan -> plan.values(Participants.NEW)), lines);
+    add("  joins    ", all(plans, Participants::joining), lines);
     lines.addAll(names(plans, length));
     List<Change> changes = plans.stream().flatMap(plan -> plan.changes().stream()).toList();
     if (!changes.isEmpty()) {

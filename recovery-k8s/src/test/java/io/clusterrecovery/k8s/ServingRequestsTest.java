@@ -1,7 +1,6 @@
 package io.clusterrecovery.k8s;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonParser;
 import io.clusterrecovery.Change;
@@ -81,7 +80,7 @@ class ServingRequestsTest extends ApproverSetup {
   }
 
   @Test
-  void approve_planIsOutdated_isRefused() {
+  void approve_clusterHasApprovedSinceThePlan_goesOn() {
     alive("master-0", clock.now());
     configured("{}");
     api.add(RequestFixture.client(NODE).named("client"));
@@ -89,8 +88,7 @@ class ServingRequestsTest extends ApproverSetup {
     Plan before = run().plan(approver);
     api.approveByCluster("client");
 
-    assertThatThrownBy(() -> approver.approve(before)).hasMessageContaining("PLAN_DRIFTED");
-    assertThat(approver.approve(approver.plan()).approved()).isEmpty();
+    assertThat(approver.approve(before).approved()).isEmpty();
   }
 
   @Test

@@ -27,6 +27,7 @@ import io.clusterrecovery.etcd.OpenShift4Snapshot;
 import io.clusterrecovery.internal.shared.PrivateFolder;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.Sha256;
+import io.clusterrecovery.internal.shared.UnreadNotes;
 import io.clusterrecovery.site.ClusterDescription;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,9 +112,10 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
   public Prepared<TakenBackup> prepare(RunContext run) {
     Envelope.requireZstd();
     Optional<SigningKey> key = settings.section().path("signingKey").map(SigningKey::read);
-    BackupLook look = BackupLook.at(cluster, settings);
+    List<String> warnings = new ArrayList<>();
+    BackupLook look = UnreadNotes.collect(warnings::add, () -> BackupLook.at(cluster, settings));
     SenderRules rules = look.senders().rules();
-    List<String> warnings = new ArrayList<>(rules.warnings());
+    warnings.addAll(rules.warnings());
     Optional<Backup> previous =
         previous(run.clock().now(), new AbandonedBackups(cluster, look.senders()), warnings::add);
     Optional<Refusal> loss =
@@ -124,7 +126,8 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
     if (!refusals.isEmpty()) {
       throw new RefusedException(refusals);
     }
-    Contents contents = look.contents(run.clock().now(), previous);
+    Contents contents =
+        UnreadNotes.collect(warnings::add, () -> look.contents(run.clock().now(), previous));
     Manifest manifest = contents.manifest();
     Change change =
         Change.of(

@@ -144,10 +144,19 @@ final class ClusterConnections implements AutoCloseable {
   String target(Master master) {
     return targets.computeIfAbsent(
         master,
-        any ->
-            described(master)
-                .map(this::chooseTarget)
-                .orElseGet(() -> access.target(master.name(), master.address())));
+        any -> described(master).map(this::chooseTarget).orElseGet(() -> chooseNewTarget(master)));
+  }
+
+  /** The SSH alias of a name may still lead to the old host of that name. */
+  private String chooseNewTarget(Master master) {
+    String target = access.target(master.name(), master.address());
+    boolean old =
+        target.equals(master.name())
+            && site.hosts().stream()
+                .map(ClusterHost::master)
+                .filter(known -> known.name().equals(master.name()))
+                .anyMatch(known -> HostAccess.resolvesTo(access.hostName(target), known.address()));
+    return old ? access.target(master.address(), master.address()) : target;
   }
 
   private String chooseTarget(ClusterHost host) {

@@ -32,7 +32,10 @@ public final class Replanning {
 
   /** {@return whether the accepted plans have advised this setting} */
   public static boolean wasAdvised(Setting setting) {
-    return ACCEPTED.get().stream()
-        .anyMatch(plan -> PlanNotes.ADVISED.in(plan).contains(setting.name()));
+    return acceptedNotes(PlanNotes.ADVISED).contains(setting.name());
+  }
+
+  public static List<String> acceptedNotes(PlanNotes kind) {
+    return ACCEPTED.get().stream().flatMap(plan -> kind.in(plan).stream()).toList();
   }
 }

@@ -64,7 +64,9 @@ final class LossLine {
     } else if (source instanceof RestoreSource.Survivor && lostMembers) {
       parts.add("unknown: any writes that only the lost members had");
     } else if (source instanceof RestoreSource.Survivor && parts.isEmpty()) {
-      notes.addAll(RestoreLoss.remark("nothing: no member has newer data than " + survivor));
+      // etcd does not sync a new commit index (raft's MustSync), and --force-new-cluster drops the
+      // entries above it. So no file shows the last writes that were acknowledged before a crash.
+      parts.add("at most the last moment's writes: no member shows newer data than " + survivor);
     }
     parts.stream().map(PlanNotes.LOSS::of).forEach(notes::add);
     return Plans.with(compared, facts, notes);

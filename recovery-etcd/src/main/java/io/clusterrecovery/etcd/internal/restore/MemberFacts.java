@@ -1,8 +1,10 @@
 package io.clusterrecovery.etcd.internal.restore;
 
 import io.clusterrecovery.Fact;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.etcd.internal.members.Patience;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Replanning;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +16,7 @@ import java.util.List;
  * find differences from the accepted one. It asks each member again, but briefly. Its result counts
  * only if it has the accepted facts; otherwise a full look follows.
  */
-record MemberFacts(List<Fact> all) {
+record MemberFacts(List<Fact> all, QuorumObservation.Source source) {
   private static final String LIST = "members, as listed by ";
   private static final String MEMBER = "member";
 
@@ -22,22 +24,26 @@ record MemberFacts(List<Fact> all) {
     List<Fact> facts = new ArrayList<>();
     facts.add(new Fact(LIST + seen.source(), String.join(", ", seen.names())));
     seen.members().forEach(member -> facts.add(new Fact(MEMBER, member.fact())));
-    return new MemberFacts(facts);
+    return new MemberFacts(facts, seen.source());
   }
 
-  static MemberFacts accepted() {
-    return new MemberFacts(
-        Replanning.acceptedFacts().stream()
-            .filter(fact -> fact.name().equals(MEMBER) || fact.name().startsWith(LIST))
-            .toList());
+  void addTo(Plan.Builder plan) {
+    all.forEach(fact -> plan.fact(fact.name(), fact.value()));
+    plan.note(PlanNotes.MEMBER_SOURCE.of(source.name()));
   }
 
-  /** {@return the patience that is enough to check these facts} */
-  Patience patience() {
-    if (all.isEmpty()) {
+  /** The first fact lists all members, so none can be missing. */
+  boolean areAccepted() {
+    return Replanning.acceptedFacts().containsAll(all);
+  }
+
+  /** {@return the patience that is enough to check the accepted facts} */
+  static Patience patience() {
+    List<String> sources = Replanning.acceptedNotes(PlanNotes.MEMBER_SOURCE);
+    if (sources.isEmpty()) {
       return Patience.FULL;
     }
-    return all.get(0).name().equals(LIST + QuorumObservation.Source.ETCD)
+    return sources.contains(QuorumObservation.Source.ETCD.name())
         ? Patience.SHORT_WITH_OTHERS
         : Patience.SHORT;
   }

@@ -68,7 +68,7 @@ public final class RestorePlanner {
         inRecovery,
         operation,
         run,
-        isGateAhead(settings, run) ? MemberFacts.accepted().patience() : Patience.FULL);
+        isGateAhead(settings, run) ? MemberFacts.patience() : Patience.FULL);
   }
 
   private RestorePlanner(
@@ -103,7 +103,7 @@ public final class RestorePlanner {
   }
 
   private boolean needsFullLook(QuorumObservation seen) {
-    return patience != Patience.FULL && !MemberFacts.of(seen).equals(MemberFacts.accepted());
+    return patience != Patience.FULL && !MemberFacts.of(seen).areAccepted();
   }
 
   public Prepared<RestoreResult> prepared() {
@@ -458,7 +458,7 @@ public final class RestorePlanner {
   }
 
   private void describe(QuorumObservation seen, boolean votersKnown) {
-    MemberFacts.of(seen).all().forEach(fact -> plan.fact(fact.name(), fact.value()));
+    MemberFacts.of(seen).addTo(plan);
     if (settings.kind().emptyHost() && seen.status().isEmpty()) {
       plan.warn(
           "The SDK knows only the members in the snapshot. Make sure that masters that joined later are off too.");

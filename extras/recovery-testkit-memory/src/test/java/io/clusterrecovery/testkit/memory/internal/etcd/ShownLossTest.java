@@ -9,7 +9,7 @@ class ShownLossTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "3: log bc; own a @1 kill | lost nothing: no member has newer data than a",
+        "3: log bc; own a @1 kill | lost at most the last moment's writes: no member shows newer data than a",
         "3: off bc; own a lost=bc @1 kill | lost unknown: any writes that only the lost members had",
         "3: off bc; log a; copy a lost=bc @1 kill | lost unknown: any writes that had not reached",
         "3: off bc; db a; restore a lost=bc @1 kill | lost unknown: all changes after the snapshot",
