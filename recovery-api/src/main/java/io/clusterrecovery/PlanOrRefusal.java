@@ -2,10 +2,16 @@ package io.clusterrecovery;
 
 import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.PendingCalls;
+import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.UnreadNotes;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Looks at the world on behalf of a step; a failure to look is a reason to refuse. */
 final class PlanOrRefusal {
@@ -15,7 +21,7 @@ final class PlanOrRefusal {
     Prepared<R> prepared =
         PendingCalls.run(
             "the plan of '" + step.operation() + "'",
-            () -> ReadOnlyWork.run(() -> look(step, run)));
+            () -> ReadOnlyWork.run(() -> lookWithNotes(step, run)));
     List<Code> codes = prepared.plan().refusals().stream().map(Refusal::code).toList();
     if (!Thread.currentThread().isInterrupted() || codes.equals(List.of(Code.INTERRUPTED))) {
       return prepared;
@@ -27,6 +33,21 @@ final class PlanOrRefusal {
             "The thread was interrupted while it planned '%s'.".formatted(step.operation()),
             "Start again when you are ready.");
     return refused(step, List.of(interrupted), new RefusedException(interrupted, null));
+  }
+
+  private static <R> Prepared<R> lookWithNotes(RecoveryStep<R> step, RunContext run) {
+    Set<String> unread = new TreeSet<>();
+    Prepared<R> looked = UnreadNotes.collect(unread::add, () -> look(step, run));
+    Plan plan = looked.plan();
+    return unread.isEmpty()
+        ? looked
+        : new Prepared<>(
+            Plans.with(
+                plan,
+                plan.facts(),
+                Stream.concat(plan.notes().stream(), unread.stream().map(PlanNotes.UNSEEN::of))
+                    .toList()),
+            looked.act());
   }
 
   private static <R> Prepared<R> look(RecoveryStep<R> step, RunContext run) {

@@ -14,6 +14,7 @@ import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Replanning;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.internal.shared.Task;
+import io.clusterrecovery.internal.shared.UnreadNotes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -398,7 +399,11 @@ public final class RunContext {
     try {
       R result =
           LibraryConflicts.refusing(
-              () -> settings.locks().proving(() -> prepared.act().apply(own)));
+              () ->
+                  settings
+                      .locks()
+                      .proving(
+                          () -> UnreadNotes.collect(own::line, () -> prepared.act().apply(own))));
       own.changes.tasks().commitPlanned();
       return result;
     } catch (RuntimeException e) {

@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.UnreadNotes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,12 +57,13 @@ public final class ClusterDiagnoser {
    * @throws RefusedException if the snapshot cannot be used, or the platform has no diagnosis
    */
   public Diagnosis diagnose() {
-    return LibraryConflicts.refusing(this::look);
+    Set<String> notes = new ConcurrentSkipListSet<>();
+    return LibraryConflicts.refusing(() -> UnreadNotes.collect(notes::add, () -> look(notes)));
   }
 
-  private Diagnosis look() {
+  private Diagnosis look(Set<String> notes) {
     ClusterConnections connections = cluster.connections();
-    Set<String> notes = new ConcurrentSkipListSet<>();
+
     cluster.site().snapshotFolderWarning().ifPresent(notes::add);
     notes.addAll(cluster.site().sharedAddressWarnings());
     notes.addAll(cluster.warnings());

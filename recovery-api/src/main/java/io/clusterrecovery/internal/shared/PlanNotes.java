@@ -131,7 +131,9 @@ public enum PlanNotes {
   /** {@return the notes for a plan that includes this one} Those for people name the operation. */
   public static List<String> forOuterPlan(Plan plan) {
     return plan.notes().stream()
-        .map(note -> isForPeople(note) ? plan.operation() + ": " + note : note)
+        .map(
+            note ->
+                isForPeople(note) && !UNSEEN.isKindOf(note) ? plan.operation() + ": " + note : note)
         .toList();
   }
 

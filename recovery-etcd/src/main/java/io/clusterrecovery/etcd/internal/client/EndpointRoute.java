@@ -1,11 +1,14 @@
 package io.clusterrecovery.etcd.internal.client;
 
+import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,10 +49,15 @@ public final class EndpointRoute implements AutoCloseable {
     return endpoint.getAuthority();
   }
 
-  /** Throws if the host has forbidden the last connection: etcd was not asked then. */
+  /** Throws if the host has forbidden the last connection, or lost it: etcd was not asked then. */
   void requireAllowed() {
     if (tunnel != null) {
       tunnel.lastFailure().ifPresent(ForbiddenTunnels::rethrow);
+      Optional<RecoveryException> broken = ForbiddenTunnels.findBreak(tunnel);
+      // A run outwaits a new login. A look must not take the break for etcd's silence.
+      if (broken.isPresent() && ReadOnlyWork.isActive()) {
+        throw broken.get();
+      }
     }
   }
 
