@@ -23,6 +23,7 @@ import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -306,7 +307,7 @@ public final class MemberExpander implements RecoveryStep<Membership> {
           new GrowthSettings(
               cluster,
               adds.stream().map(add -> add.addedBy(how)).toList(),
-              Map.copyOf(hosts),
+              Collections.unmodifiableMap(new LinkedHashMap<>(hosts)),
               List.copyOf(probeHosts),
               how,
               how instanceof RestoreMethod method ? Optional.of(guard(method)) : Optional.empty(),

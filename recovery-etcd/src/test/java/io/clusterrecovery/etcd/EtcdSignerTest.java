@@ -15,11 +15,15 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.SignerPods;
+import io.clusterrecovery.internal.shared.FinishedWork;
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeSignerPods;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -229,6 +233,28 @@ class EtcdSignerTest {
     assertThatIllegalStateException()
         .isThrownBy(() -> builder.hostname("b"))
         .withMessage("hostname was already set to 'a'");
+  }
+
+  @Test
+  void during_shownPlan_runs() {
+    PlanContract.by(clock)
+        .assertRuns("EtcdSigner.during(RecoveryStep)", () -> signer().during(growing(own -> {})));
+  }
+
+  @Test
+  void during_workWasFinishedSinceThePlan_startsNoSigner() {
+    AtomicBoolean grown = new AtomicBoolean();
+    RecoveryStep<String> growth =
+        new ForwardingStep<>(
+            growing(own -> {}),
+            planning -> {
+              Prepared<String> left = step(grown.get() ? "" : "grow", own -> {}).prepare(planning);
+              return new Prepared<>(FinishedWork.allow(left.plan()), left.act());
+            });
+
+    assertThat(
+            PlanContract.by(clock).assertRunsAfter(signer().during(growth), () -> grown.set(true)))
+        .isEmpty();
   }
 
   private void leaveAPod() {

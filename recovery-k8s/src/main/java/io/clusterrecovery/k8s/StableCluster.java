@@ -7,6 +7,7 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
@@ -87,7 +88,8 @@ public final class StableCluster implements RecoveryStep<OnCluster<List<String>>
       plan.change(StabilityRun.CHANGE);
     }
     return new Prepared<>(
-        plan.build(), own -> new OnCluster.There<>(await(stable, own.at("OpenShift's operators"))));
+        FinishedWork.allow(plan.build(), List.of()),
+        own -> new OnCluster.There<>(await(stable, own.at("OpenShift's operators"))));
   }
 
   private List<String> await(boolean stable, RunContext run) {

@@ -12,6 +12,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.Fact;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
@@ -20,8 +21,11 @@ import io.clusterrecovery.k8s.internal.api.ListedObjects;
 import io.clusterrecovery.k8s.internal.csr.FakeApi;
 import io.clusterrecovery.k8s.internal.nodes.LeaderLock;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.FakeHost;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -218,6 +222,25 @@ class ControlPlaneTest {
     assertThatIllegalArgumentException().isThrownBy(() -> builder.limit(Duration.ZERO));
     builder.limit(Duration.ofMinutes(1));
     assertThatIllegalStateException().isThrownBy(() -> builder.limit(Duration.ofMinutes(2)));
+  }
+
+  @Test
+  void carryOut_shownPlan_runs() {
+    PlanContract.by(clock).assertRunsReadOnly("ControlPlane", () -> controlPlane().build());
+  }
+
+  /** The order of a hash table would give another fingerprint in another process. */
+  @Test
+  void plan_severalMachines_listsThemInTheGivenOrder() {
+    List<String> nodes = List.of("c", "h", "a", "f", "b", "g", "e", "d");
+    ControlPlane.Builder waiting = controlPlane();
+    for (String node : nodes) {
+      FakeHost host = FakeHost.named(node);
+      host.on("machine-id").prints(node);
+      waiting.machine(node, host);
+    }
+
+    assertThat(waiting.build().plan().facts()).extracting(Fact::value).isEqualTo(nodes);
   }
 
   private ControlPlane.Builder controlPlane() {

@@ -15,6 +15,7 @@ import io.clusterrecovery.k8s.internal.csr.Certificates;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import io.kubernetes.client.openapi.ApiClient;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -145,7 +146,7 @@ class EndpointCheckTest {
   @Test
   void plan_nameOfALostMaster_warns() {
     survivor.file(ADMIN, kubeconfig("api.example.com"));
-    survivor.on("ahosts -- api.example.com").prints("127.0.0.10  STREAM api\n127.0.0.10  DGRAM\n");
+    survivor.on("ahosts api.example.com").prints("127.0.0.10  STREAM api\n127.0.0.10  DGRAM\n");
 
     assertThat(check().plan().warnings()).singleElement().asString().contains("master-0");
   }
@@ -278,5 +279,13 @@ class EndpointCheckTest {
             EndpointCheck.on(new ApiClient(), own, List.of(files), List.of(other))
                 .findDependencies())
         .isEqualTo(Map.of("192.0.2.2:6443", List.of(other)));
+  }
+
+  @Test
+  void carryOut_shownPlan_runs() {
+    survivor.file(ADMIN, kubeconfig(SURVIVOR.address()));
+    serves(survivor, SURVIVOR.address());
+
+    PlanContract.by(clock).assertRunsReadOnly("EndpointCheck", this::check);
   }
 }

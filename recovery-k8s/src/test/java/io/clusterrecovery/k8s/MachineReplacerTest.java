@@ -15,6 +15,7 @@ import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -267,6 +268,11 @@ class MachineReplacerTest {
             .survivors(List.of(SURVIVOR))
             .restoredAt(clock.now());
     assertThatIllegalStateException().isThrownBy(builder::build).withMessageContaining("node-0");
+  }
+
+  @Test
+  void carryOut_shownPlan_runs() {
+    assertThat(PlanContract.by(clock).assertRuns("MachineReplacer", this::replacer)).hasSize(2);
   }
 
   private Runbook runbook(Path folder) {

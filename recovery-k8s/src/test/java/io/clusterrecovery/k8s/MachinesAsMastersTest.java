@@ -11,6 +11,7 @@ import io.clusterrecovery.k8s.internal.csr.RequestFixture;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.k8s.internal.openshift.MachineDocuments;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -116,6 +117,21 @@ class MachinesAsMastersTest {
     machine("m1", "m1", "InternalIP=10.0.0.13", "InternalDNS=m3");
     cluster.objects.put(CsrApi.V1.path("request"), RequestFixture.client("m3").document());
     assertThat(successors()).containsExactly(new Master("m3", "10.0.0.13"));
+  }
+
+  @Test
+  void carryOut_shownPlans_run() {
+    machine("m3", "m3", "InternalIP=10.0.0.13", "InternalDNS=m3");
+    cluster.objects.put(CsrApi.V1.path("request"), RequestFixture.client("m3").document());
+    PlanContract contract = PlanContract.by(new FakeClock());
+
+    contract.assertRunsReadOnly("Machines", () -> waiting().build());
+    contract.assertRunsReadOnly("Machines.asMasters()", () -> waiting().build().asMasters());
+    contract.assertRunsReadOnly(
+        "Machines.besides(ApiClient, List, Duration)",
+        () ->
+            Machines.besides(
+                cluster.client(), List.of(new Master("m0", "10.0.0.10")), Duration.ofSeconds(10)));
   }
 
   private List<Master> successors() {

@@ -8,6 +8,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.MemberList;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
@@ -15,11 +16,13 @@ import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.openshift.EtcdOperator;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +38,7 @@ class OperatorGrowthTest {
   private final FakeCluster cluster =
       new FakeCluster().knows(EtcdOperator.ETCDS).put(ETCD, "{'spec': {}}");
   private int looks;
+  private List<MemberList.Entry> listed = List.of(OLD);
 
   @AfterEach
   void stop() {
@@ -206,6 +210,54 @@ class OperatorGrowthTest {
           .asString()
           .contains("could not check", path);
     }
+  }
+
+  @Test
+  void carryOut_shownPlan_runs() {
+    // The contract plans three times.
+    PlanContract.by(clock)
+        .assertRuns("OperatorGrowth", () -> growth(look -> look < 3 ? voters(0) : voters(0, 1)));
+  }
+
+  @Test
+  void carryOut_operatorHasAddedOneSinceThePlan_waitsForTheOther() {
+    clock.duringPauses(() -> listed = voters(0, 1, 2));
+
+    assertThat(PlanContract.by(clock).assertRunsAfter(guardedGrowth(), () -> listed = voters(0, 1)))
+        .containsExactly("quorum-guard/off", "operator-growth", "quorum-guard/on");
+  }
+
+  @Test
+  void carryOut_operatorHasAddedAllSinceThePlan_changesNothing() {
+    assertThat(
+            PlanContract.by(clock).assertRunsAfter(guardedGrowth(), () -> listed = voters(0, 1, 2)))
+        .isEmpty();
+  }
+
+  @Test
+  void carryOut_voterHasLeftSinceThePlan_isDrift() {
+    PlanContract.by(clock).assertDriftsAfter(guardedGrowth(), () -> listed = voters(1, 2));
+  }
+
+  /** The growth to three masters, as a recovery composes it. */
+  private RecoveryStep<?> guardedGrowth() {
+    OperatorGrowth growth =
+        OperatorGrowth.on(cluster.client(), () -> listed)
+            .masters(
+                IntStream.range(0, 3).mapToObj(i -> new Master("m" + i, "10.0.0.1" + i)).toList())
+            .build();
+    return QuorumGuard.on(cluster.client())
+        .build()
+        .during(
+            OperatorRedeployer.on(cluster.client())
+                .reason("restored")
+                .only(ControlPlaneOperator.ETCD)
+                .build()
+                .ifStalled(growth));
+  }
+
+  private static List<MemberList.Entry> voters(int... masters) {
+    return IntStream.of(masters).mapToObj(i -> entry("m" + i, "10.0.0.1" + i, true)).toList();
   }
 
   private void machine(String name, String address) {

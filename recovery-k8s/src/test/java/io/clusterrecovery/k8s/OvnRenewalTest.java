@@ -15,6 +15,7 @@ import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -203,6 +204,18 @@ class OvnRenewalTest {
 
     assertThat(carryOut(renewal().without(OvnAction.DATABASES).without(OvnAction.NODES).build()))
         .hasSize(1);
+  }
+
+  @Test
+  void carryOut_shownPlans_run() {
+    openShift("4.14.0", "ovnkube-control-plane");
+    cluster.controllers = this::daemonSet;
+    master.on("renew-ovn").prints("");
+    PlanContract contract = PlanContract.by(new FakeClock());
+
+    contract.assertRuns("OvnRenewal", () -> renewal().build());
+    contract.assertRuns("OvnRenewal.onMasters()", () -> renewal().build().onMasters());
+    contract.assertRuns("OvnRenewal.onWorkers()", () -> renewal().build().onWorkers());
   }
 
   private void worker(String ready) {

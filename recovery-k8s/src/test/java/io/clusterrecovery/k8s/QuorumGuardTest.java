@@ -13,6 +13,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.internal.openshift.EtcdOperator;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -200,6 +201,27 @@ class QuorumGuardTest {
     assertThat(refused.code()).isEqualTo(Code.NOT_CONFIRMED);
     assertThat(refused.found()).doesNotContain("still off");
     assertThat(cluster.writes).isEmpty();
+  }
+
+  @Test
+  void during_shownPlan_runs() {
+    cluster.put(ETCD, "{'spec': {}}");
+
+    PlanContract.by(new FakeClock())
+        .assertRuns("QuorumGuard.during(RecoveryStep)", () -> guarded(growing()));
+  }
+
+  @Test
+  void during_workIsGoneThatOthersMayNotDo_isDrift() {
+    cluster.put(ETCD, "{'spec': {}}");
+    Plan shown = guarded(growing()).plan();
+    RecoveryStep<String> idle = guarded(new Inner(Plan.of("grow etcd", "etcd").build(), () -> {}));
+
+    assertThat(
+            catchThrowableOfType(
+                    RecoveryException.class, () -> RunContext.standalone().carryOut(idle, shown))
+                .code())
+        .isEqualTo(Code.PLAN_DRIFTED);
   }
 
   private void loseTheApi() {

@@ -18,6 +18,7 @@ import io.clusterrecovery.k8s.internal.api.ListedObjects;
 import io.clusterrecovery.k8s.internal.csr.Kubelet;
 import io.clusterrecovery.k8s.internal.csr.RequestFixture;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.util.List;
@@ -232,6 +233,49 @@ class ReadmissionTest extends ReadmissionSetup {
     assertThat(survey.waiting()).containsExactly(NODE, "worker-serving");
     assertThat(survey.silent()).containsExactly(NODE, "worker-dead");
     assertThat(survey.otherRequests()).containsExactly("ovn");
+  }
+
+  @Test
+  void approve_shownPlan_runs() {
+    silent(NODE, IP);
+    kubelet(NODE, IP).asksForClient();
+
+    PlanContract.by(clock).assertRuns("CsrApprover", () -> readmitting(NODE).build());
+  }
+
+  @Test
+  void approve_oneNodeWasReadmittedSinceThePlan_readmitsTheOther() {
+    silent(NODE, IP);
+    silent("worker-1", "10.0.2.2");
+    kubelet(NODE, IP).asksForClient();
+    kubelet("worker-1", "10.0.2.2").asksForClient();
+
+    assertThat(
+            PlanContract.by(clock)
+                .assertRunsAfter(
+                    readmitting(NODE, "worker-1").build(),
+                    () -> run().carryOut(readmitting(NODE).build())))
+        .containsExactly("approve-csr/worker-1/client", "approve-csr/worker-1/serving");
+  }
+
+  @Test
+  void approve_nodeHasAnotherAddressSinceThePlan_isDrift() {
+    silent(NODE, IP);
+
+    PlanContract.by(clock)
+        .assertDriftsAfter(readmitting(NODE).build(), () -> silent(NODE, "10.0.1.99"));
+  }
+
+  @Test
+  void approve_warningNamesAFurtherNodeSinceThePlan_isDrift() {
+    silent(NODE, IP);
+    silent("worker-1", "10.0.2.2");
+    Plan shown =
+        run().plan(readmitting("worker-1").readmitNode(NODE, host("expired certificate")).build());
+
+    assertThat(shown.changes()).isNotEmpty();
+    assertThatThrownBy(() -> run().carryOut(readmitting("worker-1", NODE).build(), shown))
+        .hasMessageContaining("has changed since the plan");
   }
 
   private RemoteHost host(String state) {

@@ -9,6 +9,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.k8s.internal.csr.Certificates;
 import io.clusterrecovery.k8s.internal.csr.FakeApi;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -85,6 +86,12 @@ class ReleaseCheckTest {
         .last()
         .asString()
         .startsWith("certificates were not looked at: GET /api/v1/secrets was answered with 403");
+  }
+
+  @Test
+  void carryOut_shownPlan_runs() {
+    PlanContract.by(clock)
+        .assertRunsReadOnly("ReleaseCheck", () -> ReleaseCheck.on(api.client(), "master-1"));
   }
 
   private List<String> found() {

@@ -13,6 +13,7 @@ import io.clusterrecovery.k8s.internal.api.ApiResource;
 import io.clusterrecovery.k8s.internal.openshift.EtcdOperator;
 import io.clusterrecovery.k8s.internal.openshift.FakeCluster;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -96,15 +97,7 @@ class StableClusterTest {
 
   @Test
   void ifStalled_nothingMoves_redeploysAndWaitsAgain() {
-    operator("True", "True", "False");
-    cluster.knows(EtcdOperator.ETCDS).put(ETCD_OPERATOR, "{'spec': {}, 'status': {}}");
-    cluster.controllers =
-        call -> {
-          if (call.startsWith("PATCH")) {
-            cluster.at(ETCD_OPERATOR).add("status", FakeCluster.json(ROLLED_OUT));
-            operator("True", "False", "False");
-          }
-        };
+    stallUntilRedeployed();
     RecoveryStep<OnCluster<List<String>>> step = helped();
     assertThat(step.plan().changes())
         .extracting(Change::what)
@@ -213,6 +206,63 @@ class StableClusterTest {
     assertThat(carryOut(step).optional()).isPresent();
   }
 
+  @Test
+  void carryOut_shownPlan_runs() {
+    operator("True", "True", "False");
+    clock.duringPauses(
+        () -> operator("True", clock.elapsed().toMinutes() < 10 ? "True" : "False", "False"));
+
+    PlanContract.by(clock)
+        .assertRuns("StableCluster", () -> StableCluster.on(cluster.client()).build());
+  }
+
+  @Test
+  void carryOut_shownPlansOfRedeployments_run() {
+    PlanContract contract = PlanContract.by(clock);
+    cluster
+        .knows(ApiResource.CLUSTER_VERSIONS)
+        .put(
+            ApiResource.CLUSTER_VERSIONS.path() + "/version",
+            "{'status': {'desired': {'version': '4.18.1'}}}");
+
+    stallUntilRedeployed();
+    contract.assertRuns("OperatorRedeployer", this::redeployer);
+    stallUntilRedeployed();
+    contract.assertRuns("OperatorRedeployer.ifStalled(RecoveryStep)", this::helped);
+    stallUntilRedeployed();
+    contract.assertRuns(
+        "ByRelease", () -> ByRelease.on(cluster.client(), 18, redeployer(), redeployer()));
+  }
+
+  @Test
+  void ifStalled_operatorsHaveFinishedSinceThePlan_changesNothing() {
+    stallUntilRedeployed();
+
+    assertThat(
+            PlanContract.by(clock)
+                .assertRunsAfter(helped(), () -> operator("True", "False", "False")))
+        .isEmpty();
+  }
+
+  private void stallUntilRedeployed() {
+    operator("True", "True", "False");
+    cluster.knows(EtcdOperator.ETCDS).put(ETCD_OPERATOR, "{'spec': {}, 'status': {}}");
+    cluster.controllers =
+        call -> {
+          if (call.startsWith("PATCH")) {
+            cluster.at(ETCD_OPERATOR).add("status", FakeCluster.json(ROLLED_OUT));
+            operator("True", "False", "False");
+          }
+        };
+  }
+
+  private OperatorRedeployer redeployer() {
+    return OperatorRedeployer.on(cluster.client())
+        .reason("restored")
+        .only(ControlPlaneOperator.ETCD)
+        .build();
+  }
+
   private void degradedIngress() {
     cluster.put(INGRESS, "{'metadata': {'name': 'ingress'}}");
     cluster.tell(INGRESS, "Degraded", "True", "", "no router");
@@ -223,11 +273,7 @@ class StableClusterTest {
   }
 
   private RecoveryStep<OnCluster<List<String>>> helped() {
-    return OperatorRedeployer.on(cluster.client())
-        .reason("restored")
-        .only(ControlPlaneOperator.ETCD)
-        .build()
-        .ifStalled(StableCluster.on(cluster.client()).build());
+    return redeployer().ifStalled(StableCluster.on(cluster.client()).build());
   }
 
   private void operator(String available, String progressing, String degraded) {

@@ -60,21 +60,11 @@ class PublicTypesTest {
         Checkout.module("compatibility")
             .resolve("src/test/resources/io/clusterrecovery/compatibility/public-types.txt");
     List<String> found =
-        BuiltClasses.ALL.stream()
-            .filter(
-                type ->
-                    type.getPackageName()
-                        .matches("io\\.clusterrecovery(\\.(etcd|k8s|aws|ssh|site|backup))?"))
-            .filter(PublicTypesTest::isVisible)
+        BuiltClasses.PUBLIC.stream()
             .map(type -> type.getName().substring("io.clusterrecovery.".length()).replace('$', '.'))
             .sorted()
             .toList();
 
     assertThat(found).containsExactlyInAnyOrderElementsOf(Files.readAllLines(list));
-  }
-
-  private static boolean isVisible(JavaClass type) {
-    return type.getModifiers().contains(JavaModifier.PUBLIC)
-        && type.getEnclosingClass().map(PublicTypesTest::isVisible).orElse(true);
   }
 }

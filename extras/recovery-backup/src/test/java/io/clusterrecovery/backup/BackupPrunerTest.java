@@ -12,6 +12,7 @@ import static org.mockito.Mockito.mock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,5 +180,49 @@ class BackupPrunerTest extends SiteFixture {
 
     assertThat(signature(running)).exists();
     assertThat(site.store.toFile().list()).hasSize(3);
+  }
+
+  @Test
+  void prune_shownPlan_runs() throws IOException {
+    Path old = site.add(50);
+    site.add(2);
+    site.add(1);
+    ClusterBackups backups = site.backups();
+
+    assertThat(
+            PlanContract.by(site.clock)
+                .assertRuns(
+                    "BackupPruner", () -> backups.pruner().keepWithin(Duration.ofDays(1)).build()))
+        .containsExactly(TestSite.name(old));
+  }
+
+  @Test
+  void prune_oneWasPrunedSinceThePlan_deletesTheOther() throws IOException {
+    site.add(3);
+    Path other = site.add(2);
+    site.add(1);
+    ClusterBackups backups = site.backups();
+
+    assertThat(
+            PlanContract.by(site.clock)
+                .assertRunsAfter(
+                    backups.pruner().keep(1).build(),
+                    () -> site.run().carryOut(backups.pruner().keep(2).build())))
+        .singleElement()
+        .asString()
+        .endsWith(TestSite.name(other));
+  }
+
+  @Test
+  void prune_backupThatWasToStayIsGone_isDrift() throws IOException {
+    site.add(3);
+    site.add(2);
+    site.add(1);
+    ClusterBackups backups = site.backups();
+
+    PlanContract.by(site.clock)
+        .assertDriftsAfter(
+            backups.pruner().keep(2).build(),
+            () -> site.run().carryOut(backups.pruner().keep(1).build()));
   }
 }

@@ -9,6 +9,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import io.kubernetes.client.openapi.ApiClient;
 import java.io.IOException;
 import java.time.Instant;
@@ -148,6 +149,12 @@ class LostNodesTest {
 
     assertThat(RunContext.standalone().carryOut(new LostNodes(client, List.of("master-1"))))
         .containsExactly("master-1");
+  }
+
+  @Test
+  void carryOut_shownPlan_runs() {
+    PlanContract.by(new FakeClock())
+        .assertRuns("LostNodes", () -> new LostNodes(client, List.of("master-1"), RESTORED));
   }
 
   private void assertRefusedAsAlive() {

@@ -139,7 +139,7 @@ class EmptiedEtcdBackupIT {
         0);
   }
 
-  private static OutageLab boot(Path reports) throws IOException {
+  static OutageLab boot(Path reports) throws IOException {
     System.setProperty("launch.root", Checkout.file("").toString());
     return new OutageLab(Outages.ETCD, reports, System.out);
   }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
@@ -53,21 +54,25 @@ class EarlyStartTest {
     snapshot = cluster.saveSnapshot();
     cluster.lose("m1", "m2");
     cluster.create("m3", "m4");
+    raiseTtls(TTL);
+  }
+
+  private void raiseTtls(Duration ttl) {
     cluster
         .route53()
         .listResourceRecordSets(list -> list.hostedZoneId(InMemoryCluster.ZONE_ID))
         .resourceRecordSets()
-        .forEach(this::raiseTtl);
+        .forEach(old -> raiseTtl(old, ttl));
   }
 
-  private void raiseTtl(ResourceRecordSet old) {
+  private void raiseTtl(ResourceRecordSet old, Duration ttl) {
     var change = software.amazon.awssdk.services.route53.model.Change.builder();
     var changes =
         List.of(
             change.action("DELETE").resourceRecordSet(old).build(),
             change
                 .action("CREATE")
-                .resourceRecordSet(old.toBuilder().ttl(TTL.toSeconds()).build())
+                .resourceRecordSet(old.toBuilder().ttl(ttl.toSeconds()).build())
                 .build());
     cluster
         .route53()
@@ -178,6 +183,34 @@ class EarlyStartTest {
     book(recovery().startEarly()).resume().orThrow();
 
     assertRecovered();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1", "false, 2", "true, 1", "true, 2"})
+  void run_recordsWereCorrectedSinceThePlan_recovers(boolean early, int corrected) {
+    // The warning about this TTL is also in the plan of the restore.
+    raiseTtls(Duration.ofHours(1));
+    Runbook book = book(early ? recovery().startEarly() : recovery());
+    RunbookPlan shown = RunbookPlan.fromJson(book.plan().toJson());
+    assertThat(shown.warnings()).anyMatch(warning -> warning.contains("old answers"));
+    for (int i = 1; i <= corrected; i++) {
+      cluster.carryOut(
+          cluster.dnsUpdater().record("etcd-" + i, cluster.address("m" + (i + 2))).build());
+    }
+
+    book.run(shown).orThrow();
+
+    assertThat(cluster.voters()).containsExactlyInAnyOrder("m0", "m3", "m4");
+  }
+
+  @Test
+  void run_recordGotAnotherAddressSinceThePlan_restoresNothing() {
+    RunbookPlan shown = book(recovery()).plan();
+    cluster.carryOut(cluster.dnsUpdater().record("etcd-1", cluster.address("m4")).build());
+
+    assertThatThrownBy(() -> book(recovery()).run(shown).orThrow())
+        .hasMessageContaining("has changed since the plan");
+    assertThat(cluster.hasQuorum()).isFalse();
   }
 
   private void assertRecovered() {

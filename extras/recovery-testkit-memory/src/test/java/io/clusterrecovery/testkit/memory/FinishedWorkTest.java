@@ -1,18 +1,15 @@
 package io.clusterrecovery.testkit.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterrecovery.Code;
 import io.clusterrecovery.Outcome;
-import io.clusterrecovery.Plan;
 import io.clusterrecovery.RecoveryStep;
-import io.clusterrecovery.RefusedException;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.etcd.MemberExpander;
+import io.clusterrecovery.etcd.MemberRemover;
 import io.clusterrecovery.k8s.CsrApprover;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -105,18 +102,29 @@ class FinishedWorkTest {
     assertDrift(restore, restore);
   }
 
-  private void runAfter(RecoveryStep<?> step, RecoveryStep<?> other) {
-    RunContext run = RunContext.builder().clock(cluster.clock()).build();
-    Plan shown = Plan.fromJson(run.plan(step).toJson());
-    assertThat(shown.changes()).isNotEmpty();
-    cluster.carryOut(other);
-    run.carryOut(step, shown);
+  @Test
+  void remove_memberWasRemoved_changesNothing() {
+    cluster.lose("m2");
+    MemberRemover remover = MemberRemover.of(cluster.etcd("m0"), "m2");
+
+    assertThat(runAfter(remover, remover)).isEmpty();
+  }
+
+  @Test
+  void remove_memberHasReturned_isDrift() {
+    cluster.stopEtcd("m2");
+
+    PlanContract.by(cluster.clock())
+        .assertDriftsAfter(
+            MemberRemover.of(cluster.etcd("m0"), "m2"), () -> cluster.startEtcd("m2"));
+  }
+
+  private List<String> runAfter(RecoveryStep<?> step, RecoveryStep<?> other) {
+    return PlanContract.by(cluster.clock()).assertRunsAfter(step, () -> cluster.carryOut(other));
   }
 
   private void assertDrift(RecoveryStep<?> step, RecoveryStep<?> other) {
-    assertThatThrownBy(() -> runAfter(step, other))
-        .isInstanceOfSatisfying(
-            RefusedException.class, e -> assertThat(e.code()).isEqualTo(Code.PLAN_DRIFTED));
+    PlanContract.by(cluster.clock()).assertDriftsAfter(step, () -> cluster.carryOut(other));
   }
 
   private RecoveryStep<?> pointing(String record, String host) {

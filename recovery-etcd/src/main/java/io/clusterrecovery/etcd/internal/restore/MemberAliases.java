@@ -71,6 +71,7 @@ final class MemberAliases {
             given ->
                 seen.named(given.getKey()).isEmpty() && hasPeerPort(settings, given.getValue()))
         .map(Map.Entry::getKey)
+        .sorted()
         .toList();
   }
 

@@ -14,6 +14,8 @@ import io.clusterrecovery.etcd.EtcdBackup;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.FakeHost;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import io.clusterrecovery.testkit.internal.etcdfiles.BoltBytes;
 import io.clusterrecovery.testkit.internal.etcdfiles.EtcdBytes;
 import java.net.URI;
@@ -83,6 +85,21 @@ class EtcdBackupTest {
 
     assertThat(code).isEqualTo(Code.SNAPSHOT_CORRUPT);
     assertThat(folder.resolve("new")).isEmptyDirectory();
+  }
+
+  @Test
+  void carryOut_shownPlans_run() {
+    PlanContract contract = PlanContract.by(new FakeClock());
+    FakeHost master = FakeHost.named("m0").file("/snapshot", "one").file("/resources", "two");
+    master.on("").prints("/snapshot\n/resources\n");
+
+    contract.assertRuns("EtcdBackup", () -> backup("plain"));
+    contract.assertRuns(
+        "EtcdBackup.withOpenShiftFilesFrom(RemoteHost)",
+        () -> backup("pair").withOpenShiftFilesFrom(master));
+
+    assertThat(folder.resolve("plain").toFile().list()).hasSize(1);
+    assertThat(folder.resolve("pair").toFile().list()).hasSize(3);
   }
 
   private EtcdBackup backup(String name) {

@@ -216,8 +216,10 @@ public final class FakeEtcd {
 
     @Override
     public void disarm(String memberId) {
-      throw new UnsupportedOperationException(
-          "the model of the simulated histories has alarms by member");
+      if (!alarms.isEmpty()) {
+        throw new UnsupportedOperationException(
+            "the model of the simulated histories has alarms by member");
+      }
     }
 
     @Override

@@ -7,7 +7,12 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.PrintedInventory;
+import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.RecordingHost;
+import io.clusterrecovery.etcd.SystemdEtcd;
+import io.clusterrecovery.etcd.internal.client.FakeEtcd;
+import io.clusterrecovery.testkit.FakeClock;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -129,6 +134,30 @@ class ControllerHoldTest {
 
     assertThat(plan.details()).contains("the restored state lacks: 3 deployments");
     assertThat(plan.changes()).extracting(Change::undo).containsExactly(Change.Undo.IMPOSSIBLE);
+  }
+
+  @Test
+  void releasing_shownPlan_runs() {
+    FakeClock clock = new FakeClock();
+    host.holds(
+            HeldControllers.RECORD,
+            """
+     {"run": "earlier", "since": "2026-11-23T00:00:00Z", "units": ["kube-scheduler"],
+      "folder": "/etc/kubernetes/manifests", "manifests": [], "lost": ["created pods default/a"]}
+     """)
+        .prints(PrintedInventory.PROCESSES, PrintedInventory.process("kube-scheduler"));
+
+    PlanContract.by(clock)
+        .assertRuns(
+            "PausableRestore.releasing()",
+            () ->
+                QuorumRestorer.on(host)
+                    .etcd(new FakeEtcd(clock).cluster())
+                    .member("one", FakeEtcd.peer("one"))
+                    .method(SystemdEtcd.unit("etcd"))
+                    .fromOwnData()
+                    .build()
+                    .releasing());
   }
 
   private Plan described() {

@@ -7,9 +7,11 @@ import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.k8s.CsrKind;
 import io.clusterrecovery.k8s.CsrState;
 import io.clusterrecovery.k8s.internal.csr.ReturningNode.Stage;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -44,32 +46,38 @@ final class ReadmissionPlanner {
           "This client is not allowed to create certificate requests, which keys on hosts need.",
           "Give the client this permission, or readmit the nodes without their hosts.");
     }
+    List<FinishedWork.Summary> summaries = new ArrayList<>();
     warn(
-        plan,
-        nodes,
-        node -> node.rules().planned().isSilent() && node.rules().kubelet().isEmpty(),
-        "No host confirms the keys of %s. A client request passes if it has no rival, so these kubelets must run and reach the API.");
+            plan,
+            nodes,
+            node -> node.rules().planned().isSilent() && node.rules().kubelet().isEmpty(),
+            "No host confirms the keys of %s. A client request passes if it has no rival, so these kubelets must run and reach the API.")
+        .ifPresent(summaries::add);
     warn(
-        plan,
-        nodes,
-        node -> node.rules().planned().lease() == ExistingNode.Lease.MISSING,
-        "The requests of %s will stay pending: the Node has no lease.");
+            plan,
+            nodes,
+            node -> node.rules().planned().lease() == ExistingNode.Lease.MISSING,
+            "The requests of %s will stay pending: the Node has no lease.")
+        .ifPresent(summaries::add);
     warn(
-        plan,
-        nodes,
-        node -> node.stage() == Stage.AMBIGUOUS,
-        "The client requests of %s will stay pending: they have different keys.");
+            plan,
+            nodes,
+            node -> node.stage() == Stage.AMBIGUOUS,
+            "The client requests of %s will stay pending: they have different keys.")
+        .ifPresent(summaries::add);
     warn(
-        plan,
-        nodes,
-        node -> node.stage() == Stage.SERVING_HELD,
-        "The serving request of %s will stay pending: it breaks a rule.");
+            plan,
+            nodes,
+            node -> node.stage() == Stage.SERVING_HELD,
+            "The serving request of %s will stay pending: it breaks a rule.")
+        .ifPresent(summaries::add);
     nodes.forEach(node -> add(plan, node));
     return FinishedWork.allow(
         plan.build(),
         nodes.stream()
             .map(node -> new Fact(node.name(), state(node.rules().planned(), true)))
-            .toList());
+            .toList(),
+        summaries);
   }
 
   private static String state(ExistingNode node, boolean reports) {
@@ -114,11 +122,14 @@ final class ReadmissionPlanner {
     }
   }
 
-  private static void warn(
+  private static Optional<FinishedWork.Summary> warn(
       Plan.Builder plan, List<ReturningNode> nodes, Predicate<ReturningNode> which, String text) {
     List<String> names = nodes.stream().filter(which).map(ReturningNode::name).toList();
-    if (!names.isEmpty()) {
-      plan.warn(text.formatted(String.join(", ", names)));
+    if (names.isEmpty()) {
+      return Optional.empty();
     }
+    String warning = text.formatted(String.join(", ", names));
+    plan.warn(warning);
+    return Optional.of(new FinishedWork.Summary(text, warning, names));
   }
 }

@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.HostCommands;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,8 @@ public record MachineIds(Map<String, String> byNode, List<Refusal> refusals) {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   public MachineIds {
-    byNode = Map.copyOf(byNode);
+    // A plan lists these, and the order of Map.copyOf differs between processes.
+    byNode = Collections.unmodifiableMap(new LinkedHashMap<>(byNode));
     refusals = List.copyOf(refusals);
   }
 

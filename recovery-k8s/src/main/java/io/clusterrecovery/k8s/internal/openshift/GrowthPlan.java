@@ -1,12 +1,15 @@
 package io.clusterrecovery.k8s.internal.openshift;
 
 import com.google.gson.JsonObject;
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Fact;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.MemberList;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.internal.shared.Task;
@@ -28,6 +31,7 @@ import java.util.Optional;
 public record GrowthPlan(
     KubeApi api, MemberList members, List<Master> masters, Duration limit, Duration stallLimit) {
   public static final String OPERATION = "await etcd's growth by its operator";
+  private static final String VOTES = "votes";
 
   public Prepared<List<MemberList.Entry>> prepared(RunContext run) {
     Optional<JsonObject> operator =
@@ -36,7 +40,7 @@ public record GrowthPlan(
     List<Master> missing = view.missing(masters);
     Plan.Builder plan = Plan.of(OPERATION, api.address());
     masters.forEach(
-        master -> plan.fact(master.name(), missing.contains(master) ? "has no vote" : "votes"));
+        master -> plan.fact(master.name(), missing.contains(master) ? "has no vote" : VOTES));
     view.others(masters).forEach(other -> plan.note("Another member of etcd: " + other + "."));
     if (!missing.isEmpty()) {
       plan.change(GrowthRun.change(missing));
@@ -58,7 +62,7 @@ public record GrowthPlan(
     }
     view.idleness().ifPresent(plan::refuse);
     return new Prepared<>(
-        plan.build(),
+        allowFinished(plan.build(), missing),
         own -> {
           List<MemberList.Entry> grown =
               missing.isEmpty()
@@ -74,5 +78,16 @@ public record GrowthPlan(
               .forEach(subject -> OpenTasks.close(own, subject));
           return grown;
         });
+  }
+
+  /** The operator adds members whether or not this step runs. */
+  private Plan allowFinished(Plan plan, List<Master> missing) {
+    Change change = GrowthRun.change(missing);
+    return FinishedWork.allow(
+        plan,
+        masters.stream().map(master -> new Fact(master.name(), VOTES)).toList(),
+        List.of(
+            new FinishedWork.Summary(
+                change.id(), change.toString(), missing.stream().map(Master::name).toList())));
   }
 }

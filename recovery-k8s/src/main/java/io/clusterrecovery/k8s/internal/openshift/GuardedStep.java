@@ -6,6 +6,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import io.clusterrecovery.k8s.internal.api.ApiCalls;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
@@ -53,7 +54,9 @@ public record GuardedStep<R>(KubeApi api, Duration limit, RecoveryStep<R> inner)
     if (rules.turnsOn()) {
       plan.change(GuardRules.ON);
     }
-    return new Prepared<>(plan.build(), acting -> act(prepared, rules, acting));
+    return new Prepared<>(
+        FinishedWork.allowAround(plan.build(), prepared.plan(), List.of()),
+        acting -> act(prepared, rules, acting));
   }
 
   private R act(Prepared<R> prepared, GuardRules rules, RunContext run) {

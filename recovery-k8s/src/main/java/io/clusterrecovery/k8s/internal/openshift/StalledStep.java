@@ -7,7 +7,9 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.ForwardingStep;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -36,7 +38,8 @@ public record StalledStep<R>(
       then.changes().forEach(change -> plan.change(onlyIfStalled(change)));
       then.refusals().forEach(plan::refuse);
     }
-    return new Prepared<>(plan.build(), acting -> act(prepared, acting));
+    return new Prepared<>(
+        FinishedWork.allowAround(plan.build(), first, List.of()), acting -> act(prepared, acting));
   }
 
   private static Change onlyIfStalled(Change change) {

@@ -12,7 +12,9 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.backup.TestSite;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.site.ClusterDescription;
+import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -23,14 +25,7 @@ class KubeadmSetUpTest {
     FakeHost host = FakeHost.named("new-0");
     host.on("");
     host.on("phase preflight").fails(1, "port 6443 is in use");
-    EmptyHosts site =
-        new EmptyHosts(
-            mock(ClusterDescription.class, RETURNS_DEEP_STUBS),
-            TestSite.CONTENTS,
-            "00",
-            List.of(new Master("new-0", "10.0.102.101")),
-            master -> host);
-    when(site.platformSettings().yaml("join")).thenReturn("");
+    EmptyHosts site = siteOn(host);
     RunContext run = RunContext.standalone();
     List<MarkedStep.Work> works =
         new KubeadmSetUp(KubeadmFirstMaster.of(site))
@@ -40,5 +35,27 @@ class KubeadmSetUpTest {
         .hasMessageContaining("port 6443 is in use");
 
     assertThat(host.commands()).extracting(HostScripts::nameOf).doesNotContain("clear-kubeadm.sh");
+  }
+
+  @Test
+  void setUp_shownPlan_runs() {
+    FakeHost host = FakeHost.named("new-0");
+    host.on("");
+    host.on("look.sh").prints("kubeadm=v1.34.1\nunit=kubelet\nprogram=kubectl\nprogram=etcdutl\n");
+
+    PlanContract.by(new FakeClock())
+        .assertRuns("FirstMaster.setUp()", () -> KubeadmFirstMaster.of(siteOn(host)).setUp());
+  }
+
+  private static EmptyHosts siteOn(FakeHost host) {
+    EmptyHosts site =
+        new EmptyHosts(
+            mock(ClusterDescription.class, RETURNS_DEEP_STUBS),
+            TestSite.CONTENTS,
+            "00",
+            List.of(new Master("new-0", "10.0.102.101")),
+            master -> host);
+    when(site.platformSettings().yaml("join")).thenReturn("");
+    return site;
   }
 }

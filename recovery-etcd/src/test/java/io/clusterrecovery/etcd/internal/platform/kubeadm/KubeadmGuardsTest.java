@@ -6,12 +6,14 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mockStatic;
 
 import io.clusterrecovery.Change;
+import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.HostState;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.etcd.KubeadmCertificates;
+import io.clusterrecovery.etcd.KubeadmJoin;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.internal.client.FakeEtcd;
@@ -19,6 +21,7 @@ import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;
+import io.clusterrecovery.testkit.internal.contract.PlanContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,6 +78,25 @@ class KubeadmGuardsTest {
     assertThatThrownBy(() -> renew(RenewableCertificate.YEAR)).hasMessageContaining("serves again");
   }
 
+  @Test
+  void renew_shownPlan_runs() {
+    withCertificate(
+        RenewableCertificate.YEAR,
+        () ->
+            PlanContract.by(clock)
+                .assertRuns(
+                    "KubeadmCertificates", () -> KubeadmCertificates.on(host, etcd.cluster())));
+  }
+
+  @Test
+  void ended_shownPlan_runs() {
+    host.start("kubeadm-join-two", Command.of("kubeadm", "join"));
+
+    PlanContract.by(clock)
+        .assertRunsReadOnly(
+            "KubeadmJoin.ended(String, RemoteHost)", () -> KubeadmJoin.ended("two", host));
+  }
+
   private MemberStarter.Start joinAs(String node) {
     Secret configuration =
         Secret.of(
@@ -90,11 +112,23 @@ class KubeadmGuardsTest {
   }
 
   private void renew(Duration leftAfterwards) {
+    withCertificate(
+        leftAfterwards, () -> run.carryOut(KubeadmCertificates.on(host, etcd.cluster())));
+  }
+
+  private void withCertificate(Duration leftAfterwards, Runnable renewal) {
+    CertificateDates old = endingIn(Duration.ofDays(1));
     try (var dates = mockStatic(CertificateDates.class);
         var renewable = mockStatic(RenewableCertificates.class)) {
       dates
           .when(() -> CertificateDates.of(any(), any()))
-          .thenReturn(endingIn(Duration.ofDays(1)), endingIn(leftAfterwards));
+          .thenAnswer(
+              call ->
+                  host.commands().stream()
+                          .map(HostScripts::nameOf)
+                          .anyMatch("renew-certificates.sh"::equals)
+                      ? endingIn(leftAfterwards)
+                      : old);
       renewable
           .when(() -> RenewableCertificates.read(host, "/etc/kubernetes/pki", false))
           .thenReturn(
@@ -105,7 +139,7 @@ class KubeadmGuardsTest {
                       "RSA-2048",
                       "RSA-2048",
                       RenewableCertificate.YEAR)));
-      var unused = KubeadmCertificates.on(host, etcd.cluster()).prepare(run).act().apply(run);
+      renewal.run();
     }
   }
 

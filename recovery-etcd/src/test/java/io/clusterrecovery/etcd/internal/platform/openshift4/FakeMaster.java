@@ -77,12 +77,14 @@ final class FakeMaster implements RemoteHost {
             look ->
                 out(
                     PrintedInventory.of(
-                        kubelet ? "ActiveState=active" : "ActiveState=inactive",
-                        argument(look, 0))));
+                        argument(look, 0).contains("kubelet") ? kubeletState() : "",
+                        look.arguments().stream().skip(4).toArray(String[]::new))));
     host.on("--initial-cluster-token")
         .does(
             look ->
                 out("data=yes\nfree=99999999999\nrun_free=99999999999\n" + old() + "looked=yes"));
+    host.on("/dev/tcp/").prints("0 open\n1 open\n2 open\nasked\n");
+    host.on("certificates.sh").prints("now=0\n");
     host.on(OpenShift4Facts.SCRIPT).does(look -> out(facts()));
     act("rm -f \"$folder/$name\"", "manifests aside", this::aside);
     act("rm -f \"$aside/$name\"", "manifests back", this::back);
@@ -143,6 +145,10 @@ final class FakeMaster implements RemoteHost {
               acts.add(name);
               return out("");
             });
+  }
+
+  private String kubeletState() {
+    return kubelet ? "ActiveState=active" : "ActiveState=inactive";
   }
 
   private String facts() {

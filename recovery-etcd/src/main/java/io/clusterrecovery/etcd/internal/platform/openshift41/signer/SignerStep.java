@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41.signer;
 
+import io.clusterrecovery.Fact;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryException;
@@ -11,6 +12,7 @@ import io.clusterrecovery.SignerPods;
 import io.clusterrecovery.etcd.Signed;
 import io.clusterrecovery.etcd.internal.platform.openshift41.ReleaseImages;
 import io.clusterrecovery.etcd.internal.platform.openshift41.SignerSettings;
+import io.clusterrecovery.internal.shared.FinishedWork;
 import io.clusterrecovery.internal.shared.InnerSteps;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
  */
 public record SignerStep<R>(SignerSettings settings, RecoveryStep<R> inner)
     implements RecoveryStep<Signed<R>> {
+  private static final String IMAGE = "image of the signer";
 
   @Override
   public String operation() {
@@ -60,7 +63,11 @@ public record SignerStep<R>(SignerSettings settings, RecoveryStep<R> inner)
     if (signs) {
       plan.change(SignerRules.stop());
     }
-    return new Prepared<>(plan.build(), acting -> act(prepared, rules.left(), signs, acting));
+    Plan planned = plan.build();
+    List<Fact> image = planned.facts().stream().filter(fact -> fact.name().equals(IMAGE)).toList();
+    return new Prepared<>(
+        FinishedWork.allowAround(planned, prepared.plan(), image),
+        acting -> act(prepared, rules.left(), signs, acting));
   }
 
   /** {@return the refusals that the signer's host shows without the API} */
@@ -70,8 +77,7 @@ public record SignerStep<R>(SignerSettings settings, RecoveryStep<R> inner)
 
   private void images(SignerRules rules, RunContext run, Plan.Builder plan) {
     if (rules.refusals().isEmpty()) {
-      findImages(settings, run, plan)
-          .ifPresent(images -> plan.fact("image of the signer", images.signer()));
+      findImages(settings, run, plan).ifPresent(images -> plan.fact(IMAGE, images.signer()));
     }
   }
 
