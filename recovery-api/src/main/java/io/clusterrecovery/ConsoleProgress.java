@@ -182,6 +182,7 @@ public final class ConsoleProgress implements EventListener {
 
   private void work(Event event) {
     if (event instanceof Event.ChangeStarted e) {
+      presenter = presenter.knowingChanges(List.of(e.change()));
       String change = e.change().phrase();
       detail(e, "  " + change);
       begin(e, change);

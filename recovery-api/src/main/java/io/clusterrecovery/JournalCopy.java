@@ -1,5 +1,6 @@
 package io.clusterrecovery;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.util.Objects.requireNonNull;
 
@@ -66,7 +67,7 @@ public final class JournalCopy {
     List<RunId> runs = runsOn(host);
     if (!runs.contains(run)) {
       String there = runs.isEmpty() ? "no journals" : "the journals of these runs: " + runs;
-      String found = "%s has no journal of run %s. It has %s.".formatted(host.name(), run, there);
+      String found = "%s has no journal of run %s. It has %s.".formatted(labelOf(host), run, there);
       throw refused(
           Code.JOURNAL_UNUSABLE,
           found,

@@ -211,7 +211,8 @@ public record Report(
 
   private Presenter presenter(UnaryOperator<String> words) {
     return Presenter.of(words)
-        .knowing(steps.stream().flatMap(step -> Stream.ofNullable(step.plan())).toList());
+        .knowing(steps.stream().flatMap(step -> Stream.ofNullable(step.plan())).toList())
+        .knowingChanges(steps.stream().flatMap(step -> step.changes().stream()).toList());
   }
 
   private String changedBeforeRefusal() {

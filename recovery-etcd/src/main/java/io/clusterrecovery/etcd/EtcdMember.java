@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
@@ -51,7 +52,7 @@ public record EtcdMember(
     if (data instanceof SurvivorData.Unread unread) {
       throw refused(
           Code.FILE_UNREADABLE,
-          "The data of etcd on %s cannot be read: %s.".formatted(host.name(), unread.why()),
+          "The data of etcd on %s cannot be read: %s.".formatted(labelOf(host), unread.why()),
           "Check that this host is a master, and that its etcd has data.");
     }
     return data.members();

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.RecoveryStep;
@@ -79,7 +80,7 @@ public final class EtcdSigner {
 
   @Override
   public String toString() {
-    return "signer of etcd's certificates on " + settings.host().name();
+    return "signer of etcd's certificates on " + labelOf(settings.host());
   }
 
   /** Collects the settings; each can be given once. Not thread-safe. */

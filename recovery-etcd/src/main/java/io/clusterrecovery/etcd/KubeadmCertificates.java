@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Prepared;
@@ -87,6 +88,6 @@ public final class KubeadmCertificates implements RecoveryStep<Boolean> {
 
   @Override
   public String toString() {
-    return OPERATION + " on " + renewal.host().name();
+    return OPERATION + " on " + labelOf(renewal.host());
   }
 }

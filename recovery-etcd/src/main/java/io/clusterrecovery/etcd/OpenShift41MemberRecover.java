@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -106,7 +107,7 @@ public final class OpenShift41MemberRecover implements MemberStarter {
     DataMounts.judge(member.host(), MemberRecoverHost.DATA, DataFate.REMOVED, plan);
     plan.note(
         "etcd-member-recover.sh deletes etcd's certificates and data on %s before it adds the member to the cluster."
-            .formatted(member.host().name()));
+            .formatted(labelOf(member.host())));
     String address = address(plan);
     OpenShift41Proxy found = proxy(member, address, plan);
     if (member.stage() == Stage.NEW && !new MemberRecoverJob(member.host(), member.name()).runs()) {
@@ -123,7 +124,7 @@ public final class OpenShift41MemberRecover implements MemberStarter {
 
   private OpenShift41Proxy proxy(JoiningMember member, String address, Plan.Builder plan) {
     OpenShift41Proxy found = script.proxyOf(member.host(), direct(member, address));
-    found.describe("proxy of " + member.host().name(), plan);
+    found.describe("proxy of " + labelOf(member.host()), plan);
     return found;
   }
 
@@ -152,7 +153,7 @@ public final class OpenShift41MemberRecover implements MemberStarter {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
           "On %s, %s does not contain the address of etcd."
-              .formatted(signer.settings().host().name(), MemberRecoverHost.ENVIRONMENT),
+              .formatted(labelOf(signer.settings().host()), MemberRecoverHost.ENVIRONMENT),
           "Make sure that the host is a master of OpenShift 4.1, and that etcd runs there.");
     }
     return address;

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -62,7 +63,7 @@ public final class OpenShift4Snapshot {
       run.line(e.found());
       run.remains(
           "Delete %s on %s, which has the cluster's secrets. A timer does that within an hour."
-              .formatted(folder, host.name()));
+              .formatted(folder, labelOf(host)));
     }
   }
 }

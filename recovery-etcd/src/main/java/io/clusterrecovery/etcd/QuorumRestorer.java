@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.PausableRestore;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
@@ -225,7 +227,7 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
     return "QuorumRestorer[%s on %s from %s]"
         .formatted(
             settings.memberName(),
-            settings.survivor().name(),
+            labelOf(settings.survivor()),
             settings.snapshot().map(Object::toString).orElse("its own data"));
   }
 }

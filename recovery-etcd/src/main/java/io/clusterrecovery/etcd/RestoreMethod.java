@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
@@ -165,7 +167,7 @@ public interface RestoreMethod {
   default Undo prepareUndo(RemoteHost host, RunId undone, RunContext run, Plan.Builder plan) {
     plan.refuse(
         Code.ETCD_CONFIG_UNSUPPORTED,
-        "%s cannot undo a restore on %s.".formatted(this, host.name()),
+        "%s cannot undo a restore on %s.".formatted(this, labelOf(host)),
         "Put the old data back by hand. It is in " + RunFolder.of(undone) + ".");
     return new Undo(Undo.Stage.NOT_MOVED, nothing -> {});
   }

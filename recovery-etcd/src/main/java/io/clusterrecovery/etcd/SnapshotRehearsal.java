@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Plan;
@@ -116,10 +117,10 @@ public final class SnapshotRehearsal implements RecoveryStep<RehearsalResult> {
     RehearsalChanges changes = new RehearsalChanges(host.name());
     SnapshotFacts.tell(inspected, plan);
     look.tell(settings.brought(), plan);
-    look.refusals(host.name(), snapshot, settings.brought()).forEach(plan::refuse);
+    look.refusals(labelOf(host), snapshot, settings.brought()).forEach(plan::refuse);
     ServingRules serving = new ServingRules("The snapshot", inspected.serving());
     serving.alarms(settings.disarmingNoSpace).forEach(plan::refuse);
-    look.quota().flatMap(quota -> serving.full(quota, host.name())).ifPresent(plan::refuse);
+    look.quota().flatMap(quota -> serving.full(quota, labelOf(host))).ifPresent(plan::refuse);
     changes.planned(look, settings.brought()).forEach(plan::change);
     return new Prepared<>(
         plan.build(),
@@ -135,7 +136,7 @@ public final class SnapshotRehearsal implements RecoveryStep<RehearsalResult> {
 
   @Override
   public String toString() {
-    return "SnapshotRehearsal[%s on %s]".formatted(settings.snapshot(), settings.host.name());
+    return "SnapshotRehearsal[%s on %s]".formatted(settings.snapshot(), labelOf(settings.host));
   }
 
   /** Collects the settings; each can be set once. Not thread-safe. */

@@ -51,7 +51,7 @@ final class ApiServerLook {
           ApiProofs.on(
               cluster.connections().kubernetes(host.master()),
               host.master(),
-              cluster.connect(name));
+              cluster.labeledHost(name));
       List<Link> links = api.prove(limit);
       Link server = links.get(0);
       if (server.isProven()) {
@@ -141,7 +141,7 @@ final class ApiServerLook {
     return SiteAssembly.isStacked(cluster, host)
         || (!cluster.site().rolesGiven()
             && HostCommands.holds(
-                cluster.connect(host.name()),
+                cluster.labeledHost(host.name()),
                 "looking for the kubeconfig",
                 Command.of("test", "-e", kubeconfigOnMaster()).asRoot()));
   }

@@ -112,10 +112,10 @@ final class CheckFindings {
   }
 
   private static Refusal named(Refusal words, MasterNames names) {
-    return new Refusal(words.code(), names.applyTo(words.found()), names.applyTo(words.next()));
+    return new Refusal(words.code(), names.nameFailures(words.found()), words.next());
   }
 
   synchronized List<String> warnings(MasterNames names) {
-    return warnings.stream().map(names::applyTo).toList();
+    return warnings.stream().map(names::nameFailures).toList();
   }
 }

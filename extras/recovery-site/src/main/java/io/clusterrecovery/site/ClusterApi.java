@@ -57,7 +57,7 @@ final class ClusterApi {
                   found.situation() != Situation.HEALTHY
                       && member.host() == MemberHealth.Host.ANSWERS)
           .findFirst()
-          .filter(member -> owns(cluster.connect(member.name()), cluster.platform().method()))
+          .filter(member -> owns(cluster.labeledHost(member.name()), cluster.platform().method()))
           .map(
               any ->
                   OWNS

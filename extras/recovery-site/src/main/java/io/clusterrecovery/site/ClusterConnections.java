@@ -90,12 +90,24 @@ final class ClusterConnections implements AutoCloseable {
   }
 
   RemoteHost host(Master master) {
-    return hosts.computeIfAbsent(target(master), target -> open(master, target, false));
+    return MasterHost.of(
+        hosts.computeIfAbsent(target(master), target -> open(master, target, false)),
+        label(master));
   }
 
   /** {@return the same for a host that may well be silent} */
   RemoteHost briefly(Master master) {
-    return briefHosts.computeIfAbsent(target(master), target -> open(master, target, true));
+    return MasterHost.of(
+        briefHosts.computeIfAbsent(target(master), target -> open(master, target, true)),
+        label(master));
+  }
+
+  /** The old and the new host of one name are two hosts. */
+  private String label(Master master) {
+    boolean successor =
+        described(master).isEmpty()
+            && site.hosts().stream().anyMatch(host -> host.name().equals(master.name()));
+    return master.name() + (successor ? " (new)" : "");
   }
 
   /**

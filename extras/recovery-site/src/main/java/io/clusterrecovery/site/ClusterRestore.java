@@ -159,7 +159,7 @@ public final class ClusterRestore {
     return new Remedy(
         "recover " + site.survivor().name(),
         name -> runbook(site, name),
-        site.host(site.survivor()),
+        site.labeledHost(site.survivor()),
         Optional.of(site::restorer));
   }
 

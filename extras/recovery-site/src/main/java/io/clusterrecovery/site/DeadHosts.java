@@ -54,7 +54,7 @@ final class DeadHosts {
    */
   List<Master> toCheck(List<Master> masters, RunContext run) {
     if (rejoining.isEmpty()
-        || LockEntry.readOn(site.host(site.survivor()))
+        || LockEntry.readOn(site.labeledHost(site.survivor()))
             .filter(lock -> lock.run().equals(run.runId().value()))
             .isEmpty()) {
       return masters;
@@ -65,8 +65,8 @@ final class DeadHosts {
 
   /** A host that the survivor reaches has another fault, which its plan names. */
   private boolean isDead(Master master) {
-    RemoteHost host = site.host(master);
+    RemoteHost host = site.labeledHost(master);
     return HostLogin.attempt(host, HostLogin.slowLimit(host), () -> false).isPresent()
-        && !PortProbe.findsSsh(site.host(site.survivor()), host, List.of(master.address()));
+        && !PortProbe.findsSsh(site.labeledHost(site.survivor()), host, List.of(master.address()));
   }
 }

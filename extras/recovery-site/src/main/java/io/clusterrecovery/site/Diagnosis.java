@@ -185,7 +185,7 @@ public final class Diagnosis {
             news,
             isHealthy() ? unproven : List.of(),
             commands,
-            new Presenter(words, cluster.masterNames(), Map.of()))
+            new Presenter(words, cluster.masterNames(), Map.of(), Map.of()))
         .text();
   }
 

@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
@@ -50,7 +51,7 @@ final class ForeignPlatforms {
         ? new IllegalArgumentException(
             "%s is no master of a known platform (%s). Name a host with etcd or an API server"
                 .formatted(
-                    host.name(),
+                    labelOf(host),
                     known.stream()
                         .map(PlatformType::name)
                         .distinct()
@@ -58,7 +59,7 @@ final class ForeignPlatforms {
         : refused(
             Code.PLATFORM_UNSUPPORTED,
             "%s runs %s, which the SDK can neither diagnose nor restore."
-                .formatted(host.name(), name),
+                .formatted(labelOf(host), name),
             "Use its own procedure, %s.".formatted(procedure));
   }
 }

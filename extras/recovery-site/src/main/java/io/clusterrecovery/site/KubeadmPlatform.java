@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.LostMastersRecoveryBuilder;
@@ -63,7 +64,7 @@ public final class KubeadmPlatform implements SitePlatform {
     requireNonNull(more, "more");
     return new KubeadmPlatform(
         KubeadmStaticPods.ofHost(),
-        site -> KubeadmJoin.invitedBy(site.host(site.survivor()), more));
+        site -> KubeadmJoin.invitedBy(site.labeledHost(site.survivor()), more));
   }
 
   /**
@@ -112,7 +113,7 @@ public final class KubeadmPlatform implements SitePlatform {
 
   private static RecoveryStep<?> joined(Master master, RecoverySite site) {
     return new JoinEnd(
-        KubeadmJoin.ended(master.name(), site.host(master)),
+        KubeadmJoin.ended(master.name(), site.labeledHost(master)),
         () -> ControlPlane.hasReadyMaster(site.kubernetes(), master));
   }
 

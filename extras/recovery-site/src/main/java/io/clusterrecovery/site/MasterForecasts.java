@@ -138,7 +138,7 @@ record MasterForecasts(
   }
 
   private RecoverySite connect(ClusterHost host, Consumer<QuorumRestorerBuilder> source) {
-    RemoteHost remote = cluster.connect(host.name());
+    RemoteHost remote = cluster.labeledHost(host.name());
     HostPrograms.refusal(remote)
         .ifPresent(
             why -> {
@@ -254,7 +254,7 @@ record MasterForecasts(
           .refusals();
     }
     Master master = lost.master();
-    RemoteHost host = site.host(master);
+    RemoteHost host = site.labeledHost(master);
     MemberRetirer removal =
         site.parts()
             .retirer()
@@ -288,7 +288,7 @@ record MasterForecasts(
               through,
               () ->
                   EndpointCheck.on(
-                          site.kubernetes(), api, List.of(site.host(api)), site.remaining())
+                          site.kubernetes(), api, List.of(site.labeledHost(api)), site.remaining())
                       .findDependencies())
           .ifPresent(
               found -> found.forEach((endpoint, behind) -> refuseEndpoint(host, endpoint, behind)));

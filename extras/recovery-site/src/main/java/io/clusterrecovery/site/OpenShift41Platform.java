@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.LostMastersRecoveryBuilder;
@@ -74,14 +75,14 @@ public final class OpenShift41Platform implements SitePlatform {
 
   @Override
   public void addGrowth(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {
-    RemoteHost survivor = site.host(site.survivor());
+    RemoteHost survivor = site.labeledHost(site.survivor());
     EtcdSigner built = signerOn(site);
     recovery
         .after(RecoveryPart.GROWTH, GROWTH, found -> growth(found.masters(), site, built))
         .describe(
             GROWTH,
             "run the signer of etcd's certificates on %s, and etcd-member-recover.sh on each new master"
-                .formatted(survivor.name()));
+                .formatted(labelOf(survivor)));
   }
 
   @Override
@@ -91,8 +92,8 @@ public final class OpenShift41Platform implements SitePlatform {
 
   private EtcdSigner signerOn(RecoverySite site) {
     EtcdSigner.Builder builder =
-        EtcdSigner.on(site.host(site.survivor()), KubeSignerPods.on(site.kubernetes()));
-    signer.accept(builder, site.host(site.survivor()));
+        EtcdSigner.on(site.labeledHost(site.survivor()), KubeSignerPods.on(site.kubernetes()));
+    signer.accept(builder, site.labeledHost(site.survivor()));
     return builder.build();
   }
 
@@ -100,7 +101,7 @@ public final class OpenShift41Platform implements SitePlatform {
     Master survivor = site.survivor();
     return built.during(
         site.expander(masters)
-            .hostOf(memberName(survivor.name()), site.host(survivor))
+            .hostOf(memberName(survivor.name()), site.labeledHost(survivor))
             .starter(starter(site, built))
             .build());
   }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Master;
@@ -88,7 +89,7 @@ final class OpenShift4Type implements PlatformType, PlatformTraits, MemberOperat
                 () ->
                     new IllegalArgumentException(
                         "%s is no master of OpenShift 4.12 or later: it has no %s"
-                            .formatted(master.name(), SETTINGS)));
+                            .formatted(labelOf(master), SETTINGS)));
     return certificate(text);
   }
 
@@ -179,7 +180,7 @@ final class OpenShift4Type implements PlatformType, PlatformTraits, MemberOperat
                         etcd,
                         host.member(),
                         peerUrl.apply(host),
-                        cluster.connect(host.name()),
+                        cluster.labeledHost(host.name()),
                         request.histories())));
     OperatorChange change =
         new OperatorChange(

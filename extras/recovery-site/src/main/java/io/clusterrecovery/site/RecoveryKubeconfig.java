@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -47,7 +48,7 @@ record RecoveryKubeconfig(RemoteHost host, String path, String resources) {
     }
     String found =
         "The certificate in the recovery kubeconfig on %s %s at %s."
-            .formatted(host.name(), end.isAfter(now) ? "expires" : "expired", end);
+            .formatted(labelOf(host), end.isAfter(now) ? "expires" : "expired", end);
     Optional<String> token = findToken();
     if (token.isPresent()) {
       return new ApiLogin(

@@ -112,18 +112,23 @@ public final class RecoverySite implements AutoCloseable {
                 WaitLimit.SYNC,
                 MemberExpander.on(settings.etcd()),
                 MemberExpander.Builder::syncLimit)
-            .probeFrom(host(settings.survivor()));
+            .probeFrom(labeledHost(settings.survivor()));
     settings.keptMember().ifPresent(expander::keepClusterOf);
     for (Master master : masters) {
       String member = settings.memberName(master);
-      expander.add(member, settings.peerUrl(master), host(master));
+      expander.add(member, settings.peerUrl(master), labeledHost(master));
     }
     return expander;
   }
 
   /** {@return that master's host; the same one at each call} */
   public RemoteHost host(Master master) {
-    return hosts.computeIfAbsent(requireNonNull(master, "master"), settings.hosts());
+    return MasterHost.unwrap(labeledHost(master));
+  }
+
+  RemoteHost labeledHost(Master master) {
+    return MasterHost.of(
+        hosts.computeIfAbsent(requireNonNull(master, "master"), settings.hosts()), master.name());
   }
 
   /** {@return that lost master's host, if the caller's function knows it} */
@@ -131,7 +136,10 @@ public final class RecoverySite implements AutoCloseable {
     try {
       // A function that gives the survivor's host for each master knows no other one.
       return Optional.ofNullable(hosts.computeIfAbsent(master, settings.hosts()))
-          .filter(host -> master.equals(survivor()) || !host.equals(host(survivor())));
+          .filter(
+              host ->
+                  master.equals(survivor()) || !MasterHost.unwrap(host).equals(host(survivor())))
+          .map(host -> MasterHost.of(host, master.name()));
     } catch (RuntimeException e) {
       LoggerFactory.getLogger(RecoverySite.class)
           .debug("there is no host for the lost " + master, e);
@@ -189,7 +197,7 @@ public final class RecoverySite implements AutoCloseable {
   /** Closes each host that was reached. A caller who closes the hosts need not call this. */
   @Override
   public void close() {
-    hosts.values().forEach(RemoteHost::close);
+    hosts.values().stream().map(MasterHost::unwrap).forEach(RemoteHost::close);
   }
 
   @Override

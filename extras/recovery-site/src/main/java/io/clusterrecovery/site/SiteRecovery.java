@@ -158,7 +158,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .check(
             ofLiving(
                 mastersThere().toList(),
-                all -> Preflight.of(all.stream().map(site::host).toList()).build()))
+                all -> Preflight.of(all.stream().map(site::labeledHost).toList()).build()))
         .check(
             ofLiving(
                 layout().rejoining(),
@@ -275,7 +275,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
           .ifPresent(
               starter ->
                   starter
-                      .check(settings.memberName(master), site.host(master))
+                      .check(settings.memberName(master), site.labeledHost(master))
                       .forEach(plan::refuse));
     }
     for (Master master : settings.masters().there()) {
@@ -284,8 +284,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
           .map(
               starter ->
                   restored && !mayBeFenced(master)
-                      ? starter.checkNew(member, site.host(master))
-                      : starter.check(member, site.host(master)))
+                      ? starter.checkNew(member, site.labeledHost(master))
+                      : starter.check(member, site.labeledHost(master)))
           .ifPresent(refusals -> refusals.forEach(plan::refuse));
     }
     if (settings.masters().any() && layout().stacked() && layout().first().isEmpty()) {
@@ -351,7 +351,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   private boolean isOfClusterApi() {
     return layout().stacked()
         && layout().first().isEmpty()
-        && ClusterApi.owns(site.host(settings.survivor()), settings.platform().restoreMethod(site));
+        && ClusterApi.owns(
+            site.labeledHost(settings.survivor()), settings.platform().restoreMethod(site));
   }
 
   private boolean isFirstMaster(Master lost) {
@@ -362,7 +363,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   MemberRetirer.Builder retirer() {
     MemberRetirer.Builder retirer =
         MemberRetirer.on(settings.etcd(), settings.platform().restoreMethod(site))
-            .hostOf(settings.memberName(settings.survivor()), site.host(settings.survivor()));
+            .hostOf(
+                settings.memberName(settings.survivor()), site.labeledHost(settings.survivor()));
     settings.keptMember().ifPresent(retirer::keepClusterOf);
     return retirer;
   }
@@ -373,12 +375,12 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         HistoryCheck.by(settings.platform().restoreMethod(site))
             .staying(
                 settings.memberName(settings.survivor()),
-                site.host(settings.survivor()),
+                site.labeledHost(settings.survivor()),
                 settings::etcd);
     settings
         .masters()
         .there()
-        .forEach(master -> check.joining(settings.memberName(master), site.host(master)));
+        .forEach(master -> check.joining(settings.memberName(master), site.labeledHost(master)));
     settings.keptMember().ifPresent(check::keepClusterOf);
     return check.build();
   }
@@ -390,7 +392,9 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .forEach(
             master ->
                 fencing.fenceIfUnlisted(
-                    settings.memberName(master), settings.peerUrl(master), site.host(master)));
+                    settings.memberName(master),
+                    settings.peerUrl(master),
+                    site.labeledHost(master)));
     return fencing.build();
   }
 
@@ -405,7 +409,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
             .limits()
             .set(
                 WaitLimit.RESTORE,
-                QuorumRestorer.on(site.host(survivor)),
+                QuorumRestorer.on(site.labeledHost(survivor)),
                 QuorumRestorerBuilder::healthyLimit)
             .etcd(settings.etcd())
             .member(settings.memberName(survivor), settings.peerUrl(survivor))
@@ -420,10 +424,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .forEach(
             m ->
                 restorer
-                    .memberHost(settings.memberName(m), site.host(m))
+                    .memberHost(settings.memberName(m), site.labeledHost(m))
                     .memberAt(settings.memberName(m), m));
     if (!layout().apiHosts().isEmpty()) {
-      apiHosts().forEach(master -> restorer.apiHost(site.host(master)));
+      apiHosts().forEach(master -> restorer.apiHost(site.labeledHost(master)));
     }
     if (settings.lost().isEmpty()) {
       restorer.requireDamage();
@@ -454,7 +458,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     return MasterNames.of(
         Stream.concat(
             Stream.concat(mastersThere(), settings.remaining().stream())
-                .map(master -> Map.entry(site.host(master).name(), master.name())),
+                .map(master -> Map.entry(site.labeledHost(master).name(), master.name())),
             Stream.of(layout().staying(), layout().retired(), settings.lost())
                 .flatMap(List::stream)
                 .filter(old -> mastersThere().noneMatch(now -> MasterIdentity.isSameHost(now, old)))
@@ -510,7 +514,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
             .admitting(
                 masters,
                 vacant,
-                master -> keysOnHosts ? Optional.of(site.host(master)) : Optional.empty());
+                master -> keysOnHosts ? Optional.of(site.labeledHost(master)) : Optional.empty());
     settings.requester().ifPresent(approver::requester);
     return approver;
   }
@@ -532,7 +536,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         Stream.concat(
                 Stream.of(apiHosts().get(0)),
                 joined.stream().filter(master -> layout().stacked() && site.isReached(master)))
-            .map(site::host)
+            .map(site::labeledHost)
             .toList();
     return EndpointCheck.on(settings.kubernetes(), apiHosts().get(0), hosts, lost);
   }

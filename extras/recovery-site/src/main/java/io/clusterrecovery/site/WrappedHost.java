@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TransferProgress;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.Upload;
+import io.clusterrecovery.internal.shared.Labeled;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,8 +17,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Passes each call on to another host, which its owner closes. */
-interface WrappedHost extends RemoteHost {
+interface WrappedHost extends RemoteHost, Labeled {
   RemoteHost host();
+
+  @Override
+  default String label() {
+    return Labeled.labelOf(host());
+  }
 
   @Override
   default String name() {

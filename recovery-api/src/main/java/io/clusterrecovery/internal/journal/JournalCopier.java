@@ -1,5 +1,7 @@
 package io.clusterrecovery.internal.journal;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RemoteHost;
@@ -105,7 +107,7 @@ public final class JournalCopier implements AutoCloseable {
 
   private void caughtUp() {
     if (behind) {
-      tell.accept("the copy of the journal on %s is complete again".formatted(host.name()));
+      tell.accept("the copy of the journal on %s is complete again".formatted(labelOf(host)));
     }
     behind = false;
   }
@@ -113,7 +115,7 @@ public final class JournalCopier implements AutoCloseable {
   private void fellBehind(String why) {
     if (!behind) {
       String line = "the recovery continues, but the journal is not copied to %s: %s";
-      tell.accept(line.formatted(host.name(), why));
+      tell.accept(line.formatted(labelOf(host), why));
     }
     behind = true;
   }

@@ -4,6 +4,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FleetResult;
 import io.clusterrecovery.RecoveryException;
+import io.clusterrecovery.internal.shared.Labeled;
 import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.internal.shared.Refusals;
 import java.util.List;
@@ -80,7 +81,7 @@ final class HeldLocks implements LockProof.Locks {
         .map(Held::lock)
         .filter(lock -> lock.transport().equals(Optional.of(transport)))
         .findFirst()
-        .map(lock -> proofOn(lock.host().name()));
+        .map(lock -> proofOn(Labeled.labelOf(lock.host())));
   }
 
   /**
@@ -120,7 +121,9 @@ final class HeldLocks implements LockProof.Locks {
   private void requireOwn(String host, String seen) {
     Held own = held.get(host);
     if (own != null && !seen.contains(token)) {
-      own.lock().set(own.text(), own.text()).ifPresent(proofOn(host)::requireIn);
+      own.lock()
+          .set(own.text(), own.text())
+          .ifPresent(proofOn(Labeled.labelOf(own.lock().host()))::requireIn);
     }
   }
 

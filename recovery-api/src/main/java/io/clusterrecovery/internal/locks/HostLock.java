@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.locks;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
@@ -92,7 +93,7 @@ final class HostLock {
     Code code = result.exitStatus() == NO_PROGRAM ? Code.TOOL_MISSING : Code.COMMAND_FAILED;
     throw new StepFailedException(
         code,
-        "The lock on %s could not be set: %s.".formatted(host.name(), result.summary()),
+        "The lock on %s could not be set: %s.".formatted(labelOf(host), result.summary()),
         List.of(),
         "nothing",
         "Correct the problem on that host, then run the step again.",

@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.locks;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Change;
@@ -74,6 +75,7 @@ public final class HostLocks {
   private final LockRules rules;
   private final Map<String, RemoteHost> unseen = new LinkedHashMap<>();
   private final Map<String, RemoteHost> wanted = new LinkedHashMap<>();
+  private final Map<String, String> labels = new ConcurrentHashMap<>();
   private final HeldLocks held;
 
   /** The wanted hosts' locks at the last look, where those can be taken. */
@@ -125,6 +127,7 @@ public final class HostLocks {
   /** Has these hosts looked at with the first plan, and locked before the first change. */
   public synchronized HostLocks lockAlso(Collection<? extends RemoteHost> hosts) {
     hosts.forEach(host -> unseen.putIfAbsent(host.name(), host));
+    hosts.forEach(host -> labels.putIfAbsent(host.name(), labelOf(host)));
     return this;
   }
 
@@ -150,12 +153,12 @@ public final class HostLocks {
       seeAgain(actions);
       actions.forEach(this::adoptUndone);
     }
-    return LockShown.in(plan, actions, looks.failures());
+    return LockShown.in(plan, actions, looks.failures(), this::label);
   }
 
   /** What is held from before is given back by this run, also if it has nothing left to change. */
   private LockAction judge(RemoteHost host, String seen) {
-    LockAction action = decide(host.name(), seen);
+    LockAction action = decide(labelOf(host), seen);
     if (action instanceof LockAction.Keep && !held.has(host.name())) {
       held.add(new HostLock(host), seen);
     }
@@ -238,7 +241,7 @@ public final class HostLocks {
         throw e instanceof RefusedException ? e : refused(e.code(), e.found(), e.next(), e);
       }
       missed.put(host.name(), host);
-      tell.accept(LockShown.unlocked(host.name(), e));
+      tell.accept(LockShown.unlocked(labelOf(host), e));
       return Optional.empty();
     }
   }
@@ -248,7 +251,7 @@ public final class HostLocks {
     HostLock lock = new HostLock(host);
     String seen = Optional.ofNullable(expected.remove(host.name())).orElseGet(lock::seen);
     for (int i = 0; i < TRIES; i++) {
-      LockAction action = decide(host.name(), seen);
+      LockAction action = decide(labelOf(host), seen);
       if (action instanceof LockAction.Refuse refuse) {
         throw new RefusedException(refuse.why(), null);
       }
@@ -257,14 +260,14 @@ public final class HostLocks {
       if (instead.isEmpty()) {
         held.add(lock, mine);
         missed.remove(host.name());
-        LockShown.taken(host.name(), action).ifPresent(tell);
+        LockShown.taken(labelOf(host), action).ifPresent(tell);
         return seen;
       }
       seen = instead.get();
     }
     String found =
         "The lock on %s was changed by other runs %s times in the meantime."
-            .formatted(host.name(), TRIES);
+            .formatted(labelOf(host), TRIES);
     String next = "Find out who else works on this host, then run the step again.";
     throw refused(Code.HOST_LOCKED, found, next);
   }
@@ -350,7 +353,7 @@ public final class HostLocks {
       if (held.forget(host)) {
         tell.accept(
             "%s stays locked by %s, because a command may still run there."
-                .formatted(host, operator.owner()));
+                .formatted(label(host), operator.owner()));
       }
     }
   }
@@ -374,12 +377,16 @@ public final class HostLocks {
 
   private String stays(String host, RecoveryException why) {
     return "The lock on %s could not be removed: %s The lock remains there and belongs to %s."
-        .formatted(host, why.found(), operator.owner());
+        .formatted(label(host), why.found(), operator.owner());
   }
 
   private boolean leftBehind(LockEntry lock) {
     return operator.isOfThisProcess(lock)
         ? !AT_WORK.contains(lock.run())
         : operator.knowsEnded(lock);
+  }
+
+  private String label(String host) {
+    return labels.getOrDefault(host, host);
   }
 }

@@ -6,6 +6,7 @@ import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** What people get to see of the locks of hosts. */
 final class LockShown {
@@ -16,10 +17,13 @@ final class LockShown {
    * nothing needs no lock, and is not refused for one.
    */
   static Plan in(
-      Plan plan, Map<String, LockAction> actions, Map<String, RecoveryException> failures) {
+      Plan plan,
+      Map<String, LockAction> actions,
+      Map<String, RecoveryException> failures,
+      UnaryOperator<String> label) {
     Plan.Builder shown = Plan.of(plan.operation(), plan.target()).addAll(plan);
-    actions.forEach((host, action) -> show(shown, host, action, plan.satisfied()));
-    failures.forEach((host, e) -> shown.note(unlocked(host, e)));
+    actions.forEach((host, action) -> show(shown, label.apply(host), action, plan.satisfied()));
+    failures.forEach((host, e) -> shown.note(unlocked(label.apply(host), e)));
     return shown.build();
   }
 

@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.preflight;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
@@ -25,7 +26,7 @@ final class FleetFailures {
     if (cause instanceof Error error) {
       throw error;
     }
-    String found = "%s: %s failed: %s.".formatted(host.name(), what, FailureText.of(cause));
+    String found = "%s: %s failed: %s.".formatted(labelOf(host), what, FailureText.of(cause));
     String next =
         "Read the stack trace and correct the cause, then try again. Please also report this error:"
             + " it should have its own code.";
@@ -33,16 +34,16 @@ final class FleetFailures {
   }
 
   static RecoveryException late(String what, RemoteHost host, Duration limit) {
-    String waitingFor = what + " on " + host.name();
+    String waitingFor = what + " on " + labelOf(host);
     String found =
-        "%s: %s took longer than %s.".formatted(host.name(), what, Durations.words(limit));
+        "%s: %s took longer than %s.".formatted(labelOf(host), what, Durations.words(limit));
     return new TimedOutException(waitingFor, limit, found, List.of(), LOOK_THERE, null);
   }
 
   static RecoveryException notBegun(String what, RemoteHost host) {
     String found =
         "%s: %s was not started, because the time limit for all hosts was reached."
-            .formatted(host.name(), what);
+            .formatted(labelOf(host), what);
     String next =
         "Set a longer limit, or check more hosts at a time. Find out which hosts were slow.";
     return refused(Code.WAIT_TIMED_OUT, found, next);

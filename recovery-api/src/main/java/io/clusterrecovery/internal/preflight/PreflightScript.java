@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.preflight;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Clock;
@@ -77,7 +78,7 @@ public final class PreflightScript {
     Instant sent = ruler();
     CommandResult result = HostCommands.ask(host, "the check of the host", command());
     Instant received = ruler();
-    Optional<Refusal> lacking = HostPrograms.refusal(host.name(), result.wholeOut());
+    Optional<Refusal> lacking = HostPrograms.refusal(labelOf(host), result.wholeOut());
     if (lacking.isPresent()) {
       throw new RefusedException(List.of(lacking.get()));
     }
@@ -103,7 +104,8 @@ public final class PreflightScript {
   }
 
   private static RefusedException notUnderstood(RemoteHost host, CommandResult result) {
-    String found = "%s: the preflight script failed: %s.".formatted(host.name(), result.summary());
+    String found =
+        "%s: the preflight script failed: %s.".formatted(labelOf(host), result.summary());
     String next =
         "Correct the problem on that host. The script needs a POSIX shell, coreutils, grep, find"
             + " and sed.";

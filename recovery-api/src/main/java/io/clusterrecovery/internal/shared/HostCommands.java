@@ -1,6 +1,7 @@
 package io.clusterrecovery.internal.shared;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -57,7 +58,7 @@ public final class HostCommands {
       throw new StepFailedException(
           Code.FILE_TOO_LARGE,
           "On %s, %s printed %s bytes more than the SDK keeps, so its output is incomplete."
-              .formatted(host.name(), action, result.dropped()),
+              .formatted(labelOf(host), action, result.dropped()),
           List.of(),
           "nothing",
           "Find out on that host why the command prints so much, then run the step again.",
@@ -129,7 +130,7 @@ public final class HostCommands {
       return new StepFailedException(
           Code.TOOL_MISSING,
           "On %s, %s failed because a program cannot run: %s."
-              .formatted(host.name(), action, result.summary()),
+              .formatted(labelOf(host), action, result.summary()),
           List.of(),
           action,
           MAKE_IT_RUN,
@@ -137,7 +138,7 @@ public final class HostCommands {
     }
     return new StepFailedException(
         Code.COMMAND_FAILED,
-        "On %s, %s failed with %s.".formatted(host.name(), action, result.summary()),
+        "On %s, %s failed with %s.".formatted(labelOf(host), action, result.summary()),
         List.of(),
         action,
         "Correct the cause on that host, then run the step again.",
@@ -149,7 +150,8 @@ public final class HostCommands {
    */
   private static CommandResult run(RemoteHost host, String action, Command command) {
     try {
-      CommandResult result = PendingCalls.run(host.name() + ": " + action, () -> host.run(command));
+      CommandResult result =
+          PendingCalls.run(labelOf(host) + ": " + action, () -> host.run(command));
       if (result.succeeded()) {
         NameLookup.noteFailures(host, result);
       }

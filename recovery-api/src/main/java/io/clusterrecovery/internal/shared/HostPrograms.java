@@ -1,5 +1,7 @@
 package io.clusterrecovery.internal.shared;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
@@ -44,7 +46,7 @@ public final class HostPrograms {
   /** {@return the refusal of a host that lacks required programs} Changes nothing. */
   public static Optional<Refusal> refusal(RemoteHost host) {
     return refusal(
-        host.name(),
+        labelOf(host),
         HostCommands.runChecked(
                 host, "looking for required programs", HostScripts.sh(SCRIPT, ARGUMENTS).asRoot())
             .wholeOut());

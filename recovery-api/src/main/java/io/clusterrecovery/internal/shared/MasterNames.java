@@ -1,5 +1,6 @@
 package io.clusterrecovery.internal.shared;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
@@ -8,23 +9,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Calls hosts by the names of their masters. A host's own name is most often its address, and is
- * part of fingerprints and journals, so only the screens change.
+ * The masters of hosts, for screens that show the stored target of a change. A sentence names its
+ * master at its source, by {@link Labeled}.
  *
  * @param byHost the masters' names
  */
 public record MasterNames(Map<String, String> byHost) {
-  /** After these words, an address stands for its host. Elsewhere it is an address, and stays. */
-  private static final String BEFORE =
-      "\\b(?:(?<!listen |listens |listening |only )[Oo]n|(?<!place |instead )of) ";
-
-  /** So it does at the start of a sentence, before these. */
-  private static final String AFTER =
-      ": | (?:has|lacks|does|cannot|runs|answers|is locked|is not locked)\\b";
 
   /** {@return these pairs of host and master, without those in which either has two partners} */
   public static MasterNames of(Stream<Map.Entry<String, String>> pairs) {
@@ -61,43 +54,31 @@ public record MasterNames(Map<String, String> byHost) {
         });
   }
 
-  /** {@return the sentence with the masters' names; or the name, if the text is just a host} */
-  public String applyTo(String text) {
-    if (byHost.containsKey(text)) {
-      return byHost.get(text);
-    }
-    String hosts =
-        byHost.keySet().stream()
-            .filter(text::contains)
-            .map(Pattern::quote)
-            .collect(Collectors.joining("|"));
-    if (hosts.isEmpty()) {
-      return text;
-    }
-    Pattern host = Pattern.compile("(?<![\\w.-])(?:" + hosts + ")(?![\\w/-]|[.:]\\w| in )");
-    String named =
-        Pattern.compile(
-                "\"[^\"]*\"|(%1$s%2$s(?:(?:,| and) %2$s)*|(?:^|(?<=[.:] ))%2$s(?=%3$s))"
-                    .formatted(BEFORE, host, AFTER))
-            .matcher(text)
-            .replaceAll(
-                place ->
-                    Matcher.quoteReplacement(
-                        place.group(1) == null ? place.group() : replace(host, place.group())));
-    // "m0: m0: …" and "m0 on m0" have named the member and its host.
-    for (String master : byHost.values()) {
-      named =
-          named.replaceAll(
-              "(?<!\\S)(%s)(?:: \\1(?=: )| on \\1(?![\\w-]|\\.\\w))"
-                  .formatted(Pattern.quote(master)),
-              "$1");
-    }
-    return named;
+  /** {@return the name of a host's master, or any other target as it is} */
+  public String nameOf(String target) {
+    return byHost.getOrDefault(target, target);
   }
 
-  private String replace(Pattern host, String place) {
-    return host.matcher(place)
-        .replaceAll(
-            found -> Matcher.quoteReplacement(byHost.getOrDefault(found.group(), found.group())));
+  /** {@return the phrase of a change, with the name of its master} */
+  String phrase(Change change) {
+    return Change.of(change.id(), change.what(), nameOf(change.on()), change.from(), change.to())
+        .phrase();
+  }
+
+  /**
+   * {@return the text with the master's name before a failure of its transport} A transport knows
+   * no master, and begins each failure with "HOST: ".
+   */
+  public String nameFailures(String text) {
+    String named = text;
+    for (Map.Entry<String, String> pair : byHost.entrySet()) {
+      String master = pair.getValue() + ": ";
+      named =
+          named.replaceAll(
+              "(?:^|(?<=[.:] ))(?:%s)?%s: "
+                  .formatted(Pattern.quote(master), Pattern.quote(pair.getKey())),
+              Matcher.quoteReplacement(master));
+    }
+    return named;
   }
 }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.internal.shared;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
 import java.time.Duration;
@@ -65,7 +67,7 @@ public final class NameLookup {
             line ->
                 UnreadNotes.add(
                     question(line.substring(UNANSWERED.length())),
-                    "The resolver of %s has not answered.".formatted(host.name())));
+                    "The resolver of %s has not answered.".formatted(labelOf(host))));
   }
 
   private static String question(String name) {

@@ -1,5 +1,7 @@
 package io.clusterrecovery.internal.shared;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RecoveryException;
@@ -53,7 +55,7 @@ public final class PortProbe {
       throw Refusals.refused(
           Code.TOOL_MISSING,
           "%s cannot check the peer ports of the other members: %s."
-              .formatted(from.name(), result.summary()),
+              .formatted(labelOf(from), result.summary()),
           "Install bash, timeout and getent on that host, because the SDK uses them to check the other members.");
     }
     return IntStream.range(0, places.size()).mapToObj(index -> answer(lines, index)).toList();

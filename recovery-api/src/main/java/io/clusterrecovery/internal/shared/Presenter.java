@@ -2,12 +2,15 @@ package io.clusterrecovery.internal.shared;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemainingTasks;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Words each sentence of a screen before its lines are broken. The data behind the screen stays as
@@ -15,14 +18,19 @@ import java.util.function.UnaryOperator;
  *
  * @param words a front end's {@link Vocabulary}
  * @param shownAs see {@link PlanNotes#SHOWN_AS}
+ * @param phrases the stored phrase of each known change on a host, with that which names the master
  */
 public record Presenter(
-    UnaryOperator<String> words, MasterNames masters, Map<String, String> shownAs) {
+    UnaryOperator<String> words,
+    MasterNames masters,
+    Map<String, String> shownAs,
+    Map<String, String> phrases) {
   /** The words of a Java program, and of the prompt. */
   public static final UnaryOperator<String> JAVA = UnaryOperator.identity();
 
   public static Presenter of(UnaryOperator<String> words) {
-    return new Presenter(requireNonNull(words, "words"), new MasterNames(Map.of()), Map.of());
+    return new Presenter(
+        requireNonNull(words, "words"), new MasterNames(Map.of()), Map.of(), Map.of());
   }
 
   /** {@return a presenter that also knows the names in these plans} */
@@ -31,7 +39,17 @@ public record Presenter(
     names.putAll(PlanNotes.MASTER.byKey(plans));
     Map<String, String> texts = new HashMap<>(shownAs);
     texts.putAll(PlanNotes.SHOWN_AS.byKey(plans));
-    return new Presenter(words, new MasterNames(names), texts);
+    return new Presenter(words, new MasterNames(names), texts, phrases)
+        .knowingChanges(plans.stream().flatMap(plan -> plan.changes().stream()).toList());
+  }
+
+  /** {@return a presenter that also names the masters of these changes} */
+  public Presenter knowingChanges(List<Change> changes) {
+    Map<String, String> all = new HashMap<>(phrases);
+    changes.stream()
+        .filter(change -> masters.byHost().containsKey(change.on()))
+        .forEach(change -> all.put(change.phrase(), masters.phrase(change)));
+    return new Presenter(words, masters, shownAs, all);
   }
 
   /** {@return whether this step has nothing to do on this cluster} */
@@ -45,7 +63,16 @@ public record Presenter(
   }
 
   public String word(String sentence) {
-    return words.apply(masters.applyTo(sentence));
+    String named = masters.nameFailures(masters.nameOf(sentence));
+    for (Map.Entry<String, String> phrase : phrases.entrySet()) {
+      if (named.contains(phrase.getKey())) {
+        named =
+            named.replaceAll(
+                Pattern.quote(phrase.getKey()) + "(?![.:-]?\\w)",
+                Matcher.quoteReplacement(phrase.getValue()));
+      }
+    }
+    return words.apply(named);
   }
 
   public String wrap(String label, String sentence) {

@@ -2,6 +2,8 @@ package io.clusterrecovery.internal.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterrecovery.Change;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -11,20 +13,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MasterNamesTest {
   private final MasterNames names = new MasterNames(Map.of("10.0.0.1", "m0", "10.0.0.2", "m1"));
+  private final Presenter presenter =
+      new Presenter(Presenter.JAVA, names, Map.of(), Map.of())
+          .knowingChanges(
+              List.of(Change.of("stop", "stop etcd", "10.0.0.1", "running", "stopped")));
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
         "stop etcd on 10.0.0.1. | stop etcd on m0.",
-        "start them on 10.0.0.1, 10.0.0.2, if held | start them on m0, m1, if held",
         "m0: 10.0.0.1: no login | m0: no login",
-        "not fenced: m1 on 10.0.0.2. | not fenced: m1.",
-        "10.0.0.1 has no room | m0 has no room",
-        "Close port 6443 of 10.0.0.1 | Close port 6443 of m0"
       })
-  void applyTo_host_namesItsMaster(String stored, String shown) {
-    assertThat(names.applyTo(stored)).isEqualTo(shown);
+  void word_host_namesItsMaster(String stored, String shown) {
+    assertThat(presenter.word(stored)).isEqualTo(shown);
   }
 
   @ParameterizedTest
@@ -39,8 +41,8 @@ class MasterNamesTest {
         "run ssh 10.0.0.1 true",
         "it says \"no route on 10.0.0.1\""
       })
-  void applyTo_addressOrQuotation_staysAsItIs(String text) {
-    assertThat(names.applyTo(text)).isEqualTo(text);
+  void word_addressOrQuotation_staysAsItIs(String text) {
+    assertThat(presenter.word(text)).isEqualTo(text);
   }
 
   @Test

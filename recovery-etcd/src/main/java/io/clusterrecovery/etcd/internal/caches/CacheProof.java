@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.caches;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
@@ -31,7 +33,7 @@ record CacheProof(RemoteHost host, List<CacheHolder> restarted) {
    */
   void await(long etcdStart, long restart, boolean back, RunContext run) {
     run.await(
-        Wait.named("no process has old data of etcd cached on " + host.name(), LIMIT).every(PACE),
+        Wait.named("no process has old data of etcd cached on " + labelOf(host), LIMIT).every(PACE),
         () -> look(CachingProcesses.on(host).all(), etcdStart, restart, back));
   }
 
@@ -43,7 +45,7 @@ record CacheProof(RemoteHost host, List<CacheHolder> restarted) {
       return Poll.never(
           Code.STALE_CACHE,
           "On %s, these processes still have old data of etcd cached: %s."
-              .formatted(host.name(), listed(forgotten)),
+              .formatted(labelOf(host), listed(forgotten)),
           "Restart them, then run the step again.");
     }
     List<CachingProcess> old =

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.chain;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
@@ -34,7 +36,7 @@ public final class RestartTrial {
                             new Refusal(
                                 Code.FILE_UNREADABLE,
                                 "%s on %s would not start again: %s"
-                                    .formatted(one.name(), host.name(), wrong.found()),
+                                    .formatted(one.name(), labelOf(host), wrong.found()),
                                 wrong.cure())))
         .toList();
   }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.client;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.InputLimit;
 import io.clusterrecovery.RefusedException;
@@ -141,7 +143,7 @@ public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles {
     public List<PemBytes> read() {
       return Concurrently.map(
           List.of(ca, certificate, key),
-          path -> PemBytes.of("'%s' on %s".formatted(path, host.name()), read(path)));
+          path -> PemBytes.of("'%s' on %s".formatted(path, labelOf(host)), read(path)));
     }
 
     @Override
@@ -160,12 +162,12 @@ public sealed interface EtcdTls permits CachedTls, EtcdTls.PemFiles {
               () ->
                   refused(
                       "The file '%s' on %s, given with %s, does not exist."
-                          .formatted(path, host.name(), Setting.TLS_FROM)));
+                          .formatted(path, labelOf(host), Setting.TLS_FROM)));
     }
 
     @Override
     public String toString() {
-      return "%s, %s and %s of %s".formatted(ca, certificate, key, host.name());
+      return "%s, %s and %s of %s".formatted(ca, certificate, key, labelOf(host));
     }
   }
 

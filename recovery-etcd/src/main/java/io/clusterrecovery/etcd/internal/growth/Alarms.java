@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Refusal;
@@ -57,9 +59,9 @@ record Alarms(List<String> active) {
         "The new member %s has raised the alarm %s.".formatted(learner.name(), this),
         areAllNoSpace()
             ? "Give etcd on %s the --quota-backend-bytes of the other members, then run the step again."
-                .formatted(learner.host().name())
+                .formatted(labelOf(learner.host()))
             : "Check the disk of %s, run 'etcdctl alarm disarm', then run the step again."
-                .formatted(learner.host().name()));
+                .formatted(labelOf(learner.host())));
   }
 
   /** {@return the task that alarms of removed members leave} */

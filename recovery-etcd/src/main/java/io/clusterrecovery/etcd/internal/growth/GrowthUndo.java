@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
@@ -155,6 +157,6 @@ final class GrowthUndo {
   }
 
   private String host() {
-    return growth.add().host().name();
+    return labelOf(growth.add().host());
   }
 }

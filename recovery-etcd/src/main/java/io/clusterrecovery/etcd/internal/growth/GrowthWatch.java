@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RefusedException;
@@ -200,6 +202,6 @@ final class GrowthWatch {
   }
 
   private String host() {
-    return growth.add().host().name();
+    return labelOf(growth.add().host());
   }
 }

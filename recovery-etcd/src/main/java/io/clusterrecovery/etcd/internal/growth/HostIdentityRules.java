@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -42,7 +44,7 @@ record HostIdentityRules(Map<String, String> known) {
     return new Refusal(
         Code.MEMBER_ALREADY_THERE,
         "%s cannot become the new member %s, because it has %s member %s."
-            .formatted(add.host().name(), add.name(), what, member),
+            .formatted(labelOf(add.host()), add.name(), what, member),
         "It is the host of that member, or a copy of that host. Give another host.");
   }
 }

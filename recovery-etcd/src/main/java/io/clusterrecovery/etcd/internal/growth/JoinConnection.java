@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
@@ -97,12 +99,13 @@ public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> s
       return new Refusal(
           Code.PEER_CONNECTION_FAILED,
           "%s could not join: etcd lists a member at %s, which no other host can reach."
-              .formatted(host.name(), url),
+              .formatted(labelOf(host), url),
           "Correct that peer URL with 'etcdctl member update'. After a restore by hand, 'recover diagnose' prints the command. Then plan again.");
     }
     return new Refusal(
         Code.PEER_CONNECTION_FAILED,
-        "%s could not join: %s does not answer from %s.".formatted(host.name(), url, from.name()),
+        "%s could not join: %s does not answer from %s."
+            .formatted(labelOf(host), url, labelOf(from)),
         "Open port %s between the members, in the hosts' firewalls and in the network. Then plan again."
             .formatted(Urls.port(url)));
   }
@@ -120,13 +123,13 @@ public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> s
                     ? new Refusal(
                         Code.TUNNEL_REFUSED,
                         "The SDK cannot try whether %s could join. %s"
-                            .formatted(host.name(), result.found()),
+                            .formatted(labelOf(host), result.found()),
                         result.cure())
                     : new Refusal(
                         byName && result.verdict() == PeerHandshake.Verdict.CLOSED
                             ? Code.NAME_RESOLUTION
                             : Code.PEER_CONNECTION_FAILED,
-                        "%s could not join. %s".formatted(host.name(), result.found()),
+                        "%s could not join. %s".formatted(labelOf(host), result.found()),
                         result.cure() + " Then plan again."))
         .toList();
   }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Clock;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
@@ -51,7 +53,7 @@ final class LearnerCheck {
     }
     PeerProbe.Result ports =
         new PeerProbe(settings).probe(List.of(learner), MembershipRules.members(reports));
-    String host = growth.add().host().name();
+    String host = labelOf(growth.add().host());
     if (!ports.closed().isEmpty()) {
       return retryOrFail(
           Code.ETCD_UNREACHABLE,

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
@@ -144,13 +146,13 @@ public record MemberRetirement(
       if (e.code() != Code.HOST_UNREACHABLE) {
         throw e;
       }
-      FailedLook.of(e).tell(host.name(), plan);
+      FailedLook.of(e).tell(labelOf(host), plan);
       OpenTasks.plan(
           plan,
           Task.about(
               subject,
               "If %s comes back, stop etcd and the API server there for good."
-                  .formatted(host.name())));
+                  .formatted(labelOf(host))));
       return Optional.empty();
     }
   }

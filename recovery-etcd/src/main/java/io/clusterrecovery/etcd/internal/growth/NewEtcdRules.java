@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.MemberStarter;
@@ -51,7 +53,7 @@ record NewEtcdRules(MemberToAdd add, List<EndpointStatus> voters) {
                 new Refusal(
                     Code.ETCD_CONFIG_UNSUPPORTED,
                     "%s has etcd %s, and the cluster has version %s. A new member needs that minor version, or the next."
-                        .formatted(add.host().name(), version, cluster),
+                        .formatted(labelOf(add.host()), version, cluster),
                     "Install etcd %s on that host, then run the step again.".formatted(cluster)));
   }
 
@@ -64,7 +66,7 @@ record NewEtcdRules(MemberToAdd add, List<EndpointStatus> voters) {
         new Refusal(
             Code.DATABASE_FULL,
             "The cluster has a database of %s MiB, and the quota of etcd on %s is %s. That member would raise the alarm NOSPACE, and the whole cluster would accept no writes."
-                .formatted(size >> 20, add.host().name(), quota),
+                .formatted(size >> 20, labelOf(add.host()), quota),
             "Set --quota-backend-bytes=%s for etcd on that host (with kubeadm: in the ConfigMap kubeadm-config), then run the step again."
                 .formatted(DatabaseQuota.enoughFor(size))));
   }

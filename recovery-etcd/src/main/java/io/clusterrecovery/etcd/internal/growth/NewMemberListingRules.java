@@ -1,9 +1,12 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
+import io.clusterrecovery.internal.shared.Labeled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +58,7 @@ record NewMemberListingRules(MemberToAdd add, List<EtcdMember> members, HostIden
   private Refusal refusal(String what) {
     return new Refusal(
         Code.MEMBER_MISMATCH,
-        "The new member %s on %s %s.".formatted(add.name(), add.host().name(), what),
+        "The new member %s %s.".formatted(Labeled.memberOn(add.name(), labelOf(add.host())), what),
         "Find out which host runs which member before you add another one.");
   }
 }

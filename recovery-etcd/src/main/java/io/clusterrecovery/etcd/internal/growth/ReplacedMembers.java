@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence.PeerPort;
@@ -27,6 +29,6 @@ record ReplacedMembers(List<MemberToAdd> wanted) {
         .map(
             w ->
                 MembershipRefusals.alive(
-                    dead, "its peer port still answers, as seen from " + w.host().name()));
+                    dead, "its peer port still answers, as seen from " + labelOf(w.host())));
   }
 }

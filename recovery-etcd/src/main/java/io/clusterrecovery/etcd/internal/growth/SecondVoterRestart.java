@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.RecoveryException;
@@ -53,14 +55,14 @@ record SecondVoterRestart(
         "%s The cluster has 2 voters and needs both for quorum, so the new member cannot be removed either."
             .formatted(failure.found()),
         "Start etcd on %s, then run the step again. If that is not possible, restore the survivor again %s, in a new run: %s is not a member of the restored cluster."
-            .formatted(growth.add().host().name(), Setting.WITH_RESTORER, growth.add().name()),
+            .formatted(labelOf(growth.add().host()), Setting.WITH_RESTORER, growth.add().name()),
         failure);
   }
 
   private Change again() {
     return Change.of(
         "grow/start-again/" + growth.add().name(),
-        "start etcd again on " + growth.add().host().name(),
+        "start etcd again on " + labelOf(growth.add().host()),
         growth.add().name(),
         "not running",
         "running");

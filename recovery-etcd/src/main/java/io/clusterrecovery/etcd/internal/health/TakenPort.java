@@ -1,5 +1,8 @@
 package io.clusterrecovery.etcd.internal.health;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static java.util.stream.Collectors.joining;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
@@ -28,8 +31,10 @@ public final class TakenPort {
     return processes.showsAny()
         ? Optional.empty()
         : processes
-            .refusalIfFailed(host.name())
-            .or(() -> ofStart(host.name(), service.settings(host), processes.ports(), state.get()));
+            .refusalIfFailed(labelOf(host))
+            .or(
+                () ->
+                    ofStart(labelOf(host), service.settings(host), processes.ports(), state.get()));
   }
 
   /**
@@ -41,7 +46,7 @@ public final class TakenPort {
   public static Optional<Refusal> ofJoin(
       JoiningMember joining, Map<String, String> settings, EtcdProcesses processes) {
     return ofPeerPort(joining, processes)
-        .or(() -> ofUrls(joining.host().name(), listenUrls(settings), processes.ports()));
+        .or(() -> ofUrls(labelOf(joining.host()), listenUrls(settings), processes.ports()));
   }
 
   /**
@@ -61,7 +66,7 @@ public final class TakenPort {
     }
     return processes.showsAny()
         ? Optional.empty()
-        : ofStart(host.name(), service.settings(host), processes.ports(), state);
+        : ofStart(labelOf(host), service.settings(host), processes.ports(), state);
   }
 
   /**
@@ -119,7 +124,7 @@ public final class TakenPort {
                 new Refusal(
                     Code.MEMBER_ALREADY_THERE,
                     "%s cannot become the new member %s, because a program listens on its peer port %s."
-                        .formatted(joining.host().name(), joining.name(), port),
+                        .formatted(labelOf(joining.host()), joining.name(), port),
                     "Check that this is the right host. Find the program with 'ss -ltnp', stop it, and plan again."));
   }
 

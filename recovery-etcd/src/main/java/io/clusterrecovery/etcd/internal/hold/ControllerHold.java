@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.hold;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
@@ -117,7 +118,7 @@ public final class ControllerHold {
           Optional.empty(),
           List.of(
               "The SDK found no API server on %s. API servers on other hosts serve the restored state at once, and kubelets end pods that it does not have: stop these API servers before the restore."
-                  .formatted(host.name())));
+                  .formatted(labelOf(host))));
     }
     ApiServerFirewall firewall = ApiServerFirewall.of(host, server);
     ApiServerFirewall.Trial trial = firewall.tryRules();
@@ -126,9 +127,9 @@ public final class ControllerHold {
           Optional.empty(),
           List.of(
               "%s can set a firewall rule neither with nft nor with iptables (%s), so the SDK cannot keep other hosts from the API. Their kubelets end pods that the restored state does not have. Install nftables there, or close port %s yourself."
-                  .formatted(host.name(), trial.failure().get(), firewall.port())));
+                  .formatted(labelOf(host), trial.failure().get(), firewall.port())));
     }
-    return new Door(Optional.of(firewall), HoldGaps.of(firewall, trial).warnings(host.name()));
+    return new Door(Optional.of(firewall), HoldGaps.of(firewall, trial).warnings(labelOf(host)));
   }
 
   private static Stream<String> manifests(HostInventory inventory) {
@@ -143,13 +144,13 @@ public final class ControllerHold {
     if (found.isEmpty()) {
       plan.warn(
           "The SDK found no controller manager or scheduler on %s, so it holds none. Those on other hosts can act on the restored state at once: stop them before the restore."
-              .formatted(host.name()));
+              .formatted(labelOf(host)));
     }
     door.warnings().forEach(plan::warn);
     if (inherited && !wanted) {
       plan.note(
           "An earlier run has held the controllers on %s. They wait until %s."
-              .formatted(host.name(), Setting.RELEASE_CONTROLLERS));
+              .formatted(labelOf(host), Setting.RELEASE_CONTROLLERS));
     }
   }
 
@@ -177,7 +178,7 @@ public final class ControllerHold {
     }
     return run.failure(
         failure.code(),
-        failure.found() + " The SDK has taken the hold on %s back.".formatted(host.name()),
+        failure.found() + " The SDK has taken the hold on %s back.".formatted(labelOf(host)),
         failure.next() + " Or restore without holding the controllers.",
         failure);
   }
@@ -240,14 +241,14 @@ public final class ControllerHold {
           TaskSubject.API_PORT.of(host.name()),
           List.of(
               "Close port %s of %s to other hosts yourself, until you release the controllers. %s"
-                  .formatted(firewall.port(), host.name(), e.found())));
+                  .formatted(firewall.port(), labelOf(host), e.found())));
     }
   }
 
   /** A kubelet that has just lost a manifest may start its container once more. */
   private void endPods(RunContext run) {
     run.await(
-        Wait.named("controllers stopped on " + host.name(), STOP_LIMIT).every(PACE),
+        Wait.named("controllers stopped on " + labelOf(host), STOP_LIMIT).every(PACE),
         () -> {
           List<CachingProcess> left =
               CachingProcesses.on(host).all().stream()

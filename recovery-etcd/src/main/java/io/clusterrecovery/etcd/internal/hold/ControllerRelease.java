@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.hold;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Decision;
@@ -128,7 +129,7 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
     OpenTasks.close(run, TaskSubject.API_PORT.of(host.name()));
     int wanted = held.units().size() + held.manifests().size();
     run.await(
-        Wait.named("controllers started on " + host.name(), START_LIMIT).every(PACE),
+        Wait.named("controllers started on " + labelOf(host), START_LIMIT).every(PACE),
         () -> {
           long there =
               CachingProcesses.on(host).all().stream()

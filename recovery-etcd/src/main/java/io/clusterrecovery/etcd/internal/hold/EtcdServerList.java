@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.hold;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
@@ -68,7 +70,7 @@ public final class EtcdServerList {
     urls.sort(Comparator.comparing(Task.Part::word));
     names.sort(Comparator.comparing(Task.Part::word));
     if (!urls.isEmpty()) {
-      tell(survivor.name(), names, urls, plan);
+      tell(labelOf(survivor), names, urls, plan);
     }
     List<String> unknown =
         servers.stream()
@@ -78,7 +80,7 @@ public final class EtcdServerList {
             .toList();
     if (!unknown.isEmpty()) {
       FailedLook.tell(
-          survivor.name(),
+          labelOf(survivor),
           "DNS does not tell whether --etcd-servers lists lost members: %s. Remove those that are lost, or the API server can send writes to the old cluster."
               .formatted(String.join(", ", unknown)),
           plan);

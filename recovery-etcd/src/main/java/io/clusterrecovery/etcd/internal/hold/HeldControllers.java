@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.hold;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -66,7 +67,7 @@ record HeldControllers(
       throw refused(
           Code.FILE_UNREADABLE,
           "%s on %s is damaged. It tells which controllers wait there."
-              .formatted(RECORD, host.name()),
+              .formatted(RECORD, labelOf(host)),
           "Move the manifests in %s back to the kubelet's folder, then delete that file."
               .formatted(ASIDE),
           e);

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.host;
 
 import static io.clusterrecovery.etcd.internal.host.HostAnswers.after;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -152,7 +153,7 @@ public record EtcdProcesses(
       String may = processes.showsAny() ? "runs" : "may run";
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
-          "etcd %s on %s, but %s cannot stop it there.".formatted(may, host.name(), method),
+          "etcd %s on %s, but %s cannot stop it there.".formatted(may, labelOf(host), method),
           "Stop etcd there by hand, and make sure that it does not start again after a reboot.");
     }
   }

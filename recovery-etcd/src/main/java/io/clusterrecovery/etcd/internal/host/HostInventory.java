@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.host;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
@@ -107,7 +109,7 @@ public final class HostInventory {
           action,
           new CommandResult(result.exitStatus(), result.signal(), "", error, 0, result.took()));
     }
-    HostInventory inventory = new HostInventory(host.name(), result.out());
+    HostInventory inventory = new HostInventory(labelOf(host), result.out());
     if (!List.of(parts).contains(Part.PODS)
         || HostPath.isSame(inventory.manifestFolder(), USUAL_MANIFESTS)) {
       return inventory;

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.host;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Poll;
@@ -26,7 +27,7 @@ public final class SystemdRestart {
   public void restart(String unit, RunContext run) {
     String before = order(unit);
     run.await(
-        Wait.named("unit " + unit + " restarted on " + host.name(), LIMIT).every(PACE),
+        Wait.named("unit " + unit + " restarted on " + labelOf(host), LIMIT).every(PACE),
         () -> {
           UnitState now = UnitState.of(host, unit);
           if (now.startId().equals(before)) {

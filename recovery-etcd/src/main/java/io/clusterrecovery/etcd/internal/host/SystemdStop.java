@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.host;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Poll;
@@ -42,7 +43,7 @@ public final class SystemdStop {
 
   public static void await(String unit, RemoteHost host, RunContext run) {
     run.await(
-        Wait.named("unit " + unit + " stopped on " + host.name(), LIMIT).every(PACE),
+        Wait.named("unit " + unit + " stopped on " + labelOf(host), LIMIT).every(PACE),
         () -> {
           UnitState seen = UnitState.of(host, unit);
           return seen.running()

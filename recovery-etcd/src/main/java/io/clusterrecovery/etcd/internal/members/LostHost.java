@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.members;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
@@ -30,7 +32,7 @@ public record LostHost(RemoteHost host, boolean uncheckedAccepted) {
     Optional<FailedLook> failed = HostLogin.attempt(host, LOGIN_LIMIT, () -> false);
     failed
         .filter(look -> look.reach() != FailedLook.Reach.SILENT)
-        .ifPresent(look -> look.tell(host.name(), plan));
+        .ifPresent(look -> look.tell(labelOf(host), plan));
     return failed.isEmpty()
         && (HostCommands.holds(
                 host,

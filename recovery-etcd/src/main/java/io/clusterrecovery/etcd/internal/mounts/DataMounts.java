@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.mounts;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import java.util.List;
@@ -31,8 +33,8 @@ public record DataMounts(
   public static void judge(
       RemoteHost host, String dataDirectory, DataFate fate, Plan.Builder plan) {
     DataMounts seen = MountLook.at(host, dataDirectory);
-    MountRules.refusals(host.name(), seen, fate).forEach(plan::refuse);
-    LinkRules.refusals(host.name(), seen, fate).forEach(plan::refuse);
-    LinkRules.notes(host.name(), seen, fate).forEach(plan::note);
+    MountRules.refusals(labelOf(host), seen, fate).forEach(plan::refuse);
+    LinkRules.refusals(labelOf(host), seen, fate).forEach(plan::refuse);
+    LinkRules.notes(labelOf(host), seen, fate).forEach(plan::note);
   }
 }

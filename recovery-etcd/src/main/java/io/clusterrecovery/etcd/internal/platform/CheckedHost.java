@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunId;
@@ -30,8 +32,8 @@ record CheckedHost(RemoteHost host, EtcdRuntime etcd, HostFacts facts, RestorePa
     }
     String runFolder = RunFolder.of(run);
     HostFacts facts = HostFacts.of(host, dataDir.get(), Urls.host(peerUrl), runFolder);
-    PeerNameRules.refusals(host.name(), facts, peerUrl).forEach(plan::refuse);
-    PeerNameRules.listenRefusals(host.name(), facts, settings.get().listenUrls())
+    PeerNameRules.refusals(labelOf(host), facts, peerUrl).forEach(plan::refuse);
+    PeerNameRules.listenRefusals(labelOf(host), facts, settings.get().listenUrls())
         .forEach(plan::refuse);
     RestorePaths paths = RestorePaths.of(dataDir.get(), runFolder, facts.runFolderOnSameDevice());
     return Optional.of(new CheckedHost(host, etcd, facts, paths));

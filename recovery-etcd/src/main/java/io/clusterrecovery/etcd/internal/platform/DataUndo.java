@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -32,7 +33,7 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
     String runFolder = RunFolder.of(undone);
     HostFacts facts = HostFacts.of(host, dataDir, "localhost", runFolder);
     if (facts.isCopying()) {
-      plan.refuse(CopyLock.refusal(host.name()));
+      plan.refuse(CopyLock.refusal(labelOf(host)));
     }
     return new DataUndo(
         host, RestorePaths.of(dataDir, runFolder, facts.runFolderOnSameDevice()), facts);
@@ -56,7 +57,7 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
   /** What was restored has to move aside, without what is mounted in it. */
   public void refuseIfMounted(Plan.Builder plan) {
     MountRules.undoRefusals(
-            host.name(), MountLook.at(host, paths.dataDir()), paths.oldData() + "-1")
+            labelOf(host), MountLook.at(host, paths.dataDir()), paths.oldData() + "-1")
         .forEach(plan::refuse);
   }
 
@@ -69,7 +70,7 @@ public record DataUndo(RemoteHost host, RestorePaths paths, HostFacts facts) {
       plan.refuse(
           Code.VERIFICATION_FAILED,
           "%s has data in %s that the restore did not put there."
-              .formatted(host.name(), paths.dataDir()),
+              .formatted(labelOf(host), paths.dataDir()),
           "Find out who wrote it, and move it away. The old data is in " + paths.oldData() + "-1.");
     }
   }

@@ -1,5 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static java.util.stream.Collectors.joining;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
@@ -48,7 +51,7 @@ public record HostDataRules(JoiningMember joining, HostData data, boolean runnin
               .formatted(of.owner().memberId(), of.owner().clusterId());
       return running ? refused("runs etcd with " + whose) : new Verdict.Old(whose);
     }
-    return againstUnreadable(joining.host().name(), joining.name(), data)
+    return againstUnreadable(labelOf(joining.host()), joining.name(), data)
         .<Verdict>map(Verdict.Refused::new)
         .orElseGet(
             () -> running ? refused("runs etcd already, without data") : new Verdict.Fresh());
@@ -116,7 +119,7 @@ public record HostDataRules(JoiningMember joining, HostData data, boolean runnin
   }
 
   private Verdict refused(String found) {
-    return new Verdict.Refused(refusal(joining.host().name(), joining.name(), found));
+    return new Verdict.Refused(refusal(labelOf(joining.host()), joining.name(), found));
   }
 
   private static Refusal refusal(String host, String member, String found) {

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -55,7 +57,7 @@ public final class RestoreCommand {
       String program, RemoteHost host, CommandResult result, RunContext run) {
     return run.failure(
         Code.TOOL_MISSING,
-        "%s cannot run on %s: %s.".formatted(program, host.name(), result.summary()),
+        "%s cannot run on %s: %s.".formatted(program, labelOf(host), result.summary()),
         HostCommands.MAKE_IT_RUN,
         null);
   }

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.platform;
 
 import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
@@ -59,16 +60,16 @@ public final class SnapshotStaging {
   /** {@return what speaks against it} */
   public List<Refusal> refusals() {
     List<Refusal> refusals =
-        new ArrayList<>(RestorePrerequisites.refusals(host.name(), facts, order.snapshot()));
+        new ArrayList<>(RestorePrerequisites.refusals(labelOf(host), facts, order.snapshot()));
     brought
         .map(TemporaryTool::refusals)
-        .orElseGet(() -> RestorePrerequisites.toolRefusals(host.name(), facts))
+        .orElseGet(() -> RestorePrerequisites.toolRefusals(labelOf(host), facts))
         .forEach(refusals::add);
     if (brought.isPresent() && !swap.isDone()) {
       facts
           .obstacles()
           .againstCopy(
-              host.name(),
+              labelOf(host),
               "The restore tool",
               "Or install etcdutl in /usr/local/bin there, and give none with %s."
                   .formatted(Setting.TOOLS))
@@ -129,7 +130,7 @@ public final class SnapshotStaging {
       throw run.failure(
           Code.DIGEST_MISMATCH,
           "The snapshot on %s has sha256 %s, but the inspected snapshot has %s."
-              .formatted(host.name(), copy.sha256(), snapshot.sha256()),
+              .formatted(labelOf(host), copy.sha256(), snapshot.sha256()),
           "The file has changed since the inspection. Run the step again.",
           null);
     }
@@ -154,7 +155,7 @@ public final class SnapshotStaging {
     if (!result.succeeded()) {
       throw run.failure(
           Code.COMMAND_FAILED,
-          "The restore tool failed on " + host.name() + ": " + result.summary() + ".",
+          "The restore tool failed on " + labelOf(host) + ": " + result.summary() + ".",
           "etcd and its data are unchanged. Correct the cause, then run the step again.",
           null);
     }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
@@ -76,7 +77,7 @@ record StandardJoin(
     if (fenced) {
       plan.note(
           "An earlier restore keeps etcd on %s from starting. The SDK undoes that."
-              .formatted(host.name()));
+              .formatted(labelOf(host)));
     }
     if (!join.bootUnits().isEmpty()) {
       plan.note(

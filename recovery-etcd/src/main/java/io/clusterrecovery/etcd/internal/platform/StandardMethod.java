@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
@@ -53,7 +55,7 @@ public record StandardMethod(EtcdRuntime.Reader runtimes, Optional<Path> tool) {
     if (cure.isPresent()) {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
-          "An earlier run keeps etcd from starting on %s.".formatted(host.name()),
+          "An earlier run keeps etcd from starting on %s.".formatted(labelOf(host)),
           "Roll that run back. If the cluster that it has left is lost too, %s, and plan again."
               .formatted(cure.get()));
       etcd = etcd.behindFence();
@@ -67,7 +69,7 @@ public record StandardMethod(EtcdRuntime.Reader runtimes, Optional<Path> tool) {
     if (!data.facts().hasDataDir()) {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
-          "etcd's settings on %s name no data directory that exists.".formatted(host.name()),
+          "etcd's settings on %s name no data directory that exists.".formatted(labelOf(host)),
           "Put etcd's unit or manifest back as it was at the restore. The run keeps the manifests that it has moved in %s."
               .formatted(RunFolder.of(undone)));
     }
@@ -110,7 +112,8 @@ public record StandardMethod(EtcdRuntime.Reader runtimes, Optional<Path> tool) {
     Optional<Refusal> data =
         etcd.dataDirectory()
             .flatMap(
-                path -> HostDataRules.againstUnreadable(host.name(), name, HostData.on(host, path)))
+                path ->
+                    HostDataRules.againstUnreadable(labelOf(host), name, HostData.on(host, path)))
             .filter(any -> !etcd.join().isFenced() && !StandardJoin.mayWriteFirstLog(etcd.join()));
     return Stream.concat(setUpRefusals(name, etcd).stream(), data.stream()).toList();
   }

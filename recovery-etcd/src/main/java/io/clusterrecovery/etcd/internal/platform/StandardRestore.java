@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
@@ -52,7 +54,7 @@ record StandardRestore(
   static Restoration fromOwnData(CheckedHost survivor, OwnDataOrder order, Plan.Builder plan) {
     EtcdRuntime etcd = survivor.etcd();
     DataSwap swap = survivor.swap();
-    String host = order.host().name();
+    String host = labelOf(order.host());
 
     describe(survivor, plan);
     Forcing forcing = etcd.force(order, swap, plan);

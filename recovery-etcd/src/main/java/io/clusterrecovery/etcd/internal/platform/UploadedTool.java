@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
@@ -67,7 +69,8 @@ public record UploadedTool(Path file, String path) implements TemporaryTool {
     if (!probed.succeeded() || !probed.wholeOut().contains("restores")) {
       throw run.failure(
           Code.TOOL_MISSING,
-          "%s cannot restore snapshots on %s: %s.".formatted(origin, host.name(), probed.summary()),
+          "%s cannot restore snapshots on %s: %s."
+              .formatted(origin, labelOf(host), probed.summary()),
           "Give an etcdutl for the operating system of that host. etcd and its data are unchanged.",
           null);
     }

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.rehearsal;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -171,7 +172,7 @@ public final class RehearsalExecution {
     if (!result.succeeded()) {
       throw run.failure(
           Code.COMMAND_FAILED,
-          "The snapshot cannot be restored on %s: %s.".formatted(host.name(), result.summary()),
+          "The snapshot cannot be restored on %s: %s.".formatted(labelOf(host), result.summary()),
           "Read the output of the restore tool. Its version may not match the snapshot, or the snapshot may be damaged.",
           null);
     }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -21,7 +23,7 @@ final class ApiHosts {
     if (EncryptionFit.needed(snapshot) && !settings.method().checksEncryptionKeys()) {
       for (RemoteHost host : settings.apiHosts()) {
         EncryptionFit.of(snapshot, HostEncryptionLook.of(host))
-            .on(host.equals(settings.survivor()) ? Optional.empty() : Optional.of(host.name()))
+            .on(host.equals(settings.survivor()) ? Optional.empty() : Optional.of(labelOf(host)))
             .tell(plan);
       }
     }

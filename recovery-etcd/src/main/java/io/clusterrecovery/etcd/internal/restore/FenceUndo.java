@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
@@ -93,14 +95,15 @@ final class FenceUndo {
 
   private void leaveOut(RemoteHost host, FailedLook failure) {
     plan.warn(
-        "The rollback leaves out %s, because the SDK cannot log in there.".formatted(host.name()));
-    failure.tell(host.name(), plan);
+        "The rollback leaves out %s, because the SDK cannot log in there."
+            .formatted(labelOf(host)));
+    failure.tell(labelOf(host), plan);
     OpenTasks.plan(
         plan,
         Task.about(
             TaskSubject.NOT_ROLLED_BACK.of(host.name()),
             "When %s answers again, repeat this rollback: the run may have locked that host, and stopped its programs. If the host is gone, 'recover diagnose' shows how to go on."
-                .formatted(host.name())));
+                .formatted(labelOf(host))));
   }
 
   /** Together, the members that another run's restore has replaced could have quorum beside it. */

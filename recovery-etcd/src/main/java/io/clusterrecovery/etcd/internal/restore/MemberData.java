@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
@@ -108,7 +110,7 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
 
   static ServiceState state(EtcdService service, RemoteHost host) {
     return Reading.of(() -> service.state(host))
-        .orNote("the state of etcd on " + host.name())
+        .orNote("the state of etcd on " + labelOf(host))
         .orElse(ServiceState.UNKNOWN);
   }
 
@@ -178,7 +180,7 @@ record MemberData(RestoreSettings settings, Map<String, DataCheck> checks, List<
                     .dataDirectory(host)
                     .map(directory -> DataCheck.staysRunning(host, directory, member))
                     .orElse(true))
-        .orNote("whether etcd runs on " + host.name())
+        .orNote("whether etcd runs on " + labelOf(host))
         .orElse(true);
   }
 

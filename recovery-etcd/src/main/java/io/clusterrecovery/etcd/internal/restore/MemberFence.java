@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
@@ -10,6 +12,7 @@ import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
 import io.clusterrecovery.etcd.internal.members.MemberEvidence;
 import io.clusterrecovery.etcd.internal.members.QuorumObservation;
+import io.clusterrecovery.internal.shared.Labeled;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +56,7 @@ public record MemberFence(
         settings.memberHosts().entrySet().stream()
             .filter(
                 given -> seen.named(given.getKey()).filter(m -> !m.host().isReached()).isPresent())
-            .map(given -> given.getKey() + " on " + given.getValue().name())
+            .map(given -> Labeled.memberOn(given.getKey(), labelOf(given.getValue())))
             .toList();
     if (!unreached.isEmpty()) {
       plan.warn(
@@ -117,7 +120,7 @@ public record MemberFence(
       throw run.failure(
           Code.LOST_MEMBER_ALIVE,
           "%s may still run on %s%s. The survivor's data is unchanged."
-              .formatted(MemberName.label(member), host.name(), now.inASentence()),
+              .formatted(MemberName.label(member), labelOf(host), now.inASentence()),
           "Stop etcd there by hand, make sure that it does not start again after a reboot, then run the step again.",
           null);
     }
@@ -137,7 +140,7 @@ public record MemberFence(
               .formatted(
                   MemberName.label(member),
                   now.etcd() == EtcdOnHost.Etcd.RUNS ? "was" : "may have been",
-                  host.name(),
+                  labelOf(host),
                   now.inASentence()),
           "Run the step again. It checks whether etcd has quorum now.",
           null);

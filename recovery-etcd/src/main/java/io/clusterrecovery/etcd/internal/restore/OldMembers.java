@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -8,6 +10,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.internal.shared.Labeled;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -105,13 +108,15 @@ public final class OldMembers {
 
   private String label(String id) {
     EtcdMember member = members.get(id);
-    return member == null ? "member " + id : MemberName.label(member) + " on " + host(member);
+    return member == null
+        ? "member " + id
+        : Labeled.memberOn(MemberName.label(member), host(member));
   }
 
   private String host(EtcdMember member) {
     return hosts.entrySet().stream()
         .filter(entry -> MemberName.means(entry.getKey(), member))
-        .map(entry -> entry.getValue().name())
+        .map(entry -> labelOf(entry.getValue()))
         .findFirst()
         .orElseGet(
             () ->

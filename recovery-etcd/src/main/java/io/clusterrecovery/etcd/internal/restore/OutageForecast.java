@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
@@ -67,7 +69,7 @@ public final class OutageForecast {
     Plan plan = plans.apply(new RestoreSource.Survivor());
     List<String> avoided = PlanNotes.AVOIDED_BY_COPY.in(plan);
     List<Refusal> others =
-        inOutage(plan, settings.survivor().name()).stream()
+        inOutage(plan, labelOf(settings.survivor())).stream()
             .filter(why -> !avoided.contains(why.found()))
             .toList();
     return !avoided.isEmpty()
@@ -108,7 +110,7 @@ public final class OutageForecast {
   private List<Refusal> find(RestoreSource source) {
     return otherData
         .map(List::of)
-        .orElseGet(() -> inOutage(plans.apply(source), settings.survivor().name()));
+        .orElseGet(() -> inOutage(plans.apply(source), labelOf(settings.survivor())));
   }
 
   /** {@return the refusals that today's plan will have when quorum is lost and etcd is down} */

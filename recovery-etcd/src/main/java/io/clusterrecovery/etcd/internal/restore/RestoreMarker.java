@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.restore;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -63,7 +64,7 @@ record RestoreMarker(RunId run, String begunAt, Undoing undoing) {
                 new Refusal(
                     Code.RUN_ENDED,
                     "The restore of run %s was rolled back on %s, or abandoned."
-                        .formatted(run, host.name()),
+                        .formatted(run, labelOf(host)),
                     "To restore again, start a new run."));
   }
 

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
@@ -72,7 +74,7 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
       return List.of(first.get());
     }
     if (seen.members().isEmpty()) {
-      refusals.add(RestoreRules.membersUnknown(settings.survivor().name(), settings.etcd(), own));
+      refusals.add(RestoreRules.membersUnknown(labelOf(settings.survivor()), settings.etcd(), own));
       return refusals;
     }
     refusals.addAll(
@@ -94,7 +96,7 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
     if (restoration.serving()
         && seen.status().isEmpty()
         && !PasswordLogin.lacksLeader(EtcdEndpoints.of(settings.etcd()))) {
-      refusals.add(RestoreRules.endpointSilent(settings.survivor().name(), settings.etcd()));
+      refusals.add(RestoreRules.endpointSilent(labelOf(settings.survivor()), settings.etcd()));
     } else {
       refusals.addAll(
           RestoreRules.sourceRefusals(seen, settings.forces(Setting.MEMBERS_OF_SNAPSHOT)));
@@ -106,7 +108,7 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
   List<Refusal> onEmptyHost(QuorumObservation seen, SurvivorData own, PlannedGate gate) {
     List<Refusal> refusals = new ArrayList<>();
     if (seen.status().isPresent() || own instanceof SurvivorData.Read) {
-      refusals.add(RestoreRules.notEmpty(settings.survivor().name()));
+      refusals.add(RestoreRules.notEmpty(labelOf(settings.survivor())));
     }
     refusals.addAll(unknownNames(seen, List.of()));
     refusals.addAll(gate.refusals());
@@ -150,7 +152,7 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
                 new Refusal(
                     Code.CERTIFICATE_EXPIRED,
                     "%s: the certificate %s (%s) expired at %s."
-                        .formatted(host.name(), span.path(), span.subject(), span.until()),
+                        .formatted(labelOf(host), span.path(), span.subject(), span.until()),
                     Certificates.RENEW))
         .toList();
   }
@@ -171,7 +173,7 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
         .filter(
             path ->
                 EtcdProcesses.at(host, Optional.of(path)).showsOtherDirectory(settings.peerUrl()))
-        .map(path -> RestoreRules.otherDirectory(host.name(), path));
+        .map(path -> RestoreRules.otherDirectory(labelOf(host), path));
   }
 
   private Optional<Refusal> unfinished(List<Refusal> refusals, QuorumObservation seen) {

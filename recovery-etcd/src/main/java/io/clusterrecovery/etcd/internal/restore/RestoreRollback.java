@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Change;
@@ -61,7 +62,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
       // Without its data, etcd would found an empty cluster, and kubelets would end all pods.
       throw refused(
           Code.NOTHING_TO_ROLL_BACK,
-          "%s was empty before the restore, so it has no earlier state.".formatted(host.name()),
+          "%s was empty before the restore, so it has no earlier state.".formatted(labelOf(host)),
           "Resume the run. To begin again, install the host anew.");
     }
     Optional<RestoreMarker> trace = trace();
@@ -145,7 +146,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
                 new Refusal(
                     Code.ROLLBACK_WOULD_LOSE,
                     "The later run %s has replaced etcd's data on %s again."
-                        .formatted(later.run(), host.name()),
+                        .formatted(later.run(), labelOf(host)),
                     "Keep that data, or roll that run back first."));
   }
 
@@ -162,7 +163,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
       throw refused(
           Code.PLAN_DRIFTED,
           "Run %s has moved etcd's data on %s since this plan was made."
-              .formatted(undone, host.name()),
+              .formatted(undone, labelOf(host)),
           "Make a new plan and read it.");
     }
   }
@@ -297,7 +298,7 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
         Code.NOTHING_TO_ROLL_BACK,
         "%s has no record of %s."
             .formatted(
-                settings.survivor().name(),
+                labelOf(settings.survivor()),
                 wanted.map(run -> "a restore by run " + run).orElse("a restore")),
         "Check that this is the host on which etcd was restored.");
   }
@@ -308,6 +309,6 @@ public final class RestoreRollback implements RecoveryStep<RollbackResult> {
         .formatted(
             wanted.map(RunId::value).orElse("the newest restore"),
             settings.memberName(),
-            settings.survivor().name());
+            labelOf(settings.survivor()));
   }
 }

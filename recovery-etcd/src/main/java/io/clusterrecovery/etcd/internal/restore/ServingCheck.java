@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.restore;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
@@ -27,7 +29,7 @@ final class ServingCheck {
         .service()
         .map(service -> service.quota(host, data))
         .orElseGet(() -> DatabaseQuota.of(host, data))
-        .flatMap(quota -> rules.full(quota, host.name()))
+        .flatMap(quota -> rules.full(quota, labelOf(host)))
         .ifPresent(refusals::add);
     if (rules.state().administrators().isPresent()) {
       rules.client(EtcdEndpoints.of(settings.etcd()).user().get()).ifPresent(refusals::add);

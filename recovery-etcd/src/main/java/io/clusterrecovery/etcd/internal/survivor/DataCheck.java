@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
@@ -111,7 +113,7 @@ public record DataCheck(
   /** {@return whether the check finds the data broken} Does not read data that an etcd runs on. */
   public static boolean findsBroken(RemoteHost host, String directory, Supplier<EtcdLog> log) {
     return Reading.of(() -> !isOpen(host, directory) && of(host, directory, log).data().isBroken())
-        .orNote("whether the data on " + host.name() + " is damaged")
+        .orNote("whether the data on " + labelOf(host) + " is damaged")
         .orElse(false);
   }
 
@@ -154,7 +156,8 @@ public record DataCheck(
             .takeWhile(EtcdProcesses::mayHaveDataOpen)
             .toList();
     if (looks.size() == LOOKS && looks.stream().noneMatch(look -> look.failure().isEmpty())) {
-      throw new RefusedException(List.of(looks.get(0).refusalIfFailed(host.name()).orElseThrow()));
+      throw new RefusedException(
+          List.of(looks.get(0).refusalIfFailed(labelOf(host)).orElseThrow()));
     }
     return looks.size() == LOOKS;
   }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
@@ -49,7 +50,7 @@ final class NamespaceSearch {
       }
       return found.identity();
     } catch (IOException | TimedOutException | NumberFormatException e) {
-      UnreadNotes.add("whose data is on " + host.name(), FailureText.of(e) + ".");
+      UnreadNotes.add("whose data is on " + labelOf(host), FailureText.of(e) + ".");
       return Optional.empty();
     }
   }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.survivor;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -65,7 +66,7 @@ final class PublishedMembers {
               }
               return stored.renamed(m -> published(m, published));
             })
-        .orNote("the names of the members in the data on " + host.name())
+        .orNote("the names of the members in the data on " + labelOf(host))
         .orElse(stored);
   }
 

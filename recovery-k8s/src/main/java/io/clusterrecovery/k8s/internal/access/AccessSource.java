@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s.internal.access;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -99,7 +100,7 @@ public sealed interface AccessSource {
               .orElseThrow(
                   () ->
                       unreadable(
-                          "No token was found at %s on %s.".formatted(file, host.name()),
+                          "No token was found at %s on %s.".formatted(file, labelOf(host)),
                           "Use the path of a token on that host.",
                           null));
       for (Object user : config.getUsers()) {
@@ -111,7 +112,7 @@ public sealed interface AccessSource {
 
     @Override
     public String toString() {
-      return path + " on " + host.name();
+      return path + " on " + labelOf(host);
     }
   }
 

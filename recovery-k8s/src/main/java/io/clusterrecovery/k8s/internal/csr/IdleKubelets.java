@@ -1,5 +1,7 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -155,7 +157,7 @@ final class IdleKubelets {
 
   private static boolean pauses(RemoteHost host) {
     return Reading.of(() -> HostCommands.holds(host, "reading the kubelet's age", PAUSES))
-        .orNote("whether the kubelet on " + host.name() + " pauses")
+        .orNote("whether the kubelet on " + labelOf(host) + " pauses")
         .orElse(false);
   }
 

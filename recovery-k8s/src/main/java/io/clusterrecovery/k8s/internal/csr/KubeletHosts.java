@@ -1,5 +1,6 @@
 package io.clusterrecovery.k8s.internal.csr;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Clock;
@@ -131,9 +132,9 @@ public final class KubeletHosts {
               HostScripts.sh(KubeletScript.TEXT).asRoot().limit(LIMIT));
       return result.succeeded()
           ? KubeletScript.read(result.wholeOut(), before)
-          : new Unknown("the check on " + host.name() + " failed: " + result.summary());
+          : new Unknown("the check on " + labelOf(host) + " failed: " + result.summary());
     } catch (RecoveryException e) {
-      return new Unknown(host.name() + " could not be checked: " + PrintableText.text(e.found()));
+      return new Unknown(labelOf(host) + " could not be checked: " + PrintableText.text(e.found()));
     }
   }
 }

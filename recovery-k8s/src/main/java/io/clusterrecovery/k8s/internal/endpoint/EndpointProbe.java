@@ -1,5 +1,7 @@
 package io.clusterrecovery.k8s.internal.endpoint;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
@@ -74,7 +76,7 @@ public record EndpointProbe(OkHttpClient own) {
 
   /** {@return the answer that a host gets} */
   Answer from(RemoteHost host, Endpoint endpoint) {
-    String where = "from " + host.name() + ": ";
+    String where = "from " + labelOf(host) + ": ";
     try (Tunnel tunnel = host.tunnel(endpoint.url().host(), endpoint.url().port())) {
       OkHttpClient.Builder http =
           client(endpoint)

@@ -7,6 +7,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.Labeled;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,7 +49,7 @@ public record MachineIds(Map<String, String> byNode, List<Refusal> refusals) {
               refusals.add(
                   new Refusal(
                       Code.COMMAND_FAILED,
-                      found.formatted(host.name(), result.summary()),
+                      found.formatted(Labeled.labelOf(host), result.summary()),
                       "Check the file /etc/machine-id on that host."));
             }
           } catch (RecoveryException e) {

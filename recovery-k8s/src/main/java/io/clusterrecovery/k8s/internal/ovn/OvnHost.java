@@ -1,5 +1,7 @@
 package io.clusterrecovery.k8s.internal.ovn;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -46,17 +48,17 @@ record OvnHost(RemoteHost host, OvnFacts facts) {
     Command command = HostScripts.command("bash", "renew-ovn", RENEW, arguments).asRoot();
     CommandResult result =
         run.await(
-            Wait.named("OVN's databases are renewed on " + host.name(), limit).every(PACE),
+            Wait.named("OVN's databases are renewed on " + labelOf(host), limit).every(PACE),
             () -> look("renew-ovn-" + run.runId(), command));
     if (!result.succeeded()) {
       throw run.failure(
           Code.COMMAND_FAILED,
           "OVN's databases on %s could not be renewed: %s."
-              .formatted(host.name(), PrintableText.text(result.out())),
+              .formatted(labelOf(host), PrintableText.text(result.out())),
           "Correct the problem on the host, then run the step again.",
           null);
     }
-    run.line("OVN's old databases of " + host.name() + " are in " + aside + ".");
+    run.line("OVN's old databases of " + labelOf(host) + " are in " + aside + ".");
   }
 
   /** A command of that name is started once only. */

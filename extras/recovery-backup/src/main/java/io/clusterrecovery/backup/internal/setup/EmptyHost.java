@@ -2,6 +2,7 @@ package io.clusterrecovery.backup.internal.setup;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Command;
@@ -46,7 +47,7 @@ record EmptyHost(RemoteHost remote) {
   }
 
   String name() {
-    return remote.name();
+    return labelOf(remote);
   }
 
   /** {@return the answers to questions such as {@code program:kubeadm}; see {@code look.sh}} */

@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -72,7 +73,7 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
     boolean begun = run.remembered("renewing").isPresent() && run.remembered("restarted").isEmpty();
     RenewalRules rules =
         new RenewalRules(
-            host.name(),
+            labelOf(host),
             dates,
             ending.isEmpty() && !begun
                 ? List.of()
@@ -98,7 +99,7 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
     if (dataless) {
       plan.warn(
           "etcd on %s has no data, and a start could found an empty cluster. The kubelet stays stopped; 'recover diagnose' tells how to go on."
-              .formatted(host.name()));
+              .formatted(labelOf(host)));
       plan.change(stopping()).change(renewing(rules));
     } else {
       plan.change(renewing(rules)).change(restarting());
@@ -130,7 +131,7 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
           }
           if (served && !dataless) {
             acting.await(
-                Wait.named("etcd on " + host.name() + " serves again", RETURN_LIMIT),
+                Wait.named("etcd on " + labelOf(host) + " serves again", RETURN_LIMIT),
                 () -> serves() ? Poll.done(true) : Poll.notYet("no linearizable read succeeds"));
           }
           acting.once("restarted", () -> "yes");
@@ -174,7 +175,7 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
       throw run.failure(
           Code.CERTIFICATE_EXPIRED,
           "kubeadm has not renewed these certificates on %s: %s."
-              .formatted(host.name(), String.join(", ", stillEnding)),
+              .formatted(labelOf(host), String.join(", ", stillEnding)),
           "Renew them in the way that they were made, then resume the run.",
           null);
     }
@@ -199,7 +200,7 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
       UnreadNotes.add("which members are healthy", e.found());
       return Optional.of(
           "The SDK cannot tell whether etcd keeps its quorum during the restart of %s."
-              .formatted(host.name()));
+              .formatted(labelOf(host)));
     }
   }
 

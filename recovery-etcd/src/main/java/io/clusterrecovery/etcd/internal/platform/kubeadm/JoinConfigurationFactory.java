@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -94,6 +95,6 @@ public record JoinConfigurationFactory(RemoteHost host, Function<JoiningMember, 
 
   @Override
   public String toString() {
-    return "configuration made by kubeadm on " + host.name();
+    return "configuration made by kubeadm on " + labelOf(host);
   }
 }

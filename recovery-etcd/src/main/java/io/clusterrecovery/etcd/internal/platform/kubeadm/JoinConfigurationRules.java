@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -74,7 +76,7 @@ final class JoinConfigurationRules {
     return new Refusal(
         Code.MEMBER_MISMATCH,
         "The configuration for kubeadm join on %s %s. The new member is %s at %s."
-            .formatted(member.host().name(), what, member.name(), member.peerUrl()),
+            .formatted(labelOf(member.host()), what, member.name(), member.peerUrl()),
         "Correct the configuration given %s, or the name and peer URL of the member."
             .formatted(Setting.TO_JOIN_CONFIGURATION));
   }

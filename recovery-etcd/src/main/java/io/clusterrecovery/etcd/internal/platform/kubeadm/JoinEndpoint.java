@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -48,7 +50,7 @@ record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
     if (endpoints.isEmpty()) {
       plan.note(
           "The cluster's endpoint was not tried from %s: curl could not read the ConfigMap cluster-info there."
-              .formatted(member.host().name()));
+              .formatted(labelOf(member.host())));
     }
     silent(endpoints).ifPresent(endpoint -> plan.warn(found(endpoint) + " " + NEXT));
   }
@@ -61,7 +63,7 @@ record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
     }
     Duration limit = ADDRESS.matcher(first.get()).matches() ? ADDRESS_LIMIT : NAME_LIMIT;
     Duration end = run.clock().elapsed().plus(limit);
-    String name = "the cluster's endpoint answers on " + member.host().name();
+    String name = "the cluster's endpoint answers on " + labelOf(member.host());
     // The last look ends the wait with advice, before the wait's own limit.
     run.await(
         Wait.named(name, limit.plusMinutes(1)).every(PACE),
@@ -79,7 +81,7 @@ record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
 
   private String found(String endpoint) {
     return "%s gets no answer from the cluster's endpoint %s, which kubeadm join needs."
-        .formatted(member.host().name(), endpoint);
+        .formatted(labelOf(member.host()), endpoint);
   }
 
   /** Everybody may read {@code cluster-info}. If the host cannot, nothing is known. */

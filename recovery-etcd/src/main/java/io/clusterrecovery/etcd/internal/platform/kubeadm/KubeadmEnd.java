@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Plan;
@@ -27,14 +29,14 @@ public record KubeadmEnd(KubeadmJob job, Duration limit) implements RecoveryStep
       plan.refuse(
           Code.STEP_REFUSED,
           "kubeadm join for member %s was not started on %s."
-              .formatted(job.member(), job.host().name()),
+              .formatted(job.member(), labelOf(job.host())),
           "Add the member %s first.".formatted(Setting.WITH_EXPANDER));
     }
     return new Prepared<>(plan.build(), acting -> acting.await(waiting(), () -> look(acting)));
   }
 
   private Wait waiting() {
-    return Wait.named("kubeadm join ended on " + job.host().name(), limit);
+    return Wait.named("kubeadm join ended on " + labelOf(job.host()), limit);
   }
 
   private Poll<CommandResult> look(RunContext run) {
@@ -50,7 +52,7 @@ public record KubeadmEnd(KubeadmJob job, Duration limit) implements RecoveryStep
   private Poll<CommandResult> failed(CommandResult result) {
     return Poll.never(
         Code.COMMAND_FAILED,
-        "kubeadm join on %s ended with %s.".formatted(job.host().name(), result.summary()),
+        "kubeadm join on %s ended with %s.".formatted(labelOf(job.host()), result.summary()),
         "The new etcd member is a voter and stays in the cluster. Read kubeadm's output, and finish the join by hand on that host. If the kubelet has no certificate yet, it needs a new token.");
   }
 }

@@ -1,6 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static java.util.stream.Collectors.joining;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
@@ -57,7 +59,7 @@ record KubeadmHost(
     return new KubeadmHost(
         joining,
         HostData.on(host, dataDirectory),
-        noKubeadm(host.name(), seen),
+        noKubeadm(labelOf(host), seen),
         seen.contains("joined"),
         EtcdProcesses.at(host, Optional.of(dataDirectory)).mayUse(joining.peerUrl()),
         new KubeadmJob(host, joining.name()).exists());
@@ -111,7 +113,7 @@ record KubeadmHost(
   /** {@return what keeps a host from joining, whatever the state of the cluster} */
   static List<Refusal> check(String member, RemoteHost host) {
     List<String> seen = look(host);
-    Optional<Refusal> noKubeadm = noKubeadm(host.name(), seen);
+    Optional<Refusal> noKubeadm = noKubeadm(labelOf(host), seen);
     if (noKubeadm.isPresent()) {
       return List.of(noKubeadm.get());
     }
@@ -120,7 +122,7 @@ record KubeadmHost(
     }
     return new KubeadmJob(host, member).exists()
         ? List.of()
-        : List.of(joinedBefore(host.name(), member));
+        : List.of(joinedBefore(labelOf(host), member));
   }
 
   /**
@@ -134,8 +136,8 @@ record KubeadmHost(
             .toList();
     EtcdProcesses processes = EtcdProcesses.at(host, Optional.empty());
     return processes
-        .refusalIfFailed(host.name())
-        .or(() -> TakenPort.ofUrls(host.name(), urls, processes.ports()));
+        .refusalIfFailed(labelOf(host))
+        .or(() -> TakenPort.ofUrls(labelOf(host), urls, processes.ports()));
   }
 
   static Optional<Refusal> noKubeadm(String host, List<String> seen) {
@@ -166,6 +168,6 @@ record KubeadmHost(
   }
 
   private String name() {
-    return joining.host().name();
+    return labelOf(joining.host());
   }
 }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -138,7 +139,7 @@ public record KubeadmMaster(RemoteHost host) {
                 new Refusal(
                     Code.TOOL_MISSING,
                     "%s has no %s, so it cannot let a new master join."
-                        .formatted(host.name(), lacking),
+                        .formatted(labelOf(host), lacking),
                     "Put it back on that host, as the other masters have it."))
         .toList();
   }

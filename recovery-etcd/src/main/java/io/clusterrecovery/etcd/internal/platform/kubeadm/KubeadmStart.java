@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Change;
@@ -69,7 +70,7 @@ public final class KubeadmStart implements Start {
     RemoteHost host = member.host();
     String folder = RunFolder.of(run.runId());
     HostFacts facts = HostFacts.of(host, dataDirectory, Urls.host(member.peerUrl()), folder);
-    PeerNameRules.refusals(host.name(), facts, member.peerUrl()).forEach(plan::refuse);
+    PeerNameRules.refusals(labelOf(host), facts, member.peerUrl()).forEach(plan::refuse);
     RestorePaths paths = RestorePaths.of(dataDirectory, folder, facts.runFolderOnSameDevice());
     KubeadmHost seen = KubeadmHost.of(member, dataDirectory);
     seen.refusals().forEach(plan::refuse);
@@ -101,7 +102,7 @@ public final class KubeadmStart implements Start {
   /** {@return the same, and the refusal of unreadable data that no join of the SDK has written} */
   public static List<Refusal> checkNew(String member, RemoteHost host, String dataDirectory) {
     Optional<Refusal> data =
-        HostDataRules.againstUnreadable(host.name(), member, HostData.on(host, dataDirectory))
+        HostDataRules.againstUnreadable(labelOf(host), member, HostData.on(host, dataDirectory))
             .filter(any -> !new KubeadmJob(host, member).exists());
     return Stream.concat(check(member, host).stream(), data.stream()).toList();
   }
@@ -230,6 +231,6 @@ public final class KubeadmStart implements Start {
   /** As the report names it. */
   @Override
   public String toString() {
-    return "kubeadm join on " + host().name();
+    return "kubeadm join on " + labelOf(host());
   }
 }

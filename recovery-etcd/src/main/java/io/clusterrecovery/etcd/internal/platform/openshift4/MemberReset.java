@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -84,7 +85,7 @@ public record MemberReset(
     OpenShift4Host pods = new OpenShift4Host(host, folder);
     boolean starts = empties || !pods.kubeletRuns() || facts.podKind() != Kind.USUAL;
     Plan.Builder plan = Plan.of(OPERATION, host.name());
-    new OpenShift4Rules(host.name(), facts).platformRefusals().forEach(plan::refuse);
+    new OpenShift4Rules(labelOf(host), facts).platformRefusals().forEach(plan::refuse);
     if (empties) {
       quorumRefusal().ifPresent(plan::refuse);
       guard.check(cluster, List.of(KnownHost.of(name, KnownHost.Part.LEAVES, host)), plan);
@@ -142,7 +143,7 @@ public record MemberReset(
             new Refusal(
                 Code.MEMBERSHIP_UNHEALTHY,
                 "With etcd on %s stopped, %s of %s voters would be healthy, which is no quorum."
-                    .formatted(host.name(), others, voters.size()),
+                    .formatted(labelOf(host), others, voters.size()),
                 "Repair or add another member first. 'recover diagnose' tells how."));
   }
 

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
@@ -33,7 +34,7 @@ record OpenShift4Host(RemoteHost host, String runFolder) {
   void end(List<String> manifests, RunContext run) {
     String[] spaces = manifests.stream().map(OpenShift4Files::namespace).toArray(String[]::new);
     run.await(
-        Wait.named("control plane stopped on " + host.name(), STOP_LIMIT).every(PACE),
+        Wait.named("control plane stopped on " + labelOf(host), STOP_LIMIT).every(PACE),
         () -> {
           String left =
               runScript(host, "stopping the control plane", OpenShift4HostScripts.END, spaces)
@@ -69,7 +70,8 @@ record OpenShift4Host(RemoteHost host, String runFolder) {
   /** Waits until a container runs. */
   void await(String manifest, String container, RunContext run) {
     run.await(
-        Wait.named("container %s on %s".formatted(container, host.name()), START_LIMIT).every(PACE),
+        Wait.named("container %s on %s".formatted(container, labelOf(host)), START_LIMIT)
+            .every(PACE),
         () -> {
           String id = container(manifest, container);
           return id.isEmpty() ? Poll.notYet("it does not run") : Poll.done(id);

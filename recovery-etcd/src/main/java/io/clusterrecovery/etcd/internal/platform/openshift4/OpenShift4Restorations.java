@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Plan;
@@ -68,9 +70,10 @@ public final class OpenShift4Restorations {
       return Optional.empty();
     }
     OpenShift4Release release = facts.release().orElseThrow();
-    BackupRules.refusals(host.name(), release, files.pods(), manifests(host)).forEach(plan::refuse);
+    BackupRules.refusals(labelOf(host), release, files.pods(), manifests(host))
+        .forEach(plan::refuse);
     ApiServerChoice apiServer = chooseApiServer(order, release, files);
-    apiServer.tell(host.name(), plan);
+    apiServer.tell(labelOf(host), plan);
     Backup backup =
         new Backup(
             order.snapshot(),
@@ -111,7 +114,7 @@ public final class OpenShift4Restorations {
     boolean direct = facts.release().orElseThrow().hasQuorumRestore();
     OpenShift4Source source = direct ? OpenShift4Source.OWN_DATA : OpenShift4Source.FRESH_BACKUP;
     if (source == OpenShift4Source.FRESH_BACKUP && !facts.hasSaved()) {
-      silence(host.name(), order.etcd()).ifPresent(plan::refuse);
+      silence(labelOf(host), order.etcd()).ifPresent(plan::refuse);
     }
     return Optional.of(
         OpenShift4Restore.prepare(
@@ -145,7 +148,7 @@ public final class OpenShift4Restorations {
   }
 
   private boolean refusesPlatform(RemoteHost host, OpenShift4Facts facts) {
-    List<Refusal> refusals = new OpenShift4Rules(host.name(), facts).platformRefusals();
+    List<Refusal> refusals = new OpenShift4Rules(labelOf(host), facts).platformRefusals();
     refusals.forEach(plan::refuse);
     return !refusals.isEmpty();
   }

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.START;
 import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.STOP;
 import static io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Action.USUAL_POD;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
@@ -54,18 +55,18 @@ public final class OpenShift4Restore implements Restoration {
 
   private void refuse(String runFolder, Plan.Builder plan) {
     RemoteHost host = order.host();
-    new OpenShift4Rules(host.name(), facts)
+    new OpenShift4Rules(labelOf(host), facts)
         .scriptRefusals(order.source(), order.memberName(), order.peerUrl())
         .forEach(plan::refuse);
     HostFacts disk =
         HostFacts.of(host, OpenShift4Files.DATA, Urls.host(order.peerUrl()), runFolder);
-    OpenShift4Room room = new OpenShift4Room(host.name(), disk);
+    OpenShift4Room room = new OpenShift4Room(labelOf(host), disk);
     boolean replaces = order.source().replacesData();
     (replaces ? room.refusals(order.size(disk)) : room.copyRefusals()).forEach(plan::refuse);
     if (order.source() != OpenShift4Source.BACKUP && !facts.hasData()) {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
-          "There is no etcd data on %s.".formatted(host.name()),
+          "There is no etcd data on %s.".formatted(labelOf(host)),
           "Restore from a backup.");
     }
     DataMounts.judge(host, OpenShift4Files.DATA, fate(), plan);

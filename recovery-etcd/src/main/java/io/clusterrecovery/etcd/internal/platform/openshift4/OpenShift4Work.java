@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -96,7 +98,7 @@ final class OpenShift4Work {
       throw run.failure(
           Code.DOWNLOAD_UNREACHABLE,
           "%s does not have etcd's image %s, and cannot pull it: %s."
-              .formatted(host.name(), facts.image(), pulled.summary()),
+              .formatted(labelOf(host), facts.image(), pulled.summary()),
           "Let the host reach the image's registry. etcd and its data are unchanged.",
           null);
     }
@@ -167,7 +169,7 @@ final class OpenShift4Work {
       throw run.failure(
           Code.VERIFICATION_FAILED,
           "%s has ended, but %s on %s is not its manifest of etcd."
-              .formatted(order.source().script(), OpenShift4Files.ETCD_MANIFEST, host.name()),
+              .formatted(order.source().script(), OpenShift4Files.ETCD_MANIFEST, labelOf(host)),
           "Read the script's output, and correct the cause.",
           null);
     }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Refusal;
@@ -50,7 +52,7 @@ public final class EtcdDownload {
         new Refusal(
             Code.DOWNLOAD_UNREACHABLE,
             "%s cannot download %s, but the recovery script needs that file: curl ended with exit status %s (%s)."
-                .formatted(host.name(), url, asked.exitStatus(), proxy),
+                .formatted(labelOf(host), url, asked.exitStatus(), proxy),
             "%s, or allow the host to connect to that address.".formatted(Setting.CORRECT_PROXY)));
   }
 }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Change;
@@ -44,7 +45,7 @@ public record MemberPodStart(MemberRecoverHost seen, RestorePaths paths, RunCont
         HostFacts.of(member.host(), MemberRecoverHost.DATA, Urls.host(member.peerUrl()), folder);
     MemberRecoverHost seen = MemberRecoverHost.of(member);
     if (seen.starts()) {
-      PeerNameRules.refusals(member.host().name(), facts, member.peerUrl()).forEach(plan::refuse);
+      PeerNameRules.refusals(labelOf(member.host()), facts, member.peerUrl()).forEach(plan::refuse);
       seen.refusals().forEach(plan::refuse);
     }
     return new MemberPodStart(
@@ -59,7 +60,7 @@ public record MemberPodStart(MemberRecoverHost seen, RestorePaths paths, RunCont
       if (!start.seen.hasCertificates()) {
         plan.refuse(
             Code.FILE_UNREADABLE,
-            "%s has no certificates for etcd.".formatted(member.host().name()),
+            "%s has no certificates for etcd.".formatted(labelOf(member.host())),
             "Give the host as a new master, with %s. It then gets them from a signer."
                 .formatted(Setting.NEW_MASTERS));
       }
@@ -85,7 +86,7 @@ public record MemberPodStart(MemberRecoverHost seen, RestorePaths paths, RunCont
   public void clear() {
     MemberRecoverScripts.stopEtcd(host());
     run.await(
-        Wait.named("etcd stopped on " + host().name(), STOP_LIMIT),
+        Wait.named("etcd stopped on " + labelOf(host()), STOP_LIMIT),
         () ->
             MemberRecoverScripts.runsEtcd(host())
                 ? Poll.notYet("etcd still runs")
@@ -172,6 +173,6 @@ public record MemberPodStart(MemberRecoverHost seen, RestorePaths paths, RunCont
 
   @Override
   public String toString() {
-    return "etcd's pod on " + host().name();
+    return "etcd's pod on " + labelOf(host());
   }
 }

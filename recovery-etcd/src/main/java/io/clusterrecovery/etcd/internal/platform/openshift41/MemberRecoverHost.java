@@ -1,6 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+import static java.util.stream.Collectors.joining;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
@@ -107,7 +109,7 @@ public record MemberRecoverHost(
             needed ->
                 new Refusal(
                     Code.TOOL_MISSING,
-                    "%s has no %s.".formatted(host.name(), needed),
+                    "%s has no %s.".formatted(labelOf(host), needed),
                     "Make sure that the host is a master of OpenShift 4.1."))
         .toList();
   }
@@ -141,7 +143,7 @@ public record MemberRecoverHost(
           new Refusal(
               Code.ETCD_CONFIG_UNSUPPORTED,
               "%s has no name among etcd's DNS records, and the script adds a member only by that name."
-                  .formatted(joining.host().name()),
+                  .formatted(labelOf(joining.host())),
               "Point a lost master's record, such as etcd-1, to this host. The SDK does that if the site file has the lost master, and a 'zone' in the section 'aws'."));
     }
     if (!dnsName.isEmpty() && !dnsName.equals(Urls.host(joining.peerUrl()))) {
@@ -149,7 +151,7 @@ public record MemberRecoverHost(
           new Refusal(
               Code.NAME_RESOLUTION,
               "etcd on %s has the DNS name %s, but the peer URL is %s."
-                  .formatted(joining.host().name(), dnsName, joining.peerUrl()),
+                  .formatted(labelOf(joining.host()), dnsName, joining.peerUrl()),
               "Correct the DNS records, or the peer URL: the script always uses the host's own DNS name."));
     }
     return refusals;

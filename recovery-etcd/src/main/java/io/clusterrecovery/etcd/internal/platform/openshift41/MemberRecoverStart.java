@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
@@ -59,7 +61,7 @@ public final class MemberRecoverStart implements Start {
   @Override
   public void awaitReady() {
     run.await(
-        Wait.named("etcd's client certificate on " + host().name(), CERTIFICATE_LIMIT),
+        Wait.named("etcd's client certificate on " + labelOf(host()), CERTIFICATE_LIMIT),
         () ->
             MemberRecoverHost.hasClientCertificate(host())
                 ? Poll.done(true)
@@ -94,7 +96,7 @@ public final class MemberRecoverStart implements Start {
           Code.COMMAND_FAILED,
           "On %s, etcd-member-recover.sh ended with %s before it added %s to the cluster. On that host, %s."
               .formatted(
-                  host().name(),
+                  labelOf(host()),
                   ended.result().summary(),
                   member.name(),
                   ended.output().stage().host()),
@@ -106,7 +108,7 @@ public final class MemberRecoverStart implements Start {
   private RuntimeException vanished() {
     return run.failure(
         Code.CONCURRENT_CHANGE,
-        "The job of etcd-member-recover.sh has disappeared on %s.".formatted(host().name()),
+        "The job of etcd-member-recover.sh has disappeared on %s.".formatted(labelOf(host())),
         "Find out who removed the job, then run the step again.",
         null);
   }
@@ -120,7 +122,7 @@ public final class MemberRecoverStart implements Start {
         throw run.failure(
             Code.HOST_UNREACHABLE,
             "%s cannot reach the certificate signer at %s:%s any more, and etcd-member-recover.sh would wait for it forever."
-                .formatted(host().name(), order.address(), SignerSettings.PORT),
+                .formatted(labelOf(host()), order.address(), SignerSettings.PORT),
             "Find out why the signer stopped, then run the step again: it starts a new signer.",
             null);
       }
@@ -144,7 +146,7 @@ public final class MemberRecoverStart implements Start {
     if (!reaches(port)) {
       throw run.failure(
           Code.HOST_UNREACHABLE,
-          "%s cannot reach %s at %s:%s.".formatted(host().name(), what, order.address(), port),
+          "%s cannot reach %s at %s:%s.".formatted(labelOf(host()), what, order.address(), port),
           "%s the new masters to connect to that port.".formatted(Setting.START_SIGNER_AND_ALLOW),
           null);
     }
@@ -213,6 +215,6 @@ public final class MemberRecoverStart implements Start {
   /** As the report names it. */
   @Override
   public String toString() {
-    return "etcd-member-recover.sh on " + host().name();
+    return "etcd-member-recover.sh on " + labelOf(host());
   }
 }

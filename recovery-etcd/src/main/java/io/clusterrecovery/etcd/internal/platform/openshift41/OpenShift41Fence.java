@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Plan;
@@ -80,7 +81,7 @@ public final class OpenShift41Fence {
 
   private static void stop(RemoteHost host, RunContext run) {
     run.await(
-        Wait.named("control plane stopped on " + host.name(), STOP_LIMIT),
+        Wait.named("control plane stopped on " + labelOf(host), STOP_LIMIT),
         () ->
             runScript(host, "stopping the control plane", STOP).text().isEmpty()
                     && !MemberRecoverScripts.runsEtcd(host)

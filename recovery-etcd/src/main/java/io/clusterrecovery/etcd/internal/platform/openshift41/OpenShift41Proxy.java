@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.ClusterProxy;
@@ -42,7 +43,7 @@ public record OpenShift41Proxy(ClusterProxy proxy, String source, String unasked
           with(given.get(), direct), "given with %s".formatted(Setting.PROXY), "");
     }
     String why = "";
-    String source = "from the kubelet's unit on " + host.name();
+    String source = "from the kubelet's unit on " + labelOf(host);
     if (cluster.isPresent()) {
       try {
         ClusterProxy found = cluster.get().proxy();

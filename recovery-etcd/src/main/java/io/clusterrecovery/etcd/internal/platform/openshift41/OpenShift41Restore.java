@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import static io.clusterrecovery.etcd.internal.platform.openshift41.OpenShift41Action.RUN_SCRIPT;
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
@@ -79,7 +80,7 @@ public final class OpenShift41Restore implements Restoration {
 
   private void refuse(Plan.Builder plan) {
     OpenShift41Rules.refusals(
-            host.name(), facts, order.memberName(), order.peerUrl(), order.snapshot().size())
+            labelOf(host), facts, order.memberName(), order.peerUrl(), order.snapshot().size())
         .forEach(plan::refuse);
     DataMounts.judge(host, OpenShift41Facts.DATA_DIR, DataFate.REMOVED, plan);
     if (facts.hasScript() && facts.missing().isEmpty()) {
@@ -93,7 +94,7 @@ public final class OpenShift41Restore implements Restoration {
     if (!inPlace && facts.name().isEmpty()) {
       plan.note(
           "etcd does not run on %s, and its pod has no log. So the SDK compares only the member's peer URL with the host, not its name."
-              .formatted(host.name()));
+              .formatted(labelOf(host)));
     }
     proxy.describe("proxy", plan);
     actions.forEach(action -> describe(action, plan));
@@ -109,7 +110,7 @@ public final class OpenShift41Restore implements Restoration {
     }
     plan.warn(
         "All containers on %s stop, including workloads. It can take 15 minutes until the API answers again."
-            .formatted(host.name()));
+            .formatted(labelOf(host)));
   }
 
   private void describe(OpenShift41Action action, Plan.Builder plan) {

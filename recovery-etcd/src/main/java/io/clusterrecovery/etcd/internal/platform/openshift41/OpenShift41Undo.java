@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -120,7 +121,7 @@ public final class OpenShift41Undo {
       throw run.failure(
           Code.VERIFICATION_FAILED,
           "These manifests are missing on %s: %s."
-              .formatted(host.name(), String.join(", ", missing)),
+              .formatted(labelOf(host), String.join(", ", missing)),
           "Look for them in %s and %s.".formatted(runFolder, OpenShift41Facts.ASSETS),
           null);
     }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -110,7 +112,7 @@ public record ReleaseImages(String signer, String environment, String agent) {
     return Refusals.refused(
         Code.COMMAND_FAILED,
         "On %s, 'oc adm release info' did not list the images of the release: %s."
-            .formatted(host.name(), result.summary()),
+            .formatted(labelOf(host), result.summary()),
         "Check that the API and the registry answer on that host. If the login has expired, log in there as a cluster-admin: '%s'."
             .formatted(OcLogin.command(kubeconfigs)));
   }

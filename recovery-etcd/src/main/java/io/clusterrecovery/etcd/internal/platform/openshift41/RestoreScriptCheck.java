@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Refusal;
@@ -31,7 +33,7 @@ record RestoreScriptCheck(RemoteHost host, String runFolder, Snapshot snapshot) 
   /** The host is as it must be, by what is seen there. */
   void requireAsWanted(RestoreScriptOutput output, RunContext run) {
     OpenShift41Facts facts = OpenShift41Facts.of(host, runFolder);
-    problem(host.name(), facts, output, snapshot.contents().compactedRevision())
+    problem(labelOf(host), facts, output, snapshot.contents().compactedRevision())
         .ifPresent(failure -> fail(failure, run));
     awaitKubelet(run);
   }
@@ -77,7 +79,7 @@ record RestoreScriptCheck(RemoteHost host, String runFolder, Snapshot snapshot) 
   private void awaitKubelet(RunContext run) {
     AtomicReference<String> before = new AtomicReference<>("");
     run.await(
-        Wait.named("the kubelet keeps running on " + host.name(), KUBELET_LIMIT).every(PACE),
+        Wait.named("the kubelet keeps running on " + labelOf(host), KUBELET_LIMIT).every(PACE),
         () -> {
           UnitState now = UnitState.of(host, "kubelet");
           String seen = now.activeState() + ", with the process " + now.mainPid();

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
@@ -88,7 +90,7 @@ record RestoreScriptJob(RemoteHost host, String name, Duration limit) {
   private RecoveryException gone(RunContext run) {
     return run.failure(
         Code.COMMAND_FAILED,
-        "The output of the restore script on %s has disappeared.".formatted(host.name()),
+        "The output of the restore script on %s has disappeared.".formatted(labelOf(host)),
         "Somebody deleted the job "
             + name
             + ". Check the manifests, the kubelet and etcd's data there.",

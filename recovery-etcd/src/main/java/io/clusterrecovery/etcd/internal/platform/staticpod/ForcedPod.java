@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
 import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -81,7 +82,7 @@ record ForcedPod(RemoteHost host, StaticPodFiles files, StaticPodHost pods, Etcd
     pods.place(StaticPodFiles.ETCD, etcd.with(FLAG));
     pods.startKubelet();
     run.await(
-        Wait.named("a cluster of one on " + host.name(), FORCE_LIMIT).every(PACE), this::alone);
+        Wait.named("a cluster of one on " + labelOf(host), FORCE_LIMIT).every(PACE), this::alone);
   }
 
   private Poll<Boolean> alone() {

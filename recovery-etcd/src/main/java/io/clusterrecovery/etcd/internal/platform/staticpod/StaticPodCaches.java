@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
@@ -27,7 +29,7 @@ public record StaticPodCaches(RemoteHost host, StaticPodFiles files) {
   /** {@return what has to be started anew by itself; what cannot be is refused} */
   List<CacheHolder> holders(Plan.Builder plan) {
     HostCaches found = HostCaches.on(host);
-    found.refusals(host.name()).forEach(plan::refuse);
+    found.refusals(labelOf(host)).forEach(plan::refuse);
     return besideManifests(found.holders());
   }
 

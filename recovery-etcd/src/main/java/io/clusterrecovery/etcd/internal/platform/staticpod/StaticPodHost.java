@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Poll;
@@ -65,7 +66,7 @@ public final class StaticPodHost {
   public void stop(RunContext run) {
     end();
     run.await(
-        Wait.named("control plane stopped on " + host.name(), STOP_LIMIT).every(PACE),
+        Wait.named("control plane stopped on " + labelOf(host), STOP_LIMIT).every(PACE),
         () -> {
           List<PodProcess> left = StaticPodProcesses.on(host).of(files);
           if (left.isEmpty()) {
@@ -92,7 +93,7 @@ public final class StaticPodHost {
 
   /** Waits until the container of a manifest runs. After {@link #stop}, that is a new one. */
   void awaitNew(PodManifest manifest, RunContext run) {
-    String what = "new container of " + manifest.command().get(0) + " on " + host.name();
+    String what = "new container of " + manifest.command().get(0) + " on " + labelOf(host);
     run.await(
         Wait.named(what, START_LIMIT).every(PACE),
         () -> {

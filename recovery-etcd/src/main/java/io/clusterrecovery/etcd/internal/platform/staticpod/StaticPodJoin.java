@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Join;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
+import io.clusterrecovery.internal.shared.Labeled;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +49,7 @@ final class StaticPodJoin implements Join {
 
   @Override
   public List<Refusal> refusals() {
-    return StaticPodRules.joinRefusals(host.name(), files);
+    return StaticPodRules.joinRefusals(Labeled.labelOf(host), files);
   }
 
   @Override

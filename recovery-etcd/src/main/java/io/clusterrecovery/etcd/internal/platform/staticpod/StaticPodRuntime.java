@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.staticpod;
 
 import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
@@ -48,8 +49,8 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
   public List<Refusal> refusals(String memberName) {
     boolean kubelet = SystemdUnit.of(host, "kubelet").exists();
     return Stream.concat(
-            StaticPodRules.refusals(host.name(), files, kubelet, memberName).stream(),
-            ManifestCopies.refusals(host.name(), files).stream())
+            StaticPodRules.refusals(labelOf(host), files, kubelet, memberName).stream(),
+            ManifestCopies.refusals(labelOf(host), files).stream())
         .toList();
   }
 
@@ -126,7 +127,7 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
 
   @Override
   public Actions fence(Plan.Builder plan) {
-    ManifestCopies.refusals(host.name(), files).forEach(plan::refuse);
+    ManifestCopies.refusals(labelOf(host), files).forEach(plan::refuse);
     boolean mayRun =
         Stream.concat(Stream.of(StaticPodFiles.ETCD), StaticPodFiles.USERS.stream())
                 .anyMatch(name -> host.read(files.folder() + "/" + name).isPresent())

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
@@ -55,14 +57,14 @@ record EtcdProgram(String path, Optional<Version> version) {
                     Code.TOOL_MISSING,
                     "On %s, the program %s of the unit %s cannot run: %s."
                         .formatted(
-                            host.name(), program.orElseThrow(), unit.name(), result.summary()),
+                            labelOf(host), program.orElseThrow(), unit.name(), result.summary()),
                     HostCommands.MAKE_IT_RUN))
         .or(() -> repeatedSetting(host, unit));
   }
 
   /** The package of RHEL 7 repeats variables as flags, which its etcd 3.3 accepts. */
   private static Optional<Refusal> repeatedSetting(RemoteHost host, EtcdUnit unit) {
-    return EtcdUnitRules.rules(host.name(), unit).repeatedRefusals().stream()
+    return EtcdUnitRules.rules(labelOf(host), unit).repeatedRefusals().stream()
         .findFirst()
         .filter(
             any ->
@@ -100,7 +102,7 @@ record EtcdProgram(String path, Optional<Version> version) {
                                 HostCommands.ask(
                                     host, "etcd --version", HostScripts.sh(FIND, words).asRoot()))
                         .wholeOut())
-            .orNote("the version of etcd on " + host.name())
+            .orNote("the version of etcd on " + labelOf(host))
             .orElse("");
     String path = found.lines().findFirst().orElse("");
     return new EtcdProgram(path, Version.in(found.substring(path.length())));

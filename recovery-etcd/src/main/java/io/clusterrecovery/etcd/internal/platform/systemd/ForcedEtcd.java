@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.platform.systemd;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
@@ -98,7 +99,7 @@ record ForcedEtcd(RemoteHost host) {
     HostFile.write(host, FILE, Secret.of(text));
     runChecked(host, "reloading systemd", Command.of("systemctl", "daemon-reload").asRoot());
     runChecked(host, "starting " + UNIT, SystemdUnit.start(UNIT));
-    run.await(Wait.named("a cluster of one on " + host.name(), LIMIT).every(PACE), this::ready);
+    run.await(Wait.named("a cluster of one on " + labelOf(host), LIMIT).every(PACE), this::ready);
     end(run);
   }
 
@@ -115,7 +116,7 @@ record ForcedEtcd(RemoteHost host) {
           Poll.never(
               Code.COMMAND_FAILED,
               "etcd cannot make the copy of its data on %s a cluster of one: %s."
-                  .formatted(host.name(), UnitFailure.of(host, UNIT).orElse("it is " + state)),
+                  .formatted(labelOf(host), UnitFailure.of(host, UNIT).orElse("it is " + state)),
               "Read its log there with 'journalctl --unit=%s'. If the data is damaged, roll back and restore from a snapshot."
                   .formatted(UNIT));
     };

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
 import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
@@ -89,7 +90,7 @@ record OwnDataCopy(RemoteHost host, RestorePaths paths, DataSwap swap) {
       throw run.failure(
           Code.COMMAND_FAILED,
           "The data of etcd could not be copied on %s: %s."
-              .formatted(host.name(), result.summary()),
+              .formatted(labelOf(host), result.summary()),
           "Correct the cause on that host.",
           null);
     }
@@ -112,7 +113,7 @@ record OwnDataCopy(RemoteHost host, RestorePaths paths, DataSwap swap) {
       throw run.failure(
           Code.VERIFICATION_FAILED,
           "The copy of etcd's data on %s cannot be read: %s."
-              .formatted(host.name(), FailureText.of(e)),
+              .formatted(labelOf(host), FailureText.of(e)),
           "Restore from a snapshot.",
           e);
     }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
@@ -39,7 +41,7 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
     if (!revisionsRaised) {
       plan.note(
           "After the restore, the SDK checks that all processes on %s that cache etcd's data started after the restored etcd."
-              .formatted(host.name()));
+              .formatted(labelOf(host)));
     }
     return new CacheRestart(host, holders).prepare(on -> revisionsRaised ? 0 : etcdStart(on), plan);
   }
@@ -51,13 +53,13 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
     named.forEach(name -> all.addAll(named(name, found, plan)));
     if (!revisionsRaised) {
       all.addAll(found.holders());
-      found.refusals(host.name()).forEach(plan::refuse);
+      found.refusals(labelOf(host)).forEach(plan::refuse);
     }
     if (!found.kubelet() && all.stream().anyMatch(CacheHolder::isPod)) {
       plan.refuse(
           Code.STALE_CACHE,
           "%s has pods that cache etcd's data, but the kubelet does not run, so nothing would start them again."
-              .formatted(host.name()),
+              .formatted(labelOf(host)),
           "Start the kubelet, then plan again.");
     }
     return HostCaches.inOrder(all);
@@ -82,7 +84,7 @@ public record SystemdCaches(String etcd, List<String> named, RemoteHost host) {
       plan.refuse(
           Code.ETCD_CONFIG_UNSUPPORTED,
           "%s has no unit '%s' to restart, and no program with that name runs there."
-              .formatted(host.name(), name),
+              .formatted(labelOf(host), name),
           "Name the units of this host with %s.".formatted(Setting.RESTARTING_OR_NONE));
     }
     return others;

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.Refusal;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 record SystemdJoin(SystemdRuntime etcd, RemoteHost host, JoinDropIn dropIn) implements Join {
   @Override
   public List<Refusal> refusals() {
-    return EtcdUnitRules.joinRefusals(host.name(), etcd.unit());
+    return EtcdUnitRules.joinRefusals(labelOf(host), etcd.unit());
   }
 
   @Override

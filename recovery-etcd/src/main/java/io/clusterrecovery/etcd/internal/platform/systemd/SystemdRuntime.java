@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.platform.systemd;
 
 import static io.clusterrecovery.etcd.internal.platform.RestoreSequence.change;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
@@ -39,7 +40,7 @@ public record SystemdRuntime(RemoteHost host, EtcdUnit unit, List<String> users,
 
   @Override
   public List<Refusal> refusals(String memberName) {
-    return EtcdUnitRules.refusals(host.name(), unit, memberName);
+    return EtcdUnitRules.refusals(labelOf(host), unit, memberName);
   }
 
   @Override
@@ -52,7 +53,7 @@ public record SystemdRuntime(RemoteHost host, EtcdUnit unit, List<String> users,
 
   @Override
   public Optional<EtcdSettings> settings() {
-    boolean known = unit.exists() && EtcdUnitRules.unreadable(host.name(), unit).isEmpty();
+    boolean known = unit.exists() && EtcdUnitRules.unreadable(labelOf(host), unit).isEmpty();
     return known ? Optional.of(unit.settings()) : Optional.empty();
   }
 
@@ -143,7 +144,7 @@ public record SystemdRuntime(RemoteHost host, EtcdUnit unit, List<String> users,
 
   @Override
   public Actions fence(Plan.Builder plan) {
-    SystemdFence.refusal(host.name(), unit).ifPresent(plan::refuse);
+    SystemdFence.refusal(labelOf(host), unit).ifPresent(plan::refuse);
     return fenced().fence(runFolder);
   }
 

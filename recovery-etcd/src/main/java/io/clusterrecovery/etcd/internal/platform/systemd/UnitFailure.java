@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.internal.shared.HostCommands;
@@ -32,7 +34,7 @@ final class UnitFailure {
             host,
             "reading the state of " + unit,
             HostScripts.sh(FAILURE, unit).asRoot().limit(HostData.LOOK_LIMIT))
-        .orNote("whether etcd has failed on " + host.name())
+        .orNote("whether etcd has failed on " + labelOf(host))
         .map(String::strip)
         .filter(text -> !text.isEmpty());
   }

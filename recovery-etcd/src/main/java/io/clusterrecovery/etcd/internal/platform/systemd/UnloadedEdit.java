@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
@@ -25,7 +27,7 @@ final class UnloadedEdit {
         new Refusal(
             Code.ETCD_CONFIG_UNSUPPORTED,
             "Unit '%s' on %s has changed on disk, and systemd has not loaded the change."
-                .formatted(unit.name(), host.name()),
+                .formatted(unit.name(), labelOf(host)),
             "Undo any edit of the unit and its drop-ins that you do not want, above all of the data"
                 + " directory. Run 'systemctl daemon-reload', then plan again."));
   }

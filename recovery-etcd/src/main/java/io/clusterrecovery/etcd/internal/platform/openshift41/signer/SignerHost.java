@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift41.signer;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.Code;
@@ -51,7 +52,11 @@ record SignerHost(RemoteHost host) {
                     Code.VERIFICATION_FAILED,
                     "%s on %s ended with %s, and %s does not exist or does not use the image %s."
                         .formatted(
-                            SignerLook.SCRIPT_FILE, host.name(), result.summary(), MANIFEST, image),
+                            SignerLook.SCRIPT_FILE,
+                            labelOf(host),
+                            result.summary(),
+                            MANIFEST,
+                            image),
                     "Look at the script's output, correct the cause, then run the step again.",
                     null));
   }

@@ -1,5 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41.signer;
 
+import static io.clusterrecovery.internal.shared.Labeled.labelOf;
+
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
@@ -33,7 +35,7 @@ record SignerRules(SignerSettings settings, SignerLook look) {
         refusals.add(
             new Refusal(
                 Code.TOOL_MISSING,
-                "%s has no %s.".formatted(settings.host().name(), needed),
+                "%s has no %s.".formatted(labelOf(settings.host()), needed),
                 "Make sure that the host is a master of OpenShift 4.1. If the file has another path there, give that path."));
       }
     }
@@ -42,7 +44,7 @@ record SignerRules(SignerSettings settings, SignerLook look) {
           new Refusal(
               Code.API_ACCESS_DENIED,
               "'oc' on %s has no login: the host has none of the kubeconfigs %s."
-                  .formatted(settings.host().name(), String.join(", ", settings.kubeconfigs())),
+                  .formatted(labelOf(settings.host()), String.join(", ", settings.kubeconfigs())),
               "Log in there as a cluster-admin: '%s'. That needs the API: without quorum, restore first, and add the masters later. Or name a kubeconfig with %s."
                   .formatted(OcLogin.command(settings.kubeconfigs()), Setting.SIGNER_LOGIN)));
     }
@@ -62,7 +64,7 @@ record SignerRules(SignerSettings settings, SignerLook look) {
         ? Optional.of(
             notOurs(
                 "Something listens on port %s of %s, but it is not a signer that this SDK started."
-                    .formatted(SignerSettings.PORT, settings.host().name())))
+                    .formatted(SignerSettings.PORT, labelOf(settings.host()))))
         : Optional.empty();
   }
 
