@@ -2,13 +2,13 @@ package io.clusterrecovery.etcd;
 
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.host.HostAddresses;
 import io.clusterrecovery.etcd.internal.host.HostIdentity;
 import io.clusterrecovery.etcd.internal.setup.ApiServers;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.etcd.internal.setup.Startup;
+import io.clusterrecovery.etcd.internal.status.LocalClient;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostCommands;
 import java.net.URI;

@@ -7,8 +7,8 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.internal.health.KubernetesCertificates;
 import io.clusterrecovery.etcd.internal.platform.kubeadm.CertificateRenewal;
+import io.clusterrecovery.etcd.internal.status.KubernetesCertificates;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,7 +5,6 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
-import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.platform.RefusedRestoration;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Fence;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Files;
@@ -14,6 +13,7 @@ import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Restoratio
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Service;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Undo;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletPod;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.clusterrecovery.etcd;
 
-import io.clusterrecovery.etcd.internal.health.EtcdService;
-import io.clusterrecovery.etcd.internal.health.Supervised;
 import io.clusterrecovery.etcd.internal.history.HistoryObserver;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
+import io.clusterrecovery.etcd.internal.status.Supervised;
 import java.util.Optional;
 
 /** A platform on which the SDK knows what starts etcd: the base of its diagnosis and remedies. */

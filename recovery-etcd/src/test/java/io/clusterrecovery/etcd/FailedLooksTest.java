@@ -8,12 +8,12 @@ import static org.mockito.Mockito.when;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.health.CertificateDates;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostFacts;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletState;
+import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.internal.shared.HostCommands;
 import java.io.IOException;
 import java.net.URI;

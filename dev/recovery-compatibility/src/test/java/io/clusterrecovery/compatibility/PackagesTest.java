@@ -18,8 +18,8 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RestoreMethod;
-import io.clusterrecovery.etcd.internal.health.EtcdService;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.site.PlatformType;
 import io.clusterrecovery.site.SitePlatform;
 import java.util.List;
@@ -55,7 +55,7 @@ class PackagesTest {
                       .anyMatch(type::isAssignableTo));
 
   @ParameterizedTest
-  @ValueSource(strings = {"", ".ssh", ".etcd", ".k8s", ".aws", ".backup", ".testkit"})
+  @ValueSource(strings = {"", ".ssh", ".etcd", ".k8s", ".aws", ".site", ".backup", ".testkit"})
   void internalPackages_ofAModule_haveNoCircles(String module) {
     slices().matching(BASE + module + ".internal.(**)").should().beFreeOfCycles().check(CLASSES);
   }

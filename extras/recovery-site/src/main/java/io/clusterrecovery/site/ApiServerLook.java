@@ -9,6 +9,7 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.k8s.ApiProofs;
+import io.clusterrecovery.site.internal.check.LaterCauses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -4,6 +4,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.Machines;
+import io.clusterrecovery.site.internal.remedy.WaitLimits;
 import io.kubernetes.client.openapi.ApiClient;
 import java.util.List;
 import java.util.Map;

@@ -9,6 +9,7 @@ import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import io.clusterrecovery.site.internal.check.Scenario;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.site.internal.remedy.SiteLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
+import io.clusterrecovery.site.internal.remedy.WaitLimits;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Finding;
+import io.clusterrecovery.site.internal.check.Scenario;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

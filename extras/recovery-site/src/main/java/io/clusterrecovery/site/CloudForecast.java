@@ -9,6 +9,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import io.clusterrecovery.site.internal.check.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -13,6 +13,7 @@ import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.site.internal.check.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -15,6 +15,8 @@ import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.k8s.ApiTunnel;
 import io.clusterrecovery.k8s.KubeAccess;
+import io.clusterrecovery.site.internal.remedy.ApiLogin;
+import io.clusterrecovery.site.internal.remedy.WaitLimits;
 import io.kubernetes.client.openapi.ApiClient;
 import java.net.URI;
 import java.time.Duration;

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.site.internal.remedy.ApiLogin;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.Runbook;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.site.internal.remedy.WaitLimits;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Instant;
 import java.util.List;

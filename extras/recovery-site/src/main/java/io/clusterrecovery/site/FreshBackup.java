@@ -6,6 +6,7 @@ import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.etcd.EtcdBackup;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.internal.shared.PlanNotes;
+import io.clusterrecovery.site.internal.remedy.PlanCheck;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

@@ -11,6 +11,8 @@ import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
+import io.clusterrecovery.site.internal.check.DiagnosisText;
+import io.clusterrecovery.site.internal.check.Scenario;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.site.internal.sitefile.SshChoice;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.ssh.SshHostBuilder;
 import java.io.IOException;

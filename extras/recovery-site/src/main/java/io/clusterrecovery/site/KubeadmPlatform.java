@@ -17,6 +17,7 @@ import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.k8s.ControlPlane;
+import io.clusterrecovery.site.internal.remedy.JoinEnd;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

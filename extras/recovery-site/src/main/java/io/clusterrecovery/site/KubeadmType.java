@@ -5,6 +5,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.KubeadmStaticPods;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod;
+import io.clusterrecovery.site.internal.discovery.HostTest;
 import java.util.List;
 import java.util.Optional;
 

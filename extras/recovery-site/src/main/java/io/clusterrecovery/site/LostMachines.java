@@ -7,6 +7,7 @@ import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.k8s.Machine;
 import io.clusterrecovery.k8s.MachineReplacer;
 import io.clusterrecovery.k8s.Machines;
+import io.clusterrecovery.site.internal.remedy.WaitLimits;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Instant;
 import java.util.List;

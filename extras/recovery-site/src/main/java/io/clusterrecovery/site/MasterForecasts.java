@@ -24,6 +24,7 @@ import io.clusterrecovery.k8s.AccessReview;
 import io.clusterrecovery.k8s.EndpointCheck;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import io.clusterrecovery.site.internal.check.Scenario;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

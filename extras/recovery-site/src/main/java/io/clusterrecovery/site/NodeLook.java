@@ -7,6 +7,8 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.k8s.ApiProofs;
 import io.clusterrecovery.k8s.NodeSurvey;
+import io.clusterrecovery.site.internal.check.OtherNodes;
+import io.clusterrecovery.site.internal.check.WaitingNodes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+
 import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 
@@ -16,6 +17,7 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.k8s.KubeClusterProxy;
 import io.clusterrecovery.k8s.KubeSignerPods;
+import io.clusterrecovery.site.internal.remedy.PlanCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -9,6 +9,7 @@ import io.clusterrecovery.etcd.OpenShift41;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.site.internal.discovery.HostTest;
 import java.util.List;
 import java.util.Optional;
 

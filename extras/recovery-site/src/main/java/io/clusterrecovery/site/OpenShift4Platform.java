@@ -13,6 +13,8 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.k8s.ByRelease;
 import io.clusterrecovery.k8s.OvnRenewal;
+import io.clusterrecovery.site.internal.remedy.PatientStep;
+import io.clusterrecovery.site.internal.remedy.SkippedStep;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,6 +15,9 @@ import io.clusterrecovery.k8s.OperatorGrowth;
 import io.clusterrecovery.k8s.OperatorRedeployer;
 import io.clusterrecovery.k8s.QuorumGuard;
 import io.clusterrecovery.k8s.StableCluster;
+import io.clusterrecovery.site.internal.remedy.InOrder;
+import io.clusterrecovery.site.internal.remedy.PatientStep;
+import io.clusterrecovery.site.internal.remedy.WaitLimits;
 import io.kubernetes.client.openapi.ApiClient;
 import java.util.List;
 

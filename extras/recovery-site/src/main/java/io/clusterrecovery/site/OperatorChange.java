@@ -12,6 +12,8 @@ import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.EtcdSecrets;
+import io.clusterrecovery.site.internal.remedy.ApiLogin;
+import io.clusterrecovery.site.internal.remedy.WaitLimits;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Instant;
 import java.util.ArrayList;

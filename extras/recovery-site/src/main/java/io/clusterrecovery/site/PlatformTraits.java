@@ -2,6 +2,7 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.k8s.KubeAccess;
+import io.clusterrecovery.site.internal.remedy.ApiLogin;
 import java.util.Optional;
 
 /**

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.site.internal.remedy.WaitLimits;
 import io.kubernetes.client.openapi.ApiClient;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import io.clusterrecovery.site.internal.check.Scenario;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.site.ClusterHost.Role;
+import io.clusterrecovery.site.internal.remedy.SiteLayout;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -13,6 +13,8 @@ import io.clusterrecovery.aws.LoadBalancerUpdaterBuilder;
 import io.clusterrecovery.aws.LoadBalancerWitness;
 import io.clusterrecovery.internal.shared.AwsNames;
 import io.clusterrecovery.internal.shared.UnaskedWitness;
+import io.clusterrecovery.site.internal.remedy.UnusablePort;
+import io.clusterrecovery.site.internal.sitefile.SiteValue;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -50,7 +52,7 @@ final class SiteCloud implements AutoCloseable {
                       .balancer(pool)
                       .witness(orUnasked("Elastic Load Balancing", this::balancerWitness)));
     }
-    if (settings.flag("ec2Witness").orElse(false)) {
+    if (SiteValue.flag(settings, "ec2Witness").orElse(false)) {
       recovery.witness(orUnasked("EC2", this::ec2Witness));
     }
   }
@@ -94,7 +96,8 @@ final class SiteCloud implements AutoCloseable {
   /** Route 53 has no regions, so a site with only a zone needs none. */
   private String chooseRegion(Optional<String> profile) {
     boolean regional =
-        settings.keys().contains("targetGroups") || settings.flag("ec2Witness").orElse(false);
+        settings.keys().contains("targetGroups")
+            || SiteValue.flag(settings, "ec2Witness").orElse(false);
     return settings
         .optional("region")
         .or(() -> AwsProfile.of(profile).findRegion().map(Region::id))
@@ -113,8 +116,8 @@ final class SiteCloud implements AutoCloseable {
   private DnsUpdaterBuilder dns(String zone) {
     SiteValue.ZONE.check(settings, "zone");
     DnsUpdaterBuilder dns = DnsUpdater.on(clients().route53());
-    settings.pass("zone", AwsNames.isZoneId(zone) ? dns::zone : dns::zoneNamed);
-    if (settings.flag("publicZone").orElse(false)) {
+    SiteValue.pass(settings, "zone", AwsNames.isZoneId(zone) ? dns::zone : dns::zoneNamed);
+    if (SiteValue.flag(settings, "publicZone").orElse(false)) {
       dns.acceptPublicZone();
     }
     caller.dns().accept(dns);
@@ -175,7 +178,7 @@ final class SiteCloud implements AutoCloseable {
       Optional<String> id =
           masters.isSection(name) ? masters.section(name).optional("instance") : Optional.empty();
       if (id.isPresent()) {
-        masters.section(name).pass("instance", AwsNames::requireInstance);
+        SiteValue.pass(masters.section(name), "instance", AwsNames::requireInstance);
         ec2 = ec2.instance(name, id.get());
       }
     }

@@ -4,6 +4,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.site.ClusterHost.Role;
+import io.clusterrecovery.site.internal.sitefile.SiteValue;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -104,8 +105,8 @@ record SiteDocument(
     etcd.only(ETCD).optional("user");
     top.section("kubernetes").only(KUBERNETES);
     SiteSection aws = top.section("aws").only(AWS);
-    aws.flag("publicZone");
-    aws.flag("ec2Witness");
+    SiteValue.flag(aws, "publicZone");
+    SiteValue.flag(aws, "ec2Witness");
     aws.port("targetPort", 0);
     top.section("backup").only(BACKUP);
     if (top.isSection("backups")) {
@@ -194,7 +195,7 @@ record SiteDocument(
 
   /** {@return whether etcd uses TLS, if the file says so} */
   Optional<Boolean> tls() {
-    return top.section("etcd").flag("tls");
+    return SiteValue.flag(top.section("etcd"), "tls");
   }
 
   /** {@return the folder for a recovery's own snapshots, by either name of its key} */
@@ -247,7 +248,7 @@ record SiteDocument(
   String requireRecord(ClusterHost host) {
     SiteSection masters = top.section("masters");
     if (masters.isSection(host.name())) {
-      masters.section(host.name()).pass("dns", DnsName::require);
+      SiteValue.pass(masters.section(host.name()), "dns", DnsName::require);
     }
     return host.dns()
         .orElseThrow(

@@ -4,6 +4,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.site.internal.remedy.SiteLayout;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,32 +1,33 @@
 package io.clusterrecovery.site;
 
-import static io.clusterrecovery.site.SiteValue.FILE;
-import static io.clusterrecovery.site.SiteValue.FLAG;
-import static io.clusterrecovery.site.SiteValue.HTTP_URL;
-import static io.clusterrecovery.site.SiteValue.KEY_FILE;
-import static io.clusterrecovery.site.SiteValue.MAP;
-import static io.clusterrecovery.site.SiteValue.PATH;
-import static io.clusterrecovery.site.SiteValue.PORT;
-import static io.clusterrecovery.site.SiteValue.PROFILE;
-import static io.clusterrecovery.site.SiteValue.REGION;
-import static io.clusterrecovery.site.SiteValue.TEXT;
-import static io.clusterrecovery.site.SiteValue.TEXTS;
-import static io.clusterrecovery.site.SiteValue.ZONE;
-import static io.clusterrecovery.site.SiteValue.matching;
-import static io.clusterrecovery.site.SiteValue.text;
-import static io.clusterrecovery.site.SiteValue.texts;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.FILE;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.FLAG;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.HTTP_URL;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.KEY_FILE;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.MAP;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.PATH;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.PORT;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.PROFILE;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.REGION;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.TEXT;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.TEXTS;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.ZONE;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.matching;
+import static io.clusterrecovery.site.internal.sitefile.SiteValue.text;
 import static java.util.Map.entry;
 
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.internal.shared.AwsNames;
 import io.clusterrecovery.internal.shared.DnsName;
+import io.clusterrecovery.site.internal.sitefile.SiteValue;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The keys of a site file's sections, each with the check of its value. Nobody knows yet which
@@ -195,5 +196,10 @@ final class SiteKeys {
 
   private void warn(InvalidSiteException mistake) {
     warnings.add(FailureText.of(mistake) + ".");
+  }
+
+  /** {@return the check of each text of a list} */
+  private static SiteValue texts(Consumer<String> rule) {
+    return (section, key) -> section.passEach(key, rule);
   }
 }

@@ -135,14 +135,7 @@ public final class SiteSection {
     return optional(key).stream().toList();
   }
 
-  /** Gives the text of a key to a setter, and adds the line to the setter's complaint. */
-  void pass(String key, Consumer<String> setter) {
-    if (optional(key).isPresent()) {
-      passEach(key, setter);
-    }
-  }
-
-  /** Does the same with each text of a list. */
+  /** Gives each text of a list to a setter, and adds the text's line to the setter's complaint. */
   void passEach(String key, Consumer<String> setter) {
     List<String> texts = texts(key);
     for (int i = 0; i < texts.size(); i++) {
@@ -207,18 +200,6 @@ public final class SiteSection {
               throw wrong(key, "'%s' is not a port, 1 to 65535".formatted(text));
             })
         .orElse(otherwise);
-  }
-
-  /** {@return the yes or no of a key, if it is there} */
-  Optional<Boolean> flag(String key) {
-    return optional(key)
-        .map(
-            text -> {
-              if (!text.matches("(?i)true|yes|on|false|no|off")) {
-                throw wrong(key, "'%s' is neither true nor false".formatted(text));
-              }
-              return text.matches("(?i)true|yes|on");
-            });
   }
 
   /** {@return the map of a key; an empty one if it is not there} */

@@ -6,6 +6,7 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.SystemdEtcd;
+import io.clusterrecovery.site.internal.discovery.HostTest;
 import java.util.List;
 
 /** Masters whose etcd is a unit of systemd. */

@@ -8,6 +8,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
+import io.clusterrecovery.site.internal.check.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,6 +16,8 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.KubeadmStaticPods;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.site.internal.discovery.ForeignPlatforms;
+import io.clusterrecovery.site.internal.sitefile.NewSiteFile;
 import io.clusterrecovery.testkit.FakeHost;
 import io.clusterrecovery.testkit.FakeTargets;
 import io.kubernetes.client.openapi.ApiClient;
@@ -311,6 +313,7 @@ class InstallersTest {
     boolean ofSite =
         name.endsWith(".sh")
             ? ClusterApi.class.getResource(name) != null
+                || RecoverySite.class.getResource(name) != null
             : String.join(" ", command.arguments()).matches(".*(/etc/kubernetes|systemctl cat).*");
     return ofSite
         ? runBelowRoot(command)

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.chain;
 
-import io.clusterrecovery.etcd.internal.health.LogLine;
+import io.clusterrecovery.etcd.internal.host.LogLine;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.chain;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
-import io.clusterrecovery.etcd.internal.health.LogLine;
+import io.clusterrecovery.etcd.internal.host.LogLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

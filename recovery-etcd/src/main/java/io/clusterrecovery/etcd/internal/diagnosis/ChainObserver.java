@@ -14,7 +14,7 @@ import io.clusterrecovery.etcd.internal.chain.HostWalk;
 import io.clusterrecovery.etcd.internal.chain.MasterValues;
 import io.clusterrecovery.etcd.internal.chain.StaleCaches;
 import io.clusterrecovery.etcd.internal.chain.Verdict;
-import io.clusterrecovery.etcd.internal.health.EtcdService;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import io.clusterrecovery.etcd.internal.survivor.UsualData;
 import io.clusterrecovery.internal.shared.Concurrently;

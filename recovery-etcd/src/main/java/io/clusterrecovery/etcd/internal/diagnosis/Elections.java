@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.host.EtcdLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

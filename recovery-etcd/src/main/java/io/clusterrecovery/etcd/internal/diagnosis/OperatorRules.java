@@ -7,7 +7,7 @@ import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
 import io.clusterrecovery.etcd.MemberHealth.Host;
-import io.clusterrecovery.etcd.internal.health.EtcdOperator;
+import io.clusterrecovery.etcd.internal.status.EtcdOperator;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.List;
 import java.util.Set;

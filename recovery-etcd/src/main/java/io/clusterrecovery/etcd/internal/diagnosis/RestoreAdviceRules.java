@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
@@ -11,10 +12,10 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberHealth.Host;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.etcd.internal.MemberName;
-import io.clusterrecovery.etcd.internal.health.EtcdOperator;
 import io.clusterrecovery.etcd.internal.history.Histories;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster;
 import io.clusterrecovery.etcd.internal.sources.DataSource;
+import io.clusterrecovery.etcd.internal.status.EtcdOperator;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.growth;
 
+
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberStarter;
@@ -7,8 +8,8 @@ import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.MemberStarter.Stage;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.Urls;
-import io.clusterrecovery.etcd.internal.health.LocalClient;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
+import io.clusterrecovery.etcd.internal.status.LocalClient;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.URI;
 import java.util.List;

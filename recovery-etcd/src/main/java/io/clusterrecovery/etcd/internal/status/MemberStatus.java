@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.status;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.MemberHealth.Data;
 import io.clusterrecovery.etcd.MemberHealth.Host;
-import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
+import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
 
 /** The state of a member's host, process and data: a pure function of what was seen. */
 public record MemberStatus(Host host, ProcessState process, Data data) {

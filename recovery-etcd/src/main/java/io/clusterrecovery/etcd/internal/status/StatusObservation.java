@@ -6,7 +6,6 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
-import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.survivor.DataCheck;
 import io.clusterrecovery.etcd.internal.survivor.HostDatabase;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;

@@ -9,7 +9,7 @@ import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
 import io.clusterrecovery.etcd.HostCommand;
-import io.clusterrecovery.etcd.internal.health.LogLine;
+import io.clusterrecovery.etcd.internal.host.LogLine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd.internal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.etcd.internal.health.LocalClient;
+import io.clusterrecovery.etcd.internal.status.LocalClient;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

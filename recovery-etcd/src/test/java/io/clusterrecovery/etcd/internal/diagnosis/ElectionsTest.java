@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.host.EtcdLog;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;

@@ -8,7 +8,7 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.SystemdEtcd;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
-import io.clusterrecovery.etcd.internal.health.EtcdLog;
+import io.clusterrecovery.etcd.internal.host.EtcdLog;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;

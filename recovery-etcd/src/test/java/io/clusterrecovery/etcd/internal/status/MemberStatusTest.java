@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.EtcdPresence;
 import io.clusterrecovery.etcd.MemberHealth.Data;
-import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
 import io.clusterrecovery.etcd.internal.members.EtcdOnHost;
+import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

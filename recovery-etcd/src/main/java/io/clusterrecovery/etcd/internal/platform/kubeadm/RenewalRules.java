@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.platform.kubeadm;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.HostState.CertificateSpan;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.etcd.internal.health.CertificateDates;
+import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

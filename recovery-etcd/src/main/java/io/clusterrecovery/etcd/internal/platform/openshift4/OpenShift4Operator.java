@@ -1,8 +1,8 @@
 package io.clusterrecovery.etcd.internal.platform.openshift4;
 
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.internal.health.EtcdOperator;
-import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.status.EtcdOperator;
+import io.clusterrecovery.etcd.internal.status.ServiceState;
 import java.util.Optional;
 
 /** What the SDK can do beside etcd's operator, and where OpenShift's documentation has to help. */

@@ -4,8 +4,6 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.internal.health.EtcdService;
-import io.clusterrecovery.etcd.internal.health.ServiceState;
 import io.clusterrecovery.etcd.internal.host.HostAddresses;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
@@ -13,6 +11,8 @@ import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletState;
 import io.clusterrecovery.etcd.internal.setup.EtcdInstance;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.HashMap;

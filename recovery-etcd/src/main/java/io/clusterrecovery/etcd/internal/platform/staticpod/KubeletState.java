@@ -4,10 +4,10 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.HostCommand;
-import io.clusterrecovery.etcd.internal.health.EtcdLog;
-import io.clusterrecovery.etcd.internal.health.ServiceState;
-import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
+import io.clusterrecovery.etcd.internal.host.EtcdLog;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.etcd.internal.status.ServiceState;
+import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Optional;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.internal.health.EtcdService;
-import io.clusterrecovery.etcd.internal.health.ServiceState;
-import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.etcd.internal.status.ServiceState;
+import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
 import io.clusterrecovery.internal.shared.Concurrently;
 import java.util.ArrayList;
 import java.util.List;

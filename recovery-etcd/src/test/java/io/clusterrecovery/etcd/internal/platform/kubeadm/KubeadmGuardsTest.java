@@ -17,7 +17,7 @@ import io.clusterrecovery.etcd.KubeadmJoin;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.etcd.RecordingHost;
 import io.clusterrecovery.etcd.internal.client.FakeEtcd;
-import io.clusterrecovery.etcd.internal.health.CertificateDates;
+import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.testkit.FakeClock;
 import io.clusterrecovery.testkit.FakeHost;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.HostState.CertificateSpan;
 import io.clusterrecovery.Plan;
-import io.clusterrecovery.etcd.internal.health.CertificateDates;
+import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package io.clusterrecovery.testkit.memory.internal.etcd;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.health.EtcdLog;
-import io.clusterrecovery.etcd.internal.health.EtcdService;
-import io.clusterrecovery.etcd.internal.health.LogLine;
-import io.clusterrecovery.etcd.internal.health.ServiceState;
-import io.clusterrecovery.etcd.internal.health.ServiceState.Supervision;
+import io.clusterrecovery.etcd.internal.host.EtcdLog;
+import io.clusterrecovery.etcd.internal.host.LogLine;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.etcd.internal.status.ServiceState;
+import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

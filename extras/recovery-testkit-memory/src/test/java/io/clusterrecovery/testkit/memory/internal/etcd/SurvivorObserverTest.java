@@ -3,10 +3,10 @@ package io.clusterrecovery.testkit.memory.internal.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.health.EtcdLog;
-import io.clusterrecovery.etcd.internal.health.EtcdService;
-import io.clusterrecovery.etcd.internal.health.ServiceState;
+import io.clusterrecovery.etcd.internal.host.EtcdLog;
 import io.clusterrecovery.etcd.internal.sources.SurvivorObserver;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.status.StatusObserver;
 import io.clusterrecovery.testkit.memory.InMemoryCluster;
 import java.nio.file.Path;

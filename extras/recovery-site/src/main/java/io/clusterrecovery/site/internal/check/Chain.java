@@ -1,0 +1,149 @@
+package io.clusterrecovery.site.internal.check;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Link.Part;
+import io.clusterrecovery.Link.State;
+import io.clusterrecovery.etcd.Situation;
+import io.clusterrecovery.site.Diagnosis;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The links of all hosts, as a first line and as a table. Pure functions. */
+public record Chain(List<Link> links) {
+  /** The control plane does no work without one of each. */
+  private static final List<Part> VITAL =
+      List.of(Part.ETCD, Part.API_SERVER, Part.ENDPOINT, Part.CONTROLLER_MANAGER, Part.SCHEDULER);
+
+  public boolean isProven() {
+    return links.stream().allMatch(Link::isProven);
+  }
+
+  /** {@return the work that nobody was asked for, as {@link Diagnosis#unproven} has it} */
+  public List<String> unproven() {
+    return Stream.of(Part.CONTROLLER_MANAGER, Part.SCHEDULER)
+        .filter(
+            part ->
+                hasKubernetes()
+                    && of(part).stream()
+                        .allMatch(link -> link.isProven() && link.renewed().isEmpty()))
+        .map(
+            part ->
+                "the %s does its work (%s)"
+                    .formatted(
+                        DiagnosisText.words(part),
+                        of(part).isEmpty()
+                            ? "the SDK has found none"
+                            : "no master of a known name holds its lease"))
+        .toList();
+  }
+
+  public boolean hasKubernetes() {
+    return !of(Part.API_SERVER).isEmpty();
+  }
+
+  /**
+   * {@return the state of the control plane, and its most basic link without proof}
+   *
+   * @param healthy whether the whole diagnosis has found nothing
+   */
+  public String headline(boolean healthy, Situation etcd) {
+    if (healthy) {
+      return "The control plane is healthy.";
+    }
+    Optional<Link> broken = first(State::isBroken);
+    if (broken.isPresent()) {
+      return "The control plane is %s: %s."
+          .formatted(isDown(etcd) ? "down" : "degraded", clause(broken.get()));
+    }
+    return first(State.UNKNOWN::equals)
+        .or(() -> first(State.STARTING::equals))
+        .map(link -> "The control plane is not proven healthy: %s.".formatted(clause(link)))
+        .orElse("The control plane runs, but is not healthy.");
+  }
+
+  /** A host that the SDK has not seen may serve, unless etcd has no quorum. */
+  private boolean isDown(Situation etcd) {
+    if (etcd == Situation.QUORUM_LOST || etcd == Situation.NO_SOUND_DATA) {
+      return true;
+    }
+    boolean allSeen = of(Part.HOST).stream().allMatch(Link::isProven);
+    // An API server is ready only with etcd, although etcd may reject the SDK.
+    boolean apiReady = of(Part.API_SERVER).stream().anyMatch(Link::isProven);
+    return allSeen
+        && VITAL.stream()
+            .filter(part -> part != Part.ETCD || !apiReady)
+            .map(this::of)
+            .anyMatch(
+                same ->
+                    !same.isEmpty()
+                        && same.stream()
+                            .noneMatch(link -> link.isProven() || link.state() == State.UNKNOWN));
+  }
+
+  private Optional<Link> first(Predicate<State> wanted) {
+    return links.stream()
+        .filter(link -> wanted.test(link.state()))
+        .min(Comparator.comparing(Link::part));
+  }
+
+  private static String clause(Link link) {
+    String subject =
+        switch (link.part()) {
+              case HOST -> "the host ";
+              case ETCD -> "etcd on ";
+              case API_SERVER -> "the API server on ";
+              case ENDPOINT -> "the API's endpoint for ";
+              case NODE -> "the Node of ";
+              default -> "the " + DiagnosisText.words(link.part()) + " on ";
+            }
+            + link.host();
+    return switch (link.state()) {
+      case UNDEFINED -> subject + " is missing or invalid";
+      case NOT_STARTED -> subject + " does not run";
+      case STALLED ->
+          subject
+              + (link.part() == Part.API_SERVER ? " has a stale cache" : " does not do its work");
+      case CRASHING -> subject + " crashes";
+      case UNKNOWN -> "the SDK cannot ask " + subject;
+      default -> subject + " is " + DiagnosisText.words(link.state());
+    };
+  }
+
+  /** {@return a row for each part, and a column for each of these hosts} */
+  List<List<String>> table(List<String> hosts) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(Stream.concat(Stream.of("part"), hosts.stream()).toList());
+    for (Part part : Part.values()) {
+      if (part != Part.HOST && !of(part).isEmpty()) {
+        String name = part == Part.API_SERVER ? "API server" : DiagnosisText.words(part);
+        rows.add(
+            Stream.concat(Stream.of(name), hosts.stream().map(host -> cell(part, host))).toList());
+      }
+    }
+    return rows;
+  }
+
+  List<String> seenHosts() {
+    return links.stream()
+        .filter(link -> link.part() != Part.HOST)
+        .map(Link::host)
+        .distinct()
+        .toList();
+  }
+
+  private String cell(Part part, String host) {
+    return of(part).stream()
+        .filter(link -> link.host().equals(host))
+        .findFirst()
+        .map(link -> link.isProven() ? "ok" : DiagnosisText.words(link.state()))
+        .orElse("-");
+  }
+
+  private List<Link> of(Part part) {
+    return links.stream().filter(link -> link.part() == part).toList();
+  }
+}

@@ -1,0 +1,54 @@
+package io.clusterrecovery.site.internal.discovery;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.EtcdSetup;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.site.PlatformType;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the API server of a master says of its connection to etcd, and where a kubeconfig is. Read
+ * from manifests, units and processes, so the API server need not run.
+ *
+ * @param found what was found, by name
+ * @param hasUsualCertificate whether the platform knows where etcd's client certificate is
+ */
+public record MasterLook(Map<String, String> found, boolean hasUsualCertificate) {
+  private static final String KUBECONFIG = HostScripts.load(MasterLook.class, "find-kubeconfig.sh");
+
+  public MasterLook {
+    found = Map.copyOf(found);
+  }
+
+  /** Looks at a master. */
+  public static MasterLook at(RemoteHost host, PlatformType platform, EtcdSetup setup) {
+    Map<String, String> found = new HashMap<>(setup.apiServer().orElse(Map.of()));
+    found.keySet().retainAll(Set.of("etcd-cafile", "etcd-certfile", "etcd-keyfile", "secure-port"));
+    // A pod can have paths that its host does not have.
+    if (setup.tls().isEmpty() || !found.values().containsAll(setup.tls())) {
+      found.keySet().retainAll(Set.of("secure-port"));
+    }
+    runScript(host, "looking for a kubeconfig", KUBECONFIG, platform.kubeconfig())
+        .wholeOut()
+        .lines()
+        .forEach(path -> found.put("kubeconfig", path));
+
+    return new MasterLook(found, platform.certificate(host).isPresent());
+  }
+
+  /** {@return this look, with that kubeconfig unless it has found one} */
+  public MasterLook orKubeconfig(String path) {
+    Map<String, String> all = new HashMap<>(found);
+    all.putIfAbsent("kubeconfig", path);
+    return new MasterLook(all, hasUsualCertificate);
+  }
+
+  public Optional<String> get(String name) {
+    return Optional.ofNullable(found.get(name));
+  }
+}

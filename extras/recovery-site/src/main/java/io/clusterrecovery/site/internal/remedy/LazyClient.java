@@ -1,0 +1,31 @@
+package io.clusterrecovery.site.internal.remedy;
+
+import io.kubernetes.client.openapi.ApiClient;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the client of the API at its first use. A restore alone and its rollback need no
+ * kubeconfig.
+ */
+public final class LazyClient implements Supplier<ApiClient> {
+  private final Supplier<ApiClient> opening;
+  private @Nullable ApiClient client;
+
+  public LazyClient(Supplier<ApiClient> opening) {
+    this.opening = opening;
+  }
+
+  @Override
+  public synchronized ApiClient get() {
+    if (client == null) {
+      client = opening.get();
+    }
+    return client;
+  }
+
+  @Override
+  public String toString() {
+    return "a client of the API";
+  }
+}

@@ -1,6 +1,0 @@
-package io.clusterrecovery.etcd.internal.health;
-
-/** A platform of another module of the SDK that tells what starts its etcd. */
-public interface Supervised {
-  EtcdService service();
-}

@@ -1,0 +1,73 @@
+package io.clusterrecovery.etcd.internal.status;
+
+import static io.clusterrecovery.internal.shared.HostCommands.runScript;
+
+import io.clusterrecovery.HostState;
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.internal.shared.CertificateTexts;
+import io.clusterrecovery.internal.shared.HostScripts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The validity of certificates on a host.
+ *
+ * @param now the time by the host's clock
+ */
+public record CertificateDates(Instant now, List<HostState.CertificateSpan> spans) {
+  private static final String SCRIPT = HostScripts.load(CertificateDates.class, "certificates.sh");
+
+  /** Reads those of the files that exist. */
+  public static CertificateDates of(RemoteHost host, List<String> files) {
+    String printed = print(host, files);
+    long seconds = Long.parseLong(new HostAnswers(printed).text("now"));
+    return new CertificateDates(
+        Instant.ofEpochSecond(seconds), parse(printed).spans(new ArrayList<>()));
+  }
+
+  /** {@return the whole certificates in those of the files that exist} */
+  public static CertificateTexts readTexts(RemoteHost host, List<String> files) {
+    return parse(print(host, files));
+  }
+
+  private static String print(RemoteHost host, List<String> files) {
+    return runScript(
+            host, "reading certificates", SCRIPT, files.stream().distinct().toArray(String[]::new))
+        .wholeOut();
+  }
+
+  private static CertificateTexts parse(String printed) {
+    CertificateTexts texts = new CertificateTexts();
+    for (String line : printed.lines().toList()) {
+      if (line.startsWith("certificate=")) {
+        texts.begin(line.substring("certificate=".length()));
+      } else if (line.startsWith("embedded=")) {
+        texts.embedded(line.substring("embedded=".length()));
+      } else {
+        texts.add(line);
+      }
+    }
+    return texts;
+  }
+
+  /** {@return the files that etcd's settings name} */
+  public static List<String> ofEtcd(Map<String, String> settings) {
+    return EtcdService.CERTIFICATES.stream()
+        .flatMap(flag -> Stream.ofNullable(settings.get(flag)))
+        .toList();
+  }
+
+  /** {@return those that are no longer valid after this time} */
+  public List<HostState.CertificateSpan> endingWithin(Duration time) {
+    return spans.stream().filter(span -> span.until().isBefore(now.plus(time))).toList();
+  }
+
+  public List<HostState.CertificateSpan> expired() {
+    return endingWithin(Duration.ZERO);
+  }
+}
