@@ -150,7 +150,7 @@ final class ScreenFollower {
   /** "If that is not possible or not wanted, abandon the run." */
   private void finishLockingRun(Advice advice) {
     Machine locked = world.machine(advice.hosts().get(0));
-    if (player.runs.stream()
+    if (List.copyOf(player.runs).stream()
         .filter(run -> run.locks(locked))
         .noneMatch(
             run ->

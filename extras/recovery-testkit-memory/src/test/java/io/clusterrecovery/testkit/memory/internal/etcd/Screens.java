@@ -36,7 +36,12 @@ final class Screens {
     if (shown instanceof RunbookPlan plan) {
       RunbookPlan steady = RunbookPlan.fromJson(mask(plan.toJson()));
       // Notes vary: checks run at the same time, and the first one notes the locks.
-      return steady + "\n" + steady.toJson().replaceAll(",\"notes\":\\[.*?](?=},\"scope\")", "");
+      return steady
+          + "\n"
+          + steady
+              .toJson()
+              .replaceAll(",\"notes\":\\[.*?](?=},\"scope\")", "")
+              .replaceAll(",\"notesForReaders\":.*", "}");
     }
     if (shown instanceof Report report) {
       return report.summary().replaceFirst(" after .*", "")
