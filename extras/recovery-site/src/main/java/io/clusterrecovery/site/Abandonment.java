@@ -150,7 +150,7 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
             "If the old cluster serves, keep that one, and let %s join it before its next reboot, which can start the restored data. That data lacks the later writes, whatever its revision."
                 .formatted(host.name()));
       } else if (undo.plan().refusals().isEmpty()) {
-        run.lockAlso(cluster.labeledHost(host.name()));
+        run.lockAlso(cluster.connect(host.name()));
         return Optional.of(undo);
       } else {
         undo.plan()
@@ -162,6 +162,6 @@ record Abandonment(ClusterDescription cluster, RunId abandoned, List<Master> fur
   }
 
   private boolean hasFile(ClusterHost host, String name) {
-    return cluster.labeledHost(host.name()).read(FILE.formatted(abandoned, name)).isPresent();
+    return cluster.connect(host.name()).read(FILE.formatted(abandoned, name)).isPresent();
   }
 }

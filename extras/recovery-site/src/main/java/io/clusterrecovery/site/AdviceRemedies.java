@@ -93,7 +93,7 @@ record AdviceRemedies(
           book.step(step.operation(), step);
           return book;
         },
-        cluster.labeledHost(advice.hosts().get(0)),
+        cluster.connect(advice.hosts().get(0)),
         Optional.empty());
   }
 

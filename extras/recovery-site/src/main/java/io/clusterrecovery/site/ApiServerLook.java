@@ -52,7 +52,7 @@ final class ApiServerLook {
           ApiProofs.on(
               cluster.connections().kubernetes(host.master()),
               host.master(),
-              cluster.labeledHost(name));
+              cluster.connect(name));
       List<Link> links = api.prove(limit);
       Link server = links.get(0);
       if (server.isProven()) {
@@ -142,7 +142,7 @@ final class ApiServerLook {
     return SiteAssembly.isStacked(cluster, host)
         || (!cluster.site().rolesGiven()
             && HostCommands.holds(
-                cluster.labeledHost(host.name()),
+                cluster.connect(host.name()),
                 "looking for the kubeconfig",
                 Command.of("test", "-e", kubeconfigOnMaster()).asRoot()));
   }

@@ -95,10 +95,7 @@ record BalancerTask(RecoverySite site, SiteSettings settings, List<Master> fresh
     try {
       List<String> files =
           runScript(
-                  site.labeledHost(master),
-                  "searching for old addresses",
-                  SEARCH,
-                  String.join("\n", gone))
+                  site.host(master), "searching for old addresses", SEARCH, String.join("\n", gone))
               .text()
               .lines()
               .map(Printable::line)

@@ -113,7 +113,7 @@ public final class ClusterChecker {
     List<Optional<FailedLook>> failures =
         Concurrently.map(
             cluster.hosts(),
-            host -> HostLogin.attempt(cluster.labeledHost(host.name()), LOGIN_LIMIT, () -> true));
+            host -> HostLogin.attempt(cluster.connect(host.name()), LOGIN_LIMIT, () -> true));
     List<ClusterHost> answering = new ArrayList<>();
     List<Refusal> reasons = new ArrayList<>();
     for (ClusterHost host : cluster.hosts()) {

@@ -92,24 +92,28 @@ final class ClusterConnections implements AutoCloseable {
   }
 
   RemoteHost host(Master master) {
-    return MasterHost.of(
-        hosts.computeIfAbsent(target(master), target -> open(master, target, false)),
-        label(master));
+    return label(
+        hosts.computeIfAbsent(target(master), target -> open(master, target, false)), master);
   }
 
   /** {@return the same for a host that may well be silent} */
   RemoteHost briefly(Master master) {
-    return MasterHost.of(
-        briefHosts.computeIfAbsent(target(master), target -> open(master, target, true)),
-        label(master));
+    return label(
+        briefHosts.computeIfAbsent(target(master), target -> open(master, target, true)), master);
   }
 
-  /** The old and the new host of one name are two hosts. */
-  private String label(Master master) {
+  /**
+   * The old and the new host of one name are two hosts. A caller's host stays as it is, because the
+   * caller's own code may get it back.
+   */
+  private RemoteHost label(RemoteHost host, Master master) {
+    if (host.equals(access.own().apply(target(master)))) {
+      return host;
+    }
     boolean successor =
         described(master).isEmpty()
-            && site.hosts().stream().anyMatch(host -> host.name().equals(master.name()));
-    return master.name() + (successor ? " (new)" : "");
+            && site.hosts().stream().anyMatch(old -> old.name().equals(master.name()));
+    return new MasterHost(host, master.name() + (successor ? " (new)" : ""));
   }
 
   /**

@@ -93,10 +93,7 @@ public final class ClusterDescription implements AutoCloseable {
 
   /** {@return the connection to the host of that name} It is closed with this description. */
   public RemoteHost connect(String name) {
-    return MasterHost.unwrap(labeledHost(name));
-  }
 
-  RemoteHost labeledHost(String name) {
     return connections.host(host(name).master());
   }
 

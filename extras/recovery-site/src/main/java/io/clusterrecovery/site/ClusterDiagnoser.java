@@ -19,6 +19,7 @@ import io.clusterrecovery.site.internal.check.Chain;
 import io.clusterrecovery.site.internal.check.LaterCauses;
 import io.clusterrecovery.site.internal.check.OtherNodes;
 import io.clusterrecovery.site.internal.check.WaitingNodes;
+import io.clusterrecovery.site.internal.discovery.ClusterApi;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -119,9 +119,7 @@ public final class ClusterOperations {
         .forEach(
             host ->
                 check.staying(
-                    host.member(),
-                    cluster.labeledHost(host.name()),
-                    () -> cluster.etcd(host.name())));
+                    host.member(), cluster.connect(host.name()), () -> cluster.etcd(host.name())));
     return check;
   }
 
@@ -226,7 +224,7 @@ public final class ClusterOperations {
       try {
         RecoverySite site = survivor(host.name()).recovery().site();
         Link api =
-            ApiProofs.on(site.kubernetes(), host.master(), cluster.labeledHost(host.name()))
+            ApiProofs.on(site.kubernetes(), host.master(), cluster.connect(host.name()))
                 .prove(READY_LIMIT)
                 .get(0);
         if (api.isProven()) {

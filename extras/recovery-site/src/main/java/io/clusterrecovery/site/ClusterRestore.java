@@ -160,7 +160,7 @@ public final class ClusterRestore {
     return new Remedy(
         "recover " + site.survivor().name(),
         name -> runbook(site, name),
-        site.labeledHost(site.survivor()),
+        site.host(site.survivor()),
         Optional.of(site::restorer));
   }
 

@@ -95,7 +95,7 @@ record HealthForecast(
 
   private PreflightReport preflight(List<ClusterHost> hosts) {
     return Preflight.of(
-            hosts.stream().map(host -> cluster.labeledHost(host.name())).distinct().toList())
+            hosts.stream().map(host -> cluster.connect(host.name())).distinct().toList())
         .room(LockEntry.FILE, 0)
         .certificatesFor(Duration.ZERO)
         .build()
@@ -122,7 +122,7 @@ record HealthForecast(
   }
 
   private void checkLock(ClusterHost host) {
-    if (cluster.labeledHost(host.name()).read(LockEntry.FILE).isPresent()) {
+    if (cluster.connect(host.name()).read(LockEntry.FILE).isPresent()) {
       findings.refuse(
           new Refusal(
               Code.HOST_LOCKED,

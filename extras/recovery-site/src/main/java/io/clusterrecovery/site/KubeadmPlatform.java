@@ -65,7 +65,7 @@ public final class KubeadmPlatform implements SitePlatform {
     requireNonNull(more, "more");
     return new KubeadmPlatform(
         KubeadmStaticPods.ofHost(),
-        site -> KubeadmJoin.invitedBy(site.labeledHost(site.survivor()), more));
+        site -> KubeadmJoin.invitedBy(site.host(site.survivor()), more));
   }
 
   /**
@@ -114,7 +114,7 @@ public final class KubeadmPlatform implements SitePlatform {
 
   private static RecoveryStep<?> joined(Master master, RecoverySite site) {
     return new JoinEnd(
-        KubeadmJoin.ended(master.name(), site.labeledHost(master)),
+        KubeadmJoin.ended(master.name(), site.host(master)),
         () -> ControlPlane.hasReadyMaster(site.kubernetes(), master));
   }
 

@@ -62,7 +62,7 @@ record KubeletRenewal(
       try {
         ApiClient client = cluster.connections().kubernetes(host.master());
         Link server =
-            ApiProofs.on(client, host.master(), cluster.labeledHost(host.name()))
+            ApiProofs.on(client, host.master(), cluster.connect(host.name()))
                 .prove(READY_LIMIT)
                 .get(0);
         if (server.isProven()) {
@@ -131,7 +131,7 @@ record KubeletRenewal(
 
   /** The operators restart the API servers as soon as the masters are back. */
   private NodeSurvey survey(RunContext run) {
-    Supplier<NodeSurvey> take = () -> NodeSurvey.take(client, cluster.labeledHost(through.name()));
+    Supplier<NodeSurvey> take = () -> NodeSurvey.take(client, cluster.connect(through.name()));
     return run.changed().isEmpty()
         ? take.get()
         : run.await(
@@ -178,7 +178,7 @@ record KubeletRenewal(
         cluster.hosts().stream()
             .filter(described -> described.name().equals(node.name()))
             .findFirst()
-            .map(described -> cluster.labeledHost(described.name()))
+            .map(described -> cluster.connect(described.name()))
             .orElseGet(() -> cluster.connections().briefly(node));
     HostLogin.attempt(host).ifPresent(why -> failed.put(node.name(), why));
     return failed.containsKey(node.name()) ? Optional.empty() : Optional.of(host);

@@ -239,7 +239,7 @@ public final class MasterChange {
                 .check(histories)
                 .build()
                 .runbook(name),
-        cluster.labeledHost(working.host().name()),
+        cluster.connect(working.host().name()),
         Optional.empty());
   }
 
@@ -309,7 +309,7 @@ public final class MasterChange {
             cluster,
             new MemberOperator.Request(
                 staying, gone, List.copyOf(rejoining), fresh, !byMachines.isEmpty(), histories)),
-        cluster.labeledHost(working.host().name()),
+        cluster.connect(working.host().name()),
         Optional.empty());
   }
 
@@ -317,7 +317,7 @@ public final class MasterChange {
     HistoryCheck.Builder check =
         HistoryCheck.by(cluster.platform().method(cluster.site().platformSettings()));
     for (ClusterHost host : answering) {
-      RemoteHost remote = cluster.labeledHost(host.name());
+      RemoteHost remote = cluster.connect(host.name());
       if (leaving.contains(host)) {
         check.leaving(cluster.memberOf(host), remote);
       } else if (changes(host)) {
@@ -363,7 +363,7 @@ public final class MasterChange {
     for (ClusterHost host : leaving) {
       URI peerUrl = cluster.connections().peerUrl(host, host.master());
       if (answering.contains(host)) {
-        retirer.remove(cluster.memberOf(host), peerUrl, cluster.labeledHost(host.name()));
+        retirer.remove(cluster.memberOf(host), peerUrl, cluster.connect(host.name()));
       } else {
         retirer.remove(cluster.memberOf(host), peerUrl);
       }

@@ -139,7 +139,7 @@ record MasterForecasts(
   }
 
   private RecoverySite connect(ClusterHost host, Consumer<QuorumRestorerBuilder> source) {
-    RemoteHost remote = cluster.labeledHost(host.name());
+    RemoteHost remote = cluster.connect(host.name());
     HostPrograms.refusal(remote)
         .ifPresent(
             why -> {
@@ -255,7 +255,7 @@ record MasterForecasts(
           .refusals();
     }
     Master master = lost.master();
-    RemoteHost host = site.labeledHost(master);
+    RemoteHost host = site.host(master);
     MemberRetirer removal =
         site.parts()
             .retirer()
@@ -289,7 +289,7 @@ record MasterForecasts(
               through,
               () ->
                   EndpointCheck.on(
-                          site.kubernetes(), api, List.of(site.labeledHost(api)), site.remaining())
+                          site.kubernetes(), api, List.of(site.host(api)), site.remaining())
                       .findDependencies())
           .ifPresent(
               found -> found.forEach((endpoint, behind) -> refuseEndpoint(host, endpoint, behind)));

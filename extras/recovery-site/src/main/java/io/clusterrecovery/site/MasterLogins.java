@@ -96,7 +96,7 @@ record MasterLogins(
                 OpenTasks.plan(
                     plan,
                     Task.about(
-                        TaskSubject.UNFENCED_HOST.of(cluster.labeledHost(host.name()).name()),
+                        TaskSubject.UNFENCED_HOST.of(cluster.connect(host.name()).name()),
                         "Stop etcd and the API server on %s for good, or switch that host off."
                             .formatted(host.name())));
               }
@@ -112,8 +112,8 @@ record MasterLogins(
         && look.isOn(
             () ->
                 PortProbe.findsSsh(
-                    cluster.labeledHost(witness.name()),
-                    cluster.labeledHost(host.name()),
+                    cluster.connect(witness.name()),
+                    cluster.connect(host.name()),
                     List.of(host.master().address())));
   }
 }

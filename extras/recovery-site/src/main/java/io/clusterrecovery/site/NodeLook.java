@@ -108,8 +108,7 @@ final class NodeLook {
     try {
       cluster.connections().login(master).warning().ifPresent(notes);
       NodeSurvey survey =
-          NodeSurvey.take(
-              cluster.connections().kubernetes(master), cluster.labeledHost(master.name()));
+          NodeSurvey.take(cluster.connections().kubernetes(master), cluster.connect(master.name()));
       survey.held().values().forEach(notes);
       return Optional.of(new WaitingNodes(master.name(), survey.waiting()));
     } catch (RecoveryException e) {

@@ -77,7 +77,7 @@ public final class OpenShift41Platform implements SitePlatform {
 
   @Override
   public void addGrowth(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {
-    RemoteHost survivor = site.labeledHost(site.survivor());
+    RemoteHost survivor = site.host(site.survivor());
     EtcdSigner built = signerOn(site);
     recovery
         .after(RecoveryPart.GROWTH, GROWTH, found -> growth(found.masters(), site, built))
@@ -94,8 +94,8 @@ public final class OpenShift41Platform implements SitePlatform {
 
   private EtcdSigner signerOn(RecoverySite site) {
     EtcdSigner.Builder builder =
-        EtcdSigner.on(site.labeledHost(site.survivor()), KubeSignerPods.on(site.kubernetes()));
-    signer.accept(builder, site.labeledHost(site.survivor()));
+        EtcdSigner.on(site.host(site.survivor()), KubeSignerPods.on(site.kubernetes()));
+    signer.accept(builder, site.host(site.survivor()));
     return builder.build();
   }
 
@@ -103,7 +103,7 @@ public final class OpenShift41Platform implements SitePlatform {
     Master survivor = site.survivor();
     return built.during(
         site.expander(masters)
-            .hostOf(memberName(survivor.name()), site.labeledHost(survivor))
+            .hostOf(memberName(survivor.name()), site.host(survivor))
             .starter(starter(site, built))
             .build());
   }

@@ -85,7 +85,7 @@ public final class OpenShift4Platform implements SitePlatform {
 
   @Override
   public EtcdBackup completeSnapshot(EtcdBackup snapshot, RecoverySite site) {
-    return snapshot.withOpenShiftFilesFrom(site.labeledHost(site.survivor()));
+    return snapshot.withOpenShiftFilesFrom(site.host(site.survivor()));
   }
 
   @Override
@@ -104,9 +104,9 @@ public final class OpenShift4Platform implements SitePlatform {
     List<String> lost = site.lost().stream().map(Master::name).toList();
     OvnRenewal.Builder builder =
         OvnRenewal.on(site.kubernetes())
-            .host(site.survivor().name(), site.labeledHost(site.survivor()))
+            .host(site.survivor().name(), site.host(site.survivor()))
             .lost(lost.toArray(String[]::new));
-    site.remaining().forEach(master -> builder.host(master.name(), site.labeledHost(master)));
+    site.remaining().forEach(master -> builder.host(master.name(), site.host(master)));
     ovn.accept(builder);
     OvnRenewal renewal = builder.build();
     recovery

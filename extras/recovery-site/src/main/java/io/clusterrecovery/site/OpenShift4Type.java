@@ -183,7 +183,7 @@ final class OpenShift4Type implements PlatformType, PlatformTraits, MemberOperat
                         etcd,
                         host.member(),
                         peerUrl.apply(host),
-                        cluster.labeledHost(host.name()),
+                        cluster.connect(host.name()),
                         request.histories())));
     OperatorChange change =
         new OperatorChange(

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.MemberExpander;
 import io.clusterrecovery.etcd.QuorumRestorer;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.site.internal.remedy.DeadHosts;
 import io.clusterrecovery.site.internal.remedy.WaitLimits;
 import io.kubernetes.client.openapi.ApiClient;
 import java.util.List;
@@ -113,23 +114,18 @@ public final class RecoverySite implements AutoCloseable {
                 WaitLimit.SYNC,
                 MemberExpander.on(settings.etcd()),
                 MemberExpander.Builder::syncLimit)
-            .probeFrom(labeledHost(settings.survivor()));
+            .probeFrom(host(settings.survivor()));
     settings.keptMember().ifPresent(expander::keepClusterOf);
     for (Master master : masters) {
       String member = settings.memberName(master);
-      expander.add(member, settings.peerUrl(master), labeledHost(master));
+      expander.add(member, settings.peerUrl(master), host(master));
     }
     return expander;
   }
 
   /** {@return that master's host; the same one at each call} */
   public RemoteHost host(Master master) {
-    return MasterHost.unwrap(labeledHost(master));
-  }
-
-  RemoteHost labeledHost(Master master) {
-    return MasterHost.of(
-        hosts.computeIfAbsent(requireNonNull(master, "master"), settings.hosts()), master.name());
+    return hosts.computeIfAbsent(requireNonNull(master, "master"), settings.hosts());
   }
 
   /** {@return that lost master's host, if the caller's function knows it} */
@@ -137,10 +133,7 @@ public final class RecoverySite implements AutoCloseable {
     try {
       // A function that gives the survivor's host for each master knows no other one.
       return Optional.ofNullable(hosts.computeIfAbsent(master, settings.hosts()))
-          .filter(
-              host ->
-                  master.equals(survivor()) || !MasterHost.unwrap(host).equals(host(survivor())))
-          .map(host -> MasterHost.of(host, master.name()));
+          .filter(host -> master.equals(survivor()) || !host.equals(host(survivor())));
     } catch (RuntimeException e) {
       LoggerFactory.getLogger(RecoverySite.class)
           .debug("there is no host for the lost " + master, e);
@@ -198,7 +191,7 @@ public final class RecoverySite implements AutoCloseable {
   /** Closes each host that was reached. A caller who closes the hosts need not call this. */
   @Override
   public void close() {
-    hosts.values().stream().map(MasterHost::unwrap).forEach(RemoteHost::close);
+    hosts.values().forEach(RemoteHost::close);
   }
 
   @Override

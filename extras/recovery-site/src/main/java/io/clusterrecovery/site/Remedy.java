@@ -65,7 +65,7 @@ public final class Remedy {
             book.step(renewal.operation(), cluster.masterNames().addTo(renewal));
             return book;
           },
-          cluster.labeledHost(renewal.through().name()),
+          cluster.connect(renewal.through().name()),
           Optional.empty());
     }
     boolean withEtcd = cluster.platform().hasKubeadmCertificates();
@@ -73,7 +73,7 @@ public final class Remedy {
     Map<String, RecoveryStep<Boolean>> steps = new LinkedHashMap<>();
     List<KubeadmCertificates> renewals = new ArrayList<>();
     for (ClusterHost each : hosts) {
-      RemoteHost host = cluster.labeledHost(each.name());
+      RemoteHost host = cluster.connect(each.name());
       KubeadmCertificates renewal =
           withEtcd && each.runs(ClusterHost.Role.ETCD)
               ? KubeadmCertificates.on(host, cluster.etcd(each.name()))
@@ -93,7 +93,7 @@ public final class Remedy {
           steps.forEach(book::step);
           return book;
         },
-        cluster.labeledHost(hosts.get(0).name()),
+        cluster.connect(hosts.get(0).name()),
         Optional.empty());
   }
 
@@ -111,7 +111,7 @@ public final class Remedy {
             .filter(
                 host ->
                     host.runs(ClusterHost.Role.API)
-                        && KubeadmCertificates.areUsedOn(cluster.labeledHost(host.name())))
+                        && KubeadmCertificates.areUsedOn(cluster.connect(host.name())))
             .toList();
     if (found.isEmpty() || (names.length > 0 && !found.equals(wanted))) {
       throw refused(

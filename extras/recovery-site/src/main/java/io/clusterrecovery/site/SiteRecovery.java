@@ -33,6 +33,8 @@ import io.clusterrecovery.k8s.CsrApprover;
 import io.clusterrecovery.k8s.EndpointCheck;
 import io.clusterrecovery.k8s.Machines;
 import io.clusterrecovery.k8s.ReleaseCheck;
+import io.clusterrecovery.site.internal.discovery.ClusterApi;
+import io.clusterrecovery.site.internal.remedy.LivingTargets;
 import io.clusterrecovery.site.internal.remedy.PatientStep;
 import io.clusterrecovery.site.internal.remedy.PlanCheck;
 import io.clusterrecovery.site.internal.remedy.SiteLayout;
@@ -163,7 +165,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .check(
             ofLiving(
                 mastersThere().toList(),
-                all -> Preflight.of(all.stream().map(site::labeledHost).toList()).build()))
+                all -> Preflight.of(all.stream().map(site::host).toList()).build()))
         .check(
             ofLiving(
                 layout().rejoining(),
@@ -280,7 +282,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
           .ifPresent(
               starter ->
                   starter
-                      .check(settings.memberName(master), site.labeledHost(master))
+                      .check(settings.memberName(master), site.host(master))
                       .forEach(plan::refuse));
     }
     for (Master master : settings.masters().there()) {
@@ -289,8 +291,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
           .map(
               starter ->
                   restored && !mayBeFenced(master)
-                      ? starter.checkNew(member, site.labeledHost(master))
-                      : starter.check(member, site.labeledHost(master)))
+                      ? starter.checkNew(member, site.host(master))
+                      : starter.check(member, site.host(master)))
           .ifPresent(refusals -> refusals.forEach(plan::refuse));
     }
     if (settings.masters().any() && layout().stacked() && layout().first().isEmpty()) {
@@ -356,8 +358,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   private boolean isOfClusterApi() {
     return layout().stacked()
         && layout().first().isEmpty()
-        && ClusterApi.owns(
-            site.labeledHost(settings.survivor()), settings.platform().restoreMethod(site));
+        && ClusterApi.owns(site.host(settings.survivor()), settings.platform().restoreMethod(site));
   }
 
   private boolean isFirstMaster(Master lost) {
@@ -368,8 +369,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   MemberRetirer.Builder retirer() {
     MemberRetirer.Builder retirer =
         MemberRetirer.on(settings.etcd(), settings.platform().restoreMethod(site))
-            .hostOf(
-                settings.memberName(settings.survivor()), site.labeledHost(settings.survivor()));
+            .hostOf(settings.memberName(settings.survivor()), site.host(settings.survivor()));
     settings.keptMember().ifPresent(retirer::keepClusterOf);
     return retirer;
   }
@@ -380,12 +380,12 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         HistoryCheck.by(settings.platform().restoreMethod(site))
             .staying(
                 settings.memberName(settings.survivor()),
-                site.labeledHost(settings.survivor()),
+                site.host(settings.survivor()),
                 settings::etcd);
     settings
         .masters()
         .there()
-        .forEach(master -> check.joining(settings.memberName(master), site.labeledHost(master)));
+        .forEach(master -> check.joining(settings.memberName(master), site.host(master)));
     settings.keptMember().ifPresent(check::keepClusterOf);
     return check.build();
   }
@@ -397,9 +397,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .forEach(
             master ->
                 fencing.fenceIfUnlisted(
-                    settings.memberName(master),
-                    settings.peerUrl(master),
-                    site.labeledHost(master)));
+                    settings.memberName(master), settings.peerUrl(master), site.host(master)));
     return fencing.build();
   }
 
@@ -414,7 +412,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
             .limits()
             .set(
                 WaitLimit.RESTORE,
-                QuorumRestorer.on(site.labeledHost(survivor)),
+                QuorumRestorer.on(site.host(survivor)),
                 QuorumRestorerBuilder::healthyLimit)
             .etcd(settings.etcd())
             .member(settings.memberName(survivor), settings.peerUrl(survivor))
@@ -429,10 +427,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .forEach(
             m ->
                 restorer
-                    .memberHost(settings.memberName(m), site.labeledHost(m))
+                    .memberHost(settings.memberName(m), site.host(m))
                     .memberAt(settings.memberName(m), m));
     if (!layout().apiHosts().isEmpty()) {
-      apiHosts().forEach(master -> restorer.apiHost(site.labeledHost(master)));
+      apiHosts().forEach(master -> restorer.apiHost(site.host(master)));
     }
     if (settings.lost().isEmpty()) {
       restorer.requireDamage();
@@ -463,7 +461,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     return MasterNames.of(
         Stream.concat(
             Stream.concat(mastersThere(), settings.remaining().stream())
-                .map(master -> Map.entry(site.labeledHost(master).name(), master.name())),
+                .map(master -> Map.entry(site.host(master).name(), master.name())),
             Stream.of(layout().staying(), layout().retired(), settings.lost())
                 .flatMap(List::stream)
                 .filter(old -> mastersThere().noneMatch(now -> MasterIdentity.isSameHost(now, old)))
@@ -519,7 +517,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
             .admitting(
                 masters,
                 vacant,
-                master -> keysOnHosts ? Optional.of(site.labeledHost(master)) : Optional.empty());
+                master -> keysOnHosts ? Optional.of(site.host(master)) : Optional.empty());
     settings.requester().ifPresent(approver::requester);
     return approver;
   }
@@ -541,7 +539,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         Stream.concat(
                 Stream.of(apiHosts().get(0)),
                 joined.stream().filter(master -> layout().stacked() && site.isReached(master)))
-            .map(site::labeledHost)
+            .map(site::host)
             .toList();
     return EndpointCheck.on(settings.kubernetes(), apiHosts().get(0), hosts, lost);
   }

@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.KubeadmStaticPods;
 import io.clusterrecovery.etcd.MemberStarter;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.site.internal.discovery.ClusterApi;
 import io.clusterrecovery.site.internal.discovery.ForeignPlatforms;
 import io.clusterrecovery.site.internal.sitefile.NewSiteFile;
 import io.clusterrecovery.testkit.FakeHost;

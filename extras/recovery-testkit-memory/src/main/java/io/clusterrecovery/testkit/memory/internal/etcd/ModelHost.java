@@ -17,6 +17,7 @@ import io.clusterrecovery.Upload;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdConnector;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Labeled;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.testkit.memory.internal.etcd.ModelWorld.Ends;
@@ -33,12 +34,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The way to a machine of the model, as the SDK has it. */
-record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, EtcdConnector {
+record ModelHost(ModelWorld world, Machine machine) implements RemoteHost, Labeled, EtcdConnector {
   private static final Duration LIMIT = Duration.ofSeconds(15);
 
   @Override
   public String name() {
     return "host-" + machine.name();
+  }
+
+  @Override
+  public String label() {
+    return machine.name();
   }
 
   /** Has something done there that takes a moment. */

@@ -1,4 +1,4 @@
-package io.clusterrecovery.site;
+package io.clusterrecovery.site.internal.remedy;
 
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.TargetPool;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A load balancer that neither waits for {@link DeadHosts} nor takes them out. */
-record LivingTargets(TargetPool pool, DeadHosts dead) implements TargetPool {
+public record LivingTargets(TargetPool pool, DeadHosts dead) implements TargetPool {
   @Override
   public RecoveryStep<?> serving(List<String> targets, List<String> leaving) {
     return new ForwardingStep<>(

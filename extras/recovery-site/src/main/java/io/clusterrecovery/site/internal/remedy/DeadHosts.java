@@ -1,4 +1,4 @@
-package io.clusterrecovery.site;
+package io.clusterrecovery.site.internal.remedy;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
@@ -8,6 +8,7 @@ import io.clusterrecovery.internal.shared.HostLogin;
 import io.clusterrecovery.internal.shared.LockEntry;
 import io.clusterrecovery.internal.shared.PortProbe;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.site.RecoverySite;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,27 +16,27 @@ import java.util.stream.Stream;
  * The masters that were to join again, and have died before they did. The run goes on without them.
  * Thread-safe.
  */
-final class DeadHosts {
+public final class DeadHosts {
   private final RecoverySite site;
   private final List<Master> rejoining;
   private volatile List<Master> dead = List.of();
 
-  DeadHosts(RecoverySite site, List<Master> rejoining) {
+  public DeadHosts(RecoverySite site, List<Master> rejoining) {
     this.site = site;
     this.rejoining = rejoining;
   }
 
   /** {@return those of the last look} */
-  List<Master> all() {
+  public List<Master> all() {
     return dead;
   }
 
-  List<Master> leaveOutOf(List<Master> masters) {
+  public List<Master> leaveOutOf(List<Master> masters) {
     return masters.stream().filter(master -> !dead.contains(master)).toList();
   }
 
   /** Asks the hosts, and returns whether one more has died. */
-  boolean lookAgain() {
+  public boolean lookAgain() {
     List<Master> before = dead;
     dead =
         ReadOnlyWork.run(
@@ -52,9 +53,9 @@ final class DeadHosts {
    * {@return the hosts that a check before the first change looks at} Only a resumed run leaves any
    * out: a new one is told which masters are lost.
    */
-  List<Master> toCheck(List<Master> masters, RunContext run) {
+  public List<Master> toCheck(List<Master> masters, RunContext run) {
     if (rejoining.isEmpty()
-        || LockEntry.readOn(site.labeledHost(site.survivor()))
+        || LockEntry.readOn(site.host(site.survivor()))
             .filter(lock -> lock.run().equals(run.runId().value()))
             .isEmpty()) {
       return masters;
@@ -65,8 +66,8 @@ final class DeadHosts {
 
   /** A host that the survivor reaches has another fault, which its plan names. */
   private boolean isDead(Master master) {
-    RemoteHost host = site.labeledHost(master);
+    RemoteHost host = site.host(master);
     return HostLogin.attempt(host, HostLogin.slowLimit(host), () -> false).isPresent()
-        && !PortProbe.findsSsh(site.labeledHost(site.survivor()), host, List.of(master.address()));
+        && !PortProbe.findsSsh(site.host(site.survivor()), host, List.of(master.address()));
   }
 }

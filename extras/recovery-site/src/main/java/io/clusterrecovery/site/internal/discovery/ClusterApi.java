@@ -1,4 +1,4 @@
-package io.clusterrecovery.site;
+package io.clusterrecovery.site.internal.discovery;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.site.ClusterDescription;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,14 +19,14 @@ import java.util.Optional;
  * has no Machine ({@code reconcileEtcdMembers} in controlplane/kubeadm of
  * github.com/kubernetes-sigs/cluster-api).
  */
-final class ClusterApi {
+public final class ClusterApi {
   private static final String SCRIPT = HostScripts.load(ClusterApi.class, "cluster-api.sh");
   private static final String OWNS = "Cluster API owns this control plane";
 
   private ClusterApi() {}
 
   /** {@return whether it has made a master} Changes nothing. */
-  static boolean owns(RemoteHost master, RestoreMethod method) {
+  public static boolean owns(RemoteHost master, RestoreMethod method) {
     return method.allowsClusterApi()
         && runScript(
                 master,
@@ -36,20 +37,20 @@ final class ClusterApi {
             .equals("yes");
   }
 
-  static String growthTask(String lost) {
+  public static String growthTask(String lost) {
     return OWNS
         + ", so its controller adds the new masters. In the management cluster, delete the Machines of %s. Do not use 'recover add'."
             .formatted(lost);
   }
 
-  static String joinWarning(List<String> fresh) {
+  public static String joinWarning(List<String> fresh) {
     return OWNS
         + ". Its controller will remove each etcd member that has no Machine, and the SDK makes none for %s. Give no new masters here. Delete the lost masters' Machines in the management cluster instead."
             .formatted(String.join(", ", fresh));
   }
 
   /** {@return a note for a diagnosis that misses a member, if Cluster API owns the masters} */
-  static Optional<String> findNote(ClusterDescription cluster, EtcdDiagnosis found) {
+  public static Optional<String> findNote(ClusterDescription cluster, EtcdDiagnosis found) {
     try {
       return found.members().stream()
           .filter(
@@ -57,7 +58,7 @@ final class ClusterApi {
                   found.situation() != Situation.HEALTHY
                       && member.host() == MemberHealth.Host.ANSWERS)
           .findFirst()
-          .filter(member -> owns(cluster.labeledHost(member.name()), cluster.platform().method()))
+          .filter(member -> owns(cluster.connect(member.name()), cluster.platform().method()))
           .map(
               any ->
                   OWNS
