@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -61,8 +62,9 @@ public record MasterNames(Map<String, String> byHost) {
 
   /** {@return the phrase of a change, with the name of its master} */
   String phrase(Change change) {
-    return Change.of(change.id(), change.what(), nameOf(change.on()), change.from(), change.to())
-        .phrase();
+    return Stream.of(change.phrase().split(" ", -1))
+        .map(word -> word.equals(change.on()) ? nameOf(word) : word)
+        .collect(Collectors.joining(" "));
   }
 
   /**
