@@ -419,7 +419,8 @@ public final class DnsUpdaterBuilder {
       parts.add("etcd's records in " + etcd.domain());
     }
     return Printable.line(
-        "DnsUpdater of %s, not built yet"
-            .formatted(parts.isEmpty() ? "no records" : String.join(", ", parts)));
+        "DnsUpdater of "
+            + (parts.isEmpty() ? "no records" : String.join(", ", parts))
+            + ", not built yet");
   }
 }

@@ -25,7 +25,7 @@ class EarlierRunsTest {
       value = {
         "3: force c; write; remove c; rewind a @5 kill; rollback | c was fenced by run",
         "3: rewind a @4 off c; resume | roll this run back",
-        "3: rewind a @4 off c; rollback | done: [When host-c answers again",
+        "3: rewind a @4 off c; rollback | done: [When c answers again",
         "3: rewind a @4 off c; rollback; on c; rollback; diagnose | all 3 members serve. member",
         "3: rewind a @6 kill; off c; rollback; on c; rollback; diagnose | all 3 members serve. member",
         "3: rewind a @4 kill; unlock; stop a; restore c lost=ab; off c; rollback back=1 | TWO_CLUSTERS",

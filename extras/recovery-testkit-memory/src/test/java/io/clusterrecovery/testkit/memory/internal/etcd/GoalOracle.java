@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 final class GoalOracle {
   private static final String UNFENCED = "Stop etcd and the API server on %s for good";
-  private static final String LEFT_OUT = "When host-%s answers again, repeat this rollback";
+  private static final String LEFT_OUT = "When %s answers again, repeat this rollback";
   private static final String LEFT_STOPPED = "Let %s join again;";
   private static final String DEAD = "Let %s join again, or add a new master";
   private static final String WATCHERS = "Restart the programs that watch this etcd.";
