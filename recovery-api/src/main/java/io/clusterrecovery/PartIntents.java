@@ -26,7 +26,7 @@ record PartIntents(RecoverySettings<?> recovery) {
           case APPROVAL -> "approve the requests of %s, and no others".formatted(fresh);
           case NODES ->
               recovery.hasNewMasters()
-                  ? "wait until the nodes of the survivors and of %s are Ready".formatted(fresh)
+                  ? "wait until the survivors and the new masters are Ready"
                   : "wait until the survivors' nodes are Ready";
           case DNS -> dns(fresh);
           case BALANCER ->

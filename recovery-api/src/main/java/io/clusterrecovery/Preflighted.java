@@ -50,8 +50,9 @@ record Preflighted<R>(RecoveryStep<R> first, List<RecoveryStep<?>> looks, List<F
       refusals.addAll(other.refusals());
       forced.addAll(other.forced());
       notes.add(
-          "also checked before the first change: %s, %s"
-              .formatted(other.operation(), other.target()));
+          "also checked before the first change: "
+              + other.operation()
+              + (other.target().isEmpty() ? "" : ", " + other.target()));
       notes.addAll(PlanNotes.forOuterPlan(other));
     }
     return new Plan(

@@ -5,13 +5,13 @@ import io.clusterrecovery.RecoverySettings.Given;
 import io.clusterrecovery.RecoverySettings.Made;
 import io.clusterrecovery.RecoverySettings.Told;
 import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.Labeled;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Plans;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +110,12 @@ final class RecipeWriter<R> {
       book.describe(
           Plans.RELEASE,
           "start the controllers on %s, if they are held"
-              .formatted(String.join(", ", new TreeSet<>(hosts))));
+              .formatted(
+                  restore.hosts().stream()
+                      .map(Labeled::labelOf)
+                      .distinct()
+                      .sorted()
+                      .collect(Collectors.joining(", "))));
     }
   }
 

@@ -60,7 +60,11 @@ public final class ClusterChecker {
    * @throws RefusedException if the check could not be made, such as when no master can be asked
    */
   public RecoveryReadiness check() {
-    return QuickLook.run(() -> Forecasts.make("check the recovery", this::check));
+    return QuickLook.run(
+        () ->
+            Forecasts.make(
+                "check the recovery",
+                run -> cluster.connections().resources().whileOpen(() -> check(run))));
   }
 
   private RecoveryReadiness check(RunContext run) {

@@ -63,7 +63,10 @@ public final class ClusterDiagnoser {
    */
   public Diagnosis diagnose() {
     Set<String> notes = new ConcurrentSkipListSet<>();
-    return LibraryConflicts.refusing(() -> UnreadNotes.collect(notes::add, () -> look(notes)));
+    return LibraryConflicts.refusing(
+        () ->
+            UnreadNotes.collect(
+                notes::add, () -> cluster.connections().resources().whileOpen(() -> look(notes))));
   }
 
   private Diagnosis look(Set<String> notes) {

@@ -2,10 +2,11 @@ package io.clusterrecovery.site;
 
 import static java.util.Objects.requireNonNull;
 
-import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Code;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.aws.DnsUpdaterBuilder;
@@ -219,8 +220,14 @@ public final class ClusterOperations {
     if (survivor.isPresent() || left.size() < 2) {
       return recovery().site();
     }
-    List<String> reasons = new ArrayList<>();
-    for (ClusterHost host : left) {
+    // An external etcd's hosts all lead to the same API server.
+    List<ClusterHost> stacked =
+        left.stream().filter(host -> host.runs(ClusterHost.Role.API)).toList();
+    if (stacked.size() < 2) {
+      return survivor((stacked.isEmpty() ? left : stacked).get(0).name()).recovery().site();
+    }
+    List<Refusal> reasons = new ArrayList<>();
+    for (ClusterHost host : stacked) {
       try {
         RecoverySite site = survivor(host.name()).recovery().site();
         Link api =
@@ -230,14 +237,17 @@ public final class ClusterOperations {
         if (api.isProven()) {
           return site;
         }
-        reasons.add(host.name() + ": " + String.join(" ", api.evidence()));
-      } catch (RefusedException | IllegalStateException | InvalidSiteException e) {
-        reasons.add(host.name() + ": " + FailureText.of(e));
+        reasons.add(
+            new Refusal(
+                Code.API_UNREACHABLE,
+                host.name() + ": " + String.join(" ", api.evidence()),
+                "'recover diagnose' names the cause. To use that server anyway, choose it with %s."
+                    .formatted(Setting.SURVIVOR)));
+      } catch (RefusedException e) {
+        reasons.addAll(e.refusals());
       }
     }
-    throw new IllegalArgumentException(
-        "no master has a ready API server (%s). Choose one with %s"
-            .formatted(String.join("; ", reasons), Setting.SURVIVOR));
+    throw new RefusedException(reasons.stream().distinct().toList());
   }
 
   /** {@return the whole recovery with these masters} Add its source with {@code restoring(…)}. */

@@ -1,5 +1,7 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Code;
+import io.clusterrecovery.internal.shared.Refusals;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,6 +32,21 @@ final class OpenResources implements AutoCloseable {
       shared.put(type, resource);
     }
     return type.cast(resource);
+  }
+
+  /**
+   * {@return the result of a look} A look whose connections were closed under it has seen nothing.
+   */
+  <T> T whileOpen(Supplier<T> look) {
+    boolean wasOpen = !closed;
+    T seen = look.get();
+    if (wasOpen && closed) {
+      throw Refusals.refused(
+          Code.INTERRUPTED,
+          "The cluster's description was closed during the call.",
+          "Open it again.");
+    }
+    return seen;
   }
 
   /** Closes the newest first, so a tunnel before its host. A failure keeps no other one open. */

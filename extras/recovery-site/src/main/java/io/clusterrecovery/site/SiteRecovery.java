@@ -77,8 +77,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
               "delete the leases of controllers that have ended, and suspend webhooks whose service is down")
           .describe(
               RecoveryPart.API.title(),
-              "wait until the API server on %s and its controllers work"
-                  .formatted(apiHosts().get(0).name()))
+              "wait until it works on %s, with its controllers".formatted(apiHosts().get(0).name()))
           .api(found -> api(at(found)))
           .cleaning(found -> cleaner(afterRestore(at(found), found.masters()), LOCKS))
           .describe(RecoveryPart.CLEANING.title(), cleaningIntent());
@@ -235,8 +234,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                 found ->
                     new BalancerTask(site, settings, found.masters())
                         .addTo(withSiteFileTask(endpoint(found.masters(), found.masters()), found)))
-            .describe(
-                ENDPOINT, "check that the masters reach the API at the address that kubelets use");
+            .describe(ENDPOINT, "check that the masters reach the API there");
   }
 
   /** The platform's growth may change only what has the name of a new master. */

@@ -172,18 +172,25 @@ public final class Connection implements AutoCloseable {
       throw failures.interrupted("waiting for the connection", "nothing", e);
     }
     try {
-      if (closed) {
-        throw new IllegalStateException("the connection to " + settings.address() + " was closed");
-      }
+      requireOpen();
       Session made = session;
       if (made == null || !made.isConnected()) {
         Traffic.logSshLogin(failures.host());
         made = connector.connect();
         session = made;
+        requireOpen();
       }
       return made;
     } finally {
       connecting.unlock();
+    }
+  }
+
+  /** A close during the login has not seen the new session. */
+  private void requireOpen() {
+    if (closed) {
+      close();
+      throw new IllegalStateException("the connection to " + settings.address() + " was closed");
     }
   }
 }
