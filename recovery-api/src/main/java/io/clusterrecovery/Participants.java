@@ -1,6 +1,5 @@
 package io.clusterrecovery;
 
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,6 +1,5 @@
 package io.clusterrecovery;
 
-
 import io.clusterrecovery.internal.shared.LossEntry;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Presenter;

@@ -44,7 +44,7 @@ class SummariesTest {
           you say  m1 is off
           forced   acceptAge()
          1. restore quorum: 2 changes on m0
-         2. wait
+         2. wait: wait until m3, m4 are Ready
          3. balance: wait for m3, and deregister m1
         What remains to do:
           - Wipe m1.""");

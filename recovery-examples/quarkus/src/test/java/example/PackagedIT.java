@@ -3,9 +3,9 @@ package example;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.aws.AwsClients;
 import io.clusterrecovery.aws.DnsUpdater;
-import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.testkit.Lab;

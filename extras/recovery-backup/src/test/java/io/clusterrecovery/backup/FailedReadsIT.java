@@ -11,6 +11,7 @@ import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.etcd.OpenShift4Snapshot;
+import io.clusterrecovery.etcd.QuorumRestorerBuilder;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.UnreadNotes;
 import io.clusterrecovery.site.ClusterDescription;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,10 +39,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Each read of a plan, a diagnosis and a backup fails in turn. No result may change in silence. */
-// Takes some minutes for each platform: there are about 150 trials.
+// Takes about 360 s: three labs come up, and each read fails twice.
 @Tag("full")
 class FailedReadsIT {
   private static final String MASTER = "master-0";
@@ -51,7 +52,7 @@ class FailedReadsIT {
   private record Result(Object content, String shown) {}
 
   @ParameterizedTest
-  @ValueSource(strings = {"systemd", "kubeadm", "openshift4"})
+  @ValueSource(strings = {"openshift4", "kubeadm", "systemd"})
   void reads_eachTimesOutOrIsKilled_resultIsUnchangedRefusedOrNamesIt(String platform)
       throws IOException {
     SoftAssertions all = new SoftAssertions();
@@ -82,21 +83,29 @@ class FailedReadsIT {
                           .identity()
                           .orElseThrow()
                           .uid()));
-      for (Function<ClusterDescription, Result> work :
-          List.<Function<ClusterDescription, Result>>of(
-              FailedReadsIT::collect,
-              cluster -> plan(cluster, snapshot),
-              FailedReadsIT::diagnose)) {
-        FailingHost host = new FailingHost(ssh);
-        failEach(
-            host,
-            () -> {
-              try (ClusterDescription cluster = open(site, lab, host.asHost())) {
-                return work.apply(cluster);
-              }
-            },
-            all);
+      Consumer<Function<ClusterDescription, Result>> trials =
+          work -> {
+            FailingHost host = new FailingHost(ssh);
+            failEach(
+                host,
+                () -> {
+                  try (ClusterDescription cluster = open(site, lab, host.asHost())) {
+                    return work.apply(cluster);
+                  }
+                },
+                all);
+          };
+      trials.accept(FailedReadsIT::collect);
+      trials.accept(FailedReadsIT::diagnose);
+      // OpenShift has no rewind, so its restore needs an outage.
+      boolean rewinds = !platform.equals("openshift4");
+      if (!rewinds) {
+        lab.host(MASTER)
+            .script(
+                "systemctl stop kubelet; pkill -KILL -x etcd; rm /var/lib/etcd/member/wal/*.wal")
+            .orThrow();
       }
+      trials.accept(cluster -> plan(cluster, snapshot, rewinds));
     }
     all.assertAll();
   }
@@ -105,12 +114,14 @@ class FailedReadsIT {
     Result usual = work.get();
     List<String> reads = host.takeReads();
     assertThat(reads).isNotEmpty();
+    int unchanged = 0;
     for (String read : reads) {
       for (FailingHost.Failure how : FailingHost.Failure.values()) {
         host.fail(read, how);
         try {
           Result result = work.get();
           if (!result.shown().contains(FailingHost.REASON)) {
+            unchanged++;
             all.assertThat(result.content()).as("%s of %s", how, read).isEqualTo(usual.content());
           }
         } catch (RecoveryException refused) {
@@ -120,13 +131,20 @@ class FailedReadsIT {
         }
       }
     }
-    LoggerFactory.getLogger(FailedReadsIT.class).info("{} reads have failed in turn", reads.size());
+    System.out.printf(
+        "%s reads: %s trials were unchanged, the others named the failure%n",
+        reads.size(), unchanged);
+    assertThat(unchanged).isLessThan(2 * reads.size());
   }
 
-  private static Result plan(ClusterDescription cluster, Path snapshot) {
+  private static Result plan(ClusterDescription cluster, Path snapshot, boolean rewinds) {
     RunbookPlan plan =
         ClusterRestore.of(cluster)
-            .restoring(restore -> restore.fromSnapshot(snapshot).rewind())
+            .restoring(restore -> restore.fromSnapshot(snapshot))
+            .restoring(
+                rewinds
+                    ? QuorumRestorerBuilder::rewind
+                    : QuorumRestorerBuilder::acceptMemberListOfSnapshot)
             .build()
             .runbook()
             .build()

@@ -1,6 +1,5 @@
 package io.clusterrecovery.site;
 
-
 import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.LostMastersRecoveryBuilder;

@@ -1,6 +1,5 @@
 package io.clusterrecovery.site;
 
-
 import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import static java.util.Objects.requireNonNull;
 

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.growth;
 
-
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberStarter;
