@@ -55,7 +55,8 @@ public final class PrivateFolder implements AutoCloseable {
   private final List<Path> files = new CopyOnWriteArrayList<>();
 
   /** Java never forgets a path given to {@code deleteOnExit}, so it gets them only at the exit. */
-  private final Thread exitHook = new Thread(this::markForDeletion, "private folder");
+  private final Thread exitHook =
+      new Thread(null, this::markForDeletion, "private folder", 0, false);
 
   private boolean exiting;
 
