@@ -19,6 +19,7 @@ import io.clusterrecovery.backup.internal.archive.ScratchFile;
 import io.clusterrecovery.backup.internal.setup.EmptyHosts;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
 import io.clusterrecovery.etcd.SnapshotSource;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.PrivateFolder;
 import io.clusterrecovery.internal.shared.Setting;
 import io.clusterrecovery.site.ClusterRestore;
@@ -89,6 +90,7 @@ public final class OpenedBackup implements SnapshotSource, AutoCloseable {
       plan.forced(Setting.UNSIGNED_BACKUP.toString());
     } else {
       plan.fact("signed by", fetched.stored().signed().orElseThrow().signer());
+      plan.note(PlanNotes.PROVEN_ORIGIN.of(""));
     }
     if (manifest.stale()) {
       plan.warn(

@@ -51,6 +51,8 @@ public enum PlanNotes {
   AVOIDED_BY_COPY("a copy of the database avoids: ", Reader.PROGRAM),
   /** The source of a restore's member list, by its name in the code. */
   MEMBER_SOURCE("source of the member list: ", Reader.PROGRAM),
+  /** Marks a snapshot whose source has proven that it is of the site's cluster. It has no value. */
+  PROVEN_ORIGIN("the snapshot's origin is proven", Reader.PROGRAM),
   /** Marks a rollback that has to move data back. It has no value. */
   MOVES_DATA("the rollback moves data", Reader.PROGRAM),
   /** The id of a run whose locks the step takes. */

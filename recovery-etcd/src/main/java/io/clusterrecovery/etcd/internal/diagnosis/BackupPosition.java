@@ -21,7 +21,7 @@ public record BackupPosition(long revision, Map<String, String> members) {
     return List.copyOf(members.keySet());
   }
 
-  /** {@return whether it can be restored on a host, for all that is known} */
+  /** {@return whether it has the member of a host, for all that is known} */
   boolean mayList(MemberLook look) {
     return members.isEmpty() || members.containsValue(look.member());
   }

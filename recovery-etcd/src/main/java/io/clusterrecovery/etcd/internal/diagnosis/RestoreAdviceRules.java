@@ -63,8 +63,14 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
         snapshot.flatMap(
             file ->
                 chooseHost(
-                    hosts,
-                    look -> file.members().stream().anyMatch(entry -> isHostOf(entry, look))));
+                        hosts,
+                        look -> file.members().stream().anyMatch(entry -> isHostOf(entry, look)))
+                    .or(
+                        () ->
+                            chooseHost(
+                                hosts,
+                                any ->
+                                    roster.reference().flatMap(MemberLook::identity).isPresent())));
     Advice fromSnapshot =
         fromSnapshot(listed.orElse(hosts.get(0)), listed.flatMap(any -> snapshot));
 
@@ -77,7 +83,10 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
     snapshot
         .filter(file -> listed.isPresent() && isComparable(file))
         .ifPresent(file -> ways.put(DataSource.of(file), fromSnapshot));
-    Optional<Advice> fromBackup = chooseHost(hosts, seen.backup()::mayList).map(this::fromBackup);
+    Optional<Advice> fromBackup =
+        chooseHost(hosts, seen.backup()::mayList)
+            .or(() -> chooseHost(hosts, any -> true))
+            .map(this::fromBackup);
     fromBackup
         .filter(any -> isBackupComparable())
         .ifPresent(
@@ -224,7 +233,7 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
 
   private static String tellMemberList(String source, MemberLook on) {
     return on.members().isEmpty()
-        ? " The %s's member list counts, so make sure that no master has joined since."
+        ? " The %s's member list counts, so make sure that no further master has joined since."
             .formatted(source)
         : "";
   }
@@ -232,8 +241,9 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
   private static String alsoLists(String source, List<String> former) {
     return former.isEmpty()
         ? ""
-        : " The %s also lists %s: make sure that it stays off."
-            .formatted(source, String.join(", ", former));
+        : " The %s also lists %s: make sure that %s off."
+            .formatted(
+                source, MemberName.inWords(former), former.size() == 1 ? "it stays" : "they stay");
   }
 
   private Optional<String> whyNotOwnData(MemberLook look) {

@@ -114,7 +114,9 @@ public final class Histories {
         ? related
             && !wasForcedAndUndone(member, ids, revision)
             && ids.stream().noneMatch(member::hasRemoved)
-        : related || (uid.isPresent() && uid.equals(own));
+        : related
+            || ids.stream().anyMatch(member::hasRemoved)
+            || (uid.isPresent() && uid.equals(own));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.members;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
+import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,19 @@ public record QuorumObservation(
     public String toString() {
       return words;
     }
+  }
+
+  /** {@return a member that only the caller has named} Its name stands in for its id. */
+  static EtcdMember assumed(String name, URI peerUrl) {
+    return new EtcdMember(name, name, List.of(peerUrl), List.of(), EtcdMember.Role.VOTER);
+  }
+
+  /** {@return whether the list has members that joined after its snapshot} */
+  public boolean hasAssumedMembers() {
+    return source == Source.SNAPSHOT
+        && members.stream()
+            .map(MemberEvidence::member)
+            .anyMatch(m -> m.id().equals(m.name()) && m.clientUrls().isEmpty());
   }
 
   /** The members, unless nobody but the snapshot has named them. */

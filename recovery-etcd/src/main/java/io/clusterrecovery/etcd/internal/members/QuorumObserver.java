@@ -4,11 +4,13 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Testimony;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.internal.MemberName;
+import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
@@ -21,18 +23,23 @@ import io.clusterrecovery.etcd.internal.members.QuorumObservation.Source;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Asks every member of a cluster for signs of quorum, all at the same time; judges nothing.
@@ -230,7 +237,7 @@ public record QuorumObserver(
     }
     List<EtcdMember> owned = survivorNamed(own.get().members());
     return owned.isEmpty()
-        ? new Listing(survivorNamed(snapshotted), Source.SNAPSHOT, true)
+        ? new Listing(withLaterMasters(survivorNamed(snapshotted)), Source.SNAPSHOT, true)
         : new Listing(StoredMembers.withFormer(owned, snapshotted), Source.OWN_DATA, true);
   }
 
@@ -245,6 +252,51 @@ public record QuorumObserver(
     return stored.stream()
         .map(m -> !m.started() && m.peerUrls().contains(survivorUrl) ? named(m) : m)
         .toList();
+  }
+
+  /**
+   * A snapshot without the survivor has an outdated list. The lost masters that it lacks are added
+   * too, so that the gate watches their ports.
+   */
+  private List<EtcdMember> withLaterMasters(List<EtcdMember> snapshotted) {
+    if (snapshotted.isEmpty()
+        || snapshotted.stream().anyMatch(m -> m.name().equals(survivorName))) {
+      return snapshotted;
+    }
+    List<EtcdMember> later =
+        new ArrayList<>(List.of(QuorumObservation.assumed(survivorName, survivorUrl)));
+    new TreeMap<>(witnesses.hosts())
+        .forEach(
+            (name, master) -> {
+              if (vouchedLost.contains(name)
+                  && snapshotted.stream()
+                      .noneMatch(
+                          m ->
+                              MasterIdentity.of(new Master(name, master.address()))
+                                  .hasMember(m.name(), m.peerUrls()))) {
+                later.add(
+                    QuorumObservation.assumed(
+                        name,
+                        URI.create(
+                            "%s://%s:%s"
+                                .formatted(
+                                    survivorUrl.getScheme(),
+                                    IpAddresses.bracketed(master.address()),
+                                    Urls.port(survivorUrl)))));
+              }
+            });
+    List<URI> taken = later.stream().flatMap(m -> m.peerUrls().stream()).toList();
+    MasterIdentity successors = MasterIdentity.ofHost(taken.stream().map(Urls::host).toList());
+    // A name in a peer URL can move to a successor while the old host keeps its client URL.
+    Stream<EtcdMember> earlier =
+        snapshotted.stream()
+            .filter(m -> !taken.containsAll(m.peerUrls()) || !successors.isAt(m.clientUrls()))
+            .map(
+                m ->
+                    Collections.disjoint(m.peerUrls(), taken)
+                        ? m
+                        : StoredMembers.formerly(m, Set.copyOf(taken)));
+    return Stream.concat(later.stream(), earlier).toList();
   }
 
   private EtcdMember named(EtcdMember survivor) {

@@ -22,7 +22,10 @@ record MemberFacts(List<Fact> all, QuorumObservation.Source source) {
 
   static MemberFacts of(QuorumObservation seen) {
     List<Fact> facts = new ArrayList<>();
-    facts.add(new Fact(LIST + seen.source(), String.join(", ", seen.names())));
+    facts.add(
+        new Fact(
+            LIST + (seen.hasAssumedMembers() ? "you and " : "") + seen.source(),
+            String.join(", ", seen.names())));
     seen.members().forEach(member -> facts.add(new Fact(MEMBER, member.fact())));
     return new MemberFacts(facts, seen.source());
   }

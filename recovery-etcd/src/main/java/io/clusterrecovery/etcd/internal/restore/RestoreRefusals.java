@@ -55,7 +55,8 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
           RestoreRules.snapshotRefusals(
               from.snapshot(),
               seen,
-              settings.kind().emptyHost() ? Optional.empty() : Optional.of(settings.memberName()),
+              Optional.of(settings.memberName())
+                  .filter(any -> !restoration.inPlace() && isKnownOnlyByMembers(from, seen, own)),
               settings.forces(Setting.WITHOUT_CHECKSUM)));
     }
     if (restoration.inPlace()) {
@@ -102,6 +103,32 @@ record RestoreRefusals(RestoreSettings settings, MemberData data, RunContext run
           RestoreRules.sourceRefusals(seen, settings.forces(Setting.MEMBERS_OF_SNAPSHOT)));
     }
     return refusals;
+  }
+
+  /**
+   * Masters come and go, so their names count only if neither a signature nor a UID identifies the
+   * cluster. {@link SnapshotFit#otherCluster} compares the UIDs.
+   */
+  private boolean isKnownOnlyByMembers(
+      RestoreSource.FromSnapshot from, QuorumObservation seen, SurvivorData own) {
+    if (settings.kind().emptyHost() || from.signed() || own.identity().isPresent()) {
+      return false;
+    }
+    if (from.inspected().clusters().isEmpty()) {
+      return true;
+    }
+    if (seen.status().isPresent()) {
+      return RewindFit.uid(settings, from.inspected())
+          .filter(uid -> SnapshotFit.otherCluster(from.inspected(), Optional.of(uid)).isEmpty())
+          .isEmpty();
+    }
+    return switch (seen.source()) {
+      // An earlier attempt has passed this rule, and may have moved the survivor's data aside.
+      case THIS_RUN -> false;
+      // A survivor that was not assumed is listed by the snapshot, or by a peer with the same UID.
+      case SNAPSHOT -> seen.hasAssumedMembers();
+      case ETCD, OWN_DATA -> true;
+    };
   }
 
   /** {@return what speaks against a restore on a host that is none of the old members} */

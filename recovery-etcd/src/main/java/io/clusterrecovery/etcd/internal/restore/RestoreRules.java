@@ -49,9 +49,9 @@ final class RestoreRules {
       refusals.add(
           new Refusal(
               Code.SNAPSHOT_OF_OTHER_CLUSTER,
-              "The snapshot has no member '%s'. Its members are %s."
+              "The snapshot has no member '%s'. Its members are %s. Neither a signature nor the cluster's UID proves its origin."
                   .formatted(memberName.orElseThrow(), MemberName.labels(snapshot.members())),
-              "Check the name given with %s, and check that the snapshot is from this cluster."
+              "Check the name given with %s, and check that the snapshot is from this cluster. If this master has joined later, restore on one that the snapshot lists, or use a signed backup."
                   .formatted(Setting.MEMBER)));
     }
     return refusals;
@@ -73,7 +73,7 @@ final class RestoreRules {
     return switch (seen.source()) {
       case ETCD, THIS_RUN -> true;
       case OWN_DATA -> own.votersUnknown().isEmpty();
-      case SNAPSHOT -> source.tellsVoters();
+      case SNAPSHOT -> source.tellsVoters() && !seen.hasAssumedMembers();
     };
   }
 
@@ -138,7 +138,7 @@ final class RestoreRules {
             Code.QUORUM_UNKNOWN,
             "The survivor's etcd does not answer, and the snapshot's member list (%s) may be out of date. Members that joined later could have quorum."
                 .formatted(String.join(", ", seen.names())),
-            "After a restart without quorum, etcd does not answer. If you know that no member joined after the snapshot, confirm it with %s."
+            "After a restart without quorum, etcd does not answer. If you know that no further member joined after the snapshot, confirm it with %s."
                 .formatted(Setting.MEMBERS_OF_SNAPSHOT)));
   }
 

@@ -10,6 +10,7 @@ import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotFacts;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,13 +48,21 @@ sealed interface RestoreSource {
         : Optional.empty();
   }
 
-  /** A snapshot that was inspected. */
-  record FromSnapshot(InspectedSnapshot inspected) implements RestoreSource {
+  /**
+   * A snapshot that was inspected.
+   *
+   * @param signed whether a signature proves that it is of the site's cluster
+   */
+  record FromSnapshot(InspectedSnapshot inspected, boolean signed) implements RestoreSource {
+    FromSnapshot(InspectedSnapshot inspected) {
+      this(inspected, false);
+    }
+
     /** Opens and inspects a snapshot, which is released at the step's end. */
     static FromSnapshot open(SnapshotSource source, RunContext run, Plan.Builder plan) {
       InspectedSnapshot inspected = SnapshotInspection.of(source.open(run, plan), hashed -> {});
       run.atEnd(inspected.snapshot()::release);
-      return new FromSnapshot(inspected);
+      return new FromSnapshot(inspected, PlanNotes.PROVEN_ORIGIN.isIn(plan.build()));
     }
 
     Snapshot snapshot() {

@@ -75,7 +75,7 @@ final class RewindFit {
   }
 
   /** A database that etcd writes to can rarely be read, so etcd is asked first. */
-  private static Optional<String> uid(RestoreSettings settings, InspectedSnapshot inspected) {
+  static Optional<String> uid(RestoreSettings settings, InspectedSnapshot inspected) {
     EtcdEndpoints etcd = EtcdEndpoints.of(settings.etcd());
     try (EtcdClient client = etcd.connect(etcd.first())) {
       return LiveIdentity.of(client, inspected.clusters()).map(ClusterIdentity::uid);
