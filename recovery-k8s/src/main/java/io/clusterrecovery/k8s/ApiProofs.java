@@ -87,8 +87,8 @@ public final class ApiProofs {
   }
 
   /**
-   * {@return the links of {@link #prove}, of which those that do no work are {@code STALLED}} No
-   * read grows with the cluster.
+   * {@return the links of {@link #prove}, of which an API server with a stale cache is {@code
+   * STALLED}} No read grows with the cluster.
    *
    * @param reported takes evidence and cure of each fault that Kubernetes reports of this master,
    *     from several threads

@@ -8,6 +8,8 @@ import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.ToolFolders;
+import io.clusterrecovery.internal.shared.UnreadNotes;
 import io.clusterrecovery.k8s.ApiProofs;
 import io.clusterrecovery.site.internal.check.LaterCauses;
 import java.time.Duration;
@@ -88,7 +90,8 @@ final class ApiServerLook {
     List<Cause> causes = new ArrayList<>(reported);
     causes.removeIf(
         cause ->
-            links.stream().anyMatch(link -> link.host().equals(cause.host()) && !link.isProven()));
+            links.stream()
+                .anyMatch(link -> link.host().equals(cause.host()) && link.state().isBroken()));
     causes.sort(Comparator.comparing(Cause::toString));
     if (cluster.traits().hasClusterOperators()) {
       ready.entrySet().stream()
@@ -161,5 +164,14 @@ final class ApiServerLook {
         .section("kubernetes")
         .optional("kubeconfigOnMaster")
         .orElseGet(cluster.platform()::kubeconfig);
+  }
+
+  String locateKubectl(String host) {
+    try {
+      return ToolFolders.locate(cluster.connect(host), "kubectl");
+    } catch (RecoveryException e) {
+      UnreadNotes.add("where %s has kubectl".formatted(host), e.found());
+      return "kubectl";
+    }
   }
 }

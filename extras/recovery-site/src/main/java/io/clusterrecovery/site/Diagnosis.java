@@ -55,7 +55,9 @@ public final class Diagnosis {
    * {@return the state of the control plane in a sentence; the summary if no Kubernetes was seen}
    */
   public String headline() {
-    return chain.hasKubernetes() ? chain.headline(isHealthy(), situation()) : summary();
+    return chain.hasKubernetes()
+        ? chain.headline(isHealthy(), situation(), found.causes())
+        : summary();
   }
 
   /**

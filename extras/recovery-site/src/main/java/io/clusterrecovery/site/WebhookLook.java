@@ -66,7 +66,7 @@ final class WebhookLook {
             new HostCommand(
                 host,
                 List.of(
-                    "kubectl",
+                    servers.locateKubectl(host),
                     "--kubeconfig=" + servers.kubeconfigOnMaster(),
                     "patch",
                     webhook.configuration(),

@@ -51,23 +51,31 @@ class ChainTest {
                 .map(words -> Link.of(words[0], Part.valueOf(words[1]), State.valueOf(words[2])))
                 .toList());
 
-    assertThat(chain.headline(false, Situation.UNKNOWN))
+    assertThat(chain.headline(false, Situation.UNKNOWN, List.of()))
         .startsWith("The control plane is " + expected);
   }
 
   @Test
-  void unproven_noMasterHoldsTheLease_namesThatWork() {
+  void unproven_leasesAreRenewed_admitsThatNoWorkWasTried() {
     Chain chain =
         new Chain(
             List.of(
                 Link.of("a", Part.API_SERVER, State.PROVEN),
-                Link.of("a", Part.CONTROLLER_MANAGER, State.PROVEN).withRenewal(Instant.EPOCH),
-                Link.of("a", Part.SCHEDULER, State.PROVEN)));
+                Link.of("a", Part.CONTROLLER_MANAGER, State.PROVEN).withRenewal(Instant.EPOCH)));
 
     assertThat(chain.unproven())
-        .singleElement()
-        .asString()
-        .startsWith("the scheduler does its work");
+        .containsExactly(
+            "new workloads start (the SDK creates none)",
+            "the scheduler does its work (the SDK has found none)");
+  }
+
+  @Test
+  void headline_faultBesideAnUnknownLink_isNotHealthy() {
+    Chain chain = new Chain(List.of(Link.of("a", Part.SCHEDULER, State.UNKNOWN)));
+    Cause pressure = new Cause(Cause.Kind.REPORTED_FAULT, "a", "DiskPressure.", "", List.of());
+
+    assertThat(chain.headline(false, Situation.HEALTHY, List.of(pressure)))
+        .endsWith("is not healthy.");
   }
 
   @Test

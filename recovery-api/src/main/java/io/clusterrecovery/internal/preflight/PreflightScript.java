@@ -14,6 +14,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostPrograms;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ToolFolders;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,12 +54,12 @@ public final class PreflightScript {
    * Arguments: those of {@link HostPrograms}, tools, number of paths that need room, those paths,
    * places of certificates.
    *
-   * <p>RHEL's sudo leaves {@code /usr/local/bin} out of the path, and Flatcar has {@code /opt/bin}.
-   *
    * <p>kubelet keeps its rotated certificates, which expire by design, under names with a date.
    */
   private static final String SCRIPT =
-      HostPrograms.SCRIPT + HostScripts.load(PreflightScript.class, "preflight.sh");
+      HostPrograms.SCRIPT
+          + ToolFolders.IN_PATH
+          + HostScripts.load(PreflightScript.class, "preflight.sh");
 
   private final PreflightWants wants;
   private final List<String> certificates;

@@ -1,6 +1,5 @@
 # shellcheck shell=sh
 tools=$3; paths=$4; shift 4
-PATH=$PATH:/usr/local/sbin:/usr/local/bin:/opt/bin
 echo "@preflight@"
 echo "clock=$(date +%s.%N)"
 echo "selinux=$(cat /sys/fs/selinux/enforce 2>/dev/null)"

@@ -100,7 +100,7 @@ public final class FaultDrill {
 
   private void diagnoseHealthy(FaultLab<?> lab) throws IOException {
     out.printf("Diagnosing the healthy lab %d times, beside a busy core%n", HEALTHY_RUNS);
-    lab.unschedulablePod().awaitOverdue();
+
     Thread busy =
         new Thread(
             () -> {

@@ -7,12 +7,10 @@ import java.util.Optional;
 
 /** A lab that takes the faults of its catalog, one at a time. It works when it is made. */
 interface FaultLab<F extends GeneratedFault> {
-  /** The diagnosis calls a component stuck when an object has waited for it for 60 s. */
+  /** The diagnosis calls an API server's cache stale when it is 60 s behind. */
   Duration OVERDUE = Duration.ofSeconds(70);
 
   List<F> catalog();
-
-  UnschedulablePod unschedulablePod();
 
   /** Brings the fault about. The details get what went wrong on the way. */
   void inject(F fault, StringBuilder details);

@@ -29,7 +29,7 @@ final class OneMasterLab implements FaultLab<SingleFault> {
   private final Set<Component> components = EnumSet.noneOf(Component.class);
   private final Set<Component> pods = EnumSet.noneOf(Component.class);
   private final HealthProbe probe;
-  private final UnschedulablePod pod;
+
   private final List<SingleFault> catalog;
   private Duration startLimit = SHORTEST_START_LIMIT;
   private Instant started = Instant.now();
@@ -46,7 +46,7 @@ final class OneMasterLab implements FaultLab<SingleFault> {
     Curl api = new Curl(host, lab.kubeconfig());
     this.probe = new HealthProbe(host, api, components);
     repair(components);
-    this.pod = UnschedulablePod.create(api, components.contains(Component.SCHEDULER));
+
     this.catalog =
         FaultCatalog.derive(
             master,
@@ -57,11 +57,6 @@ final class OneMasterLab implements FaultLab<SingleFault> {
   @Override
   public List<SingleFault> catalog() {
     return catalog;
-  }
-
-  @Override
-  public UnschedulablePod unschedulablePod() {
-    return pod;
   }
 
   /** Breaks the thing while its users are stopped, and starts them again. */

@@ -60,7 +60,7 @@ final class PairLab implements FaultLab<PairFault> {
 
   private final Lab lab;
   private final RecoverCommand recover;
-  private final UnschedulablePod pod;
+
   private final WorkProbe probe;
   private final List<PairFault> catalog = new ArrayList<>(Procedure.deriveAll());
   private final Duration startLimit;
@@ -74,7 +74,7 @@ final class PairLab implements FaultLab<PairFault> {
     this.recover = recover;
     Curl first = new Curl(lab.host(FIRST), lab.kubeconfig(lab.host(FIRST)));
     Curl second = new Curl(lab.host(SECOND), lab.kubeconfig(lab.host(SECOND)));
-    this.pod = UnschedulablePod.create(first, true);
+
     saveDisks(first);
     List<Installation> onFirst = Installation.readFrom(lab.host(FIRST));
     List<Installation> onSecond = Installation.readFrom(lab.host(SECOND));
@@ -92,11 +92,6 @@ final class PairLab implements FaultLab<PairFault> {
   @Override
   public List<PairFault> catalog() {
     return catalog;
-  }
-
-  @Override
-  public UnschedulablePod unschedulablePod() {
-    return pod;
   }
 
   @Override

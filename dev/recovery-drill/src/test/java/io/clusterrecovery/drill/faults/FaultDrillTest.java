@@ -73,11 +73,6 @@ class FaultDrillTest {
     }
 
     @Override
-    public UnschedulablePod unschedulablePod() {
-      return new UnschedulablePod(Instant.EPOCH);
-    }
-
-    @Override
     public void inject(PairFault fault, StringBuilder details) {}
 
     @Override

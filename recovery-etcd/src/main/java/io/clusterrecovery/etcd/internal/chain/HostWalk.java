@@ -103,11 +103,7 @@ public final class HostWalk {
   /** {@return whether Kubernetes has the part's Node or lease} */
   private boolean hasObject(Part part) {
     return proof(part)
-        .filter(
-            proof ->
-                proof.isProven()
-                    || proof.state() == State.NOT_READY
-                    || proof.state() == State.STALLED)
+        .filter(proof -> proof.isProven() || proof.state() == State.NOT_READY)
         .isPresent();
   }
 
@@ -274,7 +270,8 @@ public final class HostWalk {
     }
     Optional<State> consequence =
         withoutServer.or(() -> installed.pod().flatMap(any -> lacking(Part.KUBELET)));
-    if (consequence.isPresent()) {
+    // A server that could not be asked does not explain why its client has no process.
+    if (consequence.filter(state -> state != State.UNKNOWN || installed.runs()).isPresent()) {
       return Verdict.of(works ? proof : link(proof.part(), consequence.get()));
     }
     RecentRuns runs = RecentRuns.read(host, installed, survey.of(Component.KUBELET).started());

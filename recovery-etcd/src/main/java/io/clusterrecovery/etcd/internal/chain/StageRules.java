@@ -273,21 +273,12 @@ record StageRules(
       return starting(evidence);
     }
     evidence.add(0, notReadyWords());
-    if (proof.state() == State.STALLED) {
-      return new Verdict(
-          link(State.STALLED, evidence),
-          Verdict.Basis.SYMPTOM,
-          "Read the log of %s %s, and its settings in %s. If it has run since before a restore of etcd, its cache is stale: restart it."
-              .formatted(installed.name(), installed.log(), installed.definition().place()),
-          List.of());
-    }
+
     return failed(State.NOT_READY, Verdict.Basis.SYMPTOM, evidence);
   }
 
   private String notReadyWords() {
-    if (proof.state() == State.STALLED) {
-      return installed.name() + " renews its lease, and does not do its work.";
-    }
+
     return proof.part() == Part.NODE
         ? "kubelet runs, and its Node does not work."
         : installed.name() + " runs, and is not ready.";

@@ -183,9 +183,12 @@ public final class ChainObserver {
       List<Link> proofs = new ArrayList<>(visit.proofs());
       // Only beside a serving etcd is a slow API server worth more time.
       if (look.map(MemberLook::quorum).orElse(roster.hasQuorum())
-          && proofs.size() == 1
-          && proofs.get(0).state() == State.UNKNOWN) {
-        proofs = new ArrayList<>(kubernetes.apply(each.name(), SLOW_API_LIMIT));
+          && proofs.stream().anyMatch(proof -> proof.state() == State.UNKNOWN)) {
+        List<Link> again = kubernetes.apply(each.name(), SLOW_API_LIMIT);
+        // An API server that is late now gives a single link, which must not replace the others.
+        if (again.size() >= proofs.size()) {
+          proofs = new ArrayList<>(again);
+        }
       }
       boolean explained = look.filter(one -> isExplained(one, roster)).isPresent();
       look.map(one -> Link.of(one.name(), Part.ETCD, stateOf(one, explained)))

@@ -130,13 +130,15 @@ class HostWalkTest {
     assertThat(assertFirst(Part.RUNTIME, State.NOT_READY, error).cure()).startsWith(cure);
   }
 
-  @ParameterizedTest
-  @CsvSource({"3000, STALLED, does not do its work", "30, STARTING, is starting"})
-  void walk_workWaits_isAStallOnceTheStartIsOver(int age, State state, String evidence) {
-    master.proof(Part.SCHEDULER, State.STALLED);
-    master.ages.put(SCHEDULER, age);
+  @Test
+  void walk_apiServerCannotBeAsked_stillShowsAnInvalidScheduler() {
+    master.proof(Part.API_SERVER, State.UNKNOWN);
+    master.ages.remove(SCHEDULER);
+    master.manifests.put(SCHEDULER, "a: b\n c: d: e");
 
-    assertFirst(Part.SCHEDULER, state, evidence);
+    assertThat(master.walk().stream().map(Verdict::link).filter(link -> link.state().isBroken()))
+        .extracting(Link::part)
+        .containsExactly(Part.SCHEDULER);
   }
 
   @Test

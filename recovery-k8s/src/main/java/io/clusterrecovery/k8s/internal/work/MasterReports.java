@@ -73,7 +73,7 @@ public final class MasterReports {
                         .formatted(namespace, JsonDocument.name(pod))));
   }
 
-  static boolean isMirror(JsonObject pod) {
+  private static boolean isMirror(JsonObject pod) {
     return JsonDocument.has(pod, "metadata", "annotations", "kubernetes.io/config.mirror");
   }
 

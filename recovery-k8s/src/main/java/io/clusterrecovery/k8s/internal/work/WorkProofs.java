@@ -16,27 +16,23 @@ import io.clusterrecovery.k8s.internal.nodes.LeaderLock;
 import io.clusterrecovery.k8s.internal.nodes.LeaseProofs;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Asks one master's API server whether the parts with a sign of life also do their work. Only
- * reads.
+ * Asks one master's API server whether its cache follows etcd, and which faults Kubernetes reports
+ * of the control plane. A user's object can wait for many reasons, so none counts. Only reads.
  *
  * @param reports takes the faults that Kubernetes reports itself, from several threads
  * @param unproven likewise takes each proof that was left out, with the reason
  */
 public record WorkProofs(
     KubeApi api, Master master, Consumer<MasterReports.Report> reports, Consumer<String> unproven) {
-  private static final String MOST_OBJECTS = "250";
-  private static final String PODS = "/api/v1/pods";
 
-  /** {@return the same links, of which those that do no work are stalled} */
+  /** {@return the same links, of which an API server with a stale cache is stalled} */
   public List<Link> refine(List<Link> links) {
     return Concurrently.map(
         links,
@@ -49,20 +45,15 @@ public record WorkProofs(
   }
 
   private Optional<String> findStall(Link link) {
-    boolean leads = link.renewed().isPresent();
-    return switch (link.part()) {
-      case API_SERVER -> ask(cacheClaim(), this::checkCache);
-      case CONTROLLER_MANAGER ->
-          leads ? ask("the controllers do their work", this::checkControllers) : Optional.empty();
-      case SCHEDULER ->
-          leads
-              ? ask(
-                  "the scheduler does its work",
-                  () -> judge("pod", list(PODS, "spec.nodeName="), Backlog::ofScheduler))
-              : Optional.empty();
-      case NODE -> ask("the kubelet on %s starts pods".formatted(master.name()), this::checkNode);
-      default -> Optional.empty();
-    };
+    if (link.part() == Link.Part.NODE) {
+      ask(
+              "Kubernetes reports no fault of %s".formatted(master.name()),
+              new LeaseProofs(api, master)::findNode)
+          .ifPresent(this::checkNode);
+    }
+    return link.part() == Link.Part.API_SERVER
+        ? ask(cacheClaim(), this::checkCache)
+        : Optional.empty();
   }
 
   /** Reports OpenShift's degraded operators. */
@@ -120,73 +111,26 @@ public record WorkProofs(
     return Optional.empty();
   }
 
-  private Optional<String> checkControllers() {
-    return Concurrently.map(
-            List.of("Deployment", "ReplicaSet"),
-            kind ->
-                judge(
-                    kind,
-                    list("/apis/apps/v1/" + kind.toLowerCase(Locale.ROOT) + "s", ""),
-                    Backlog::ofController))
-        .stream()
-        .flatMap(Optional::stream)
-        .findFirst();
-  }
-
-  private Optional<String> checkNode() {
-    return new LeaseProofs(api, master)
-        .findNode()
-        .flatMap(
-            node -> {
-              MasterReports.ofNode(node).forEach(reports);
-              Reply pods = list(PODS, "spec.nodeName=" + JsonDocument.name(node));
-              JsonDocument.objects(pods.body(), "items")
-                  .forEach(pod -> MasterReports.ofPod(pod, timeOf(pods)).ifPresent(reports));
-              return judge("pod", pods, Backlog::ofKubelet);
-            });
-  }
-
   /**
-   * Before Kubernetes 1.19, a server ignores {@code resourceVersionMatch}, and lists exactly
-   * version 1, which is empty or compacted. There, the selector or the limit alone bounds the
-   * answer.
+   * The server's cache answers a list at version 0, so etcd scans nothing ({@code
+   * shouldDelegateList} in k8s.io/apiserver, pkg/storage/cacher).
    */
-  private Reply list(String path, String fields) {
-    return ApiFailure.unless(410, () -> listCached(path, fields))
-        .filter(page -> !JsonDocument.text(page.body(), "metadata", "resourceVersion").equals("1"))
-        .orElseGet(
+  private void checkNode(JsonObject node) {
+    MasterReports.ofNode(node).forEach(reports);
+    ask(
+            "the static pods on %s are ready".formatted(master.name()),
             () ->
-                fields.isEmpty()
-                    ? api.get(path, "limit", MOST_OBJECTS)
-                    : api.get(path, "fieldSelector", fields, "resourceVersion", "0"));
-  }
-
-  /**
-   * Reads one page from the server's cache, so that etcd scans nothing. Version 0 would lift the
-   * limit ({@code computeListLimit} in pkg/storage/cacher/cacher.go).
-   */
-  private Reply listCached(String path, String fields) {
-    return api.get(
-        path,
-        "fieldSelector",
-        fields,
-        "limit",
-        MOST_OBJECTS,
-        "resourceVersion",
-        "1",
-        "resourceVersionMatch",
-        "NotOlderThan");
-  }
-
-  private static Optional<String> judge(
-      String kind, Reply page, Function<JsonObject, Optional<Backlog.Item>> request) {
-    return Backlog.judge(
-        kind,
-        JsonDocument.objects(page.body(), "items").stream()
-            .map(request)
-            .flatMap(Optional::stream)
-            .toList(),
-        timeOf(page));
+                Optional.of(
+                    api.get(
+                        "/api/v1/pods",
+                        "fieldSelector",
+                        "spec.nodeName=" + JsonDocument.name(node),
+                        "resourceVersion",
+                        "0")))
+        .ifPresent(
+            pods ->
+                JsonDocument.objects(pods.body(), "items")
+                    .forEach(pod -> MasterReports.ofPod(pod, timeOf(pods)).ifPresent(reports)));
   }
 
   private static Instant timeOf(Reply reply) {

@@ -13,7 +13,6 @@ import io.clusterrecovery.k8s.internal.csr.FakeApi;
 import io.clusterrecovery.testkit.FakeClock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,68 +36,22 @@ class WorkProofsTest {
     api.close();
   }
 
-  @Test
-  void refine_oldServerHasCompactedVersionOne_asksWithoutIt() {
-    putList("/api/v1/pods", "");
-    AtomicInteger calls = new AtomicInteger();
-    api.fault = call -> calls.incrementAndGet() == 1 ? 410 : null;
-
-    assertThat(refine(Part.SCHEDULER)).isEqualTo(State.PROVEN);
-    assertThat(unproven).isEmpty();
-    assertThat(calls).hasValue(2);
-  }
-
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '"',
-      textBlock =
-          """
-          STALLED | {metadata: {generation: 1, creationTimestamp: @60}}
-          PROVEN  | {metadata: {generation: 1, creationTimestamp: @59}}
-          PROVEN  | {metadata: {generation: 1, creationTimestamp: @99}, status: {observedGeneration: 1, unavailableReplicas: 3}}
-          PROVEN  | {metadata: {generation: 1, creationTimestamp: @99}, status: {conditions: [{type: Progressing, reason: ReplicaSetCreateError}]}}
-          PROVEN  | {metadata: {generation: 1, creationTimestamp: @99, deletionTimestamp: @90}}
-          PROVEN  | {metadata: {generation: 1, creationTimestamp: @99}}, {metadata: {generation: 1, creationTimestamp: @9}, status: {observedGeneration: 1}}
-          STALLED | {metadata: {generation: 2, managedFields: [{time: @99, fieldsV1: {'f:spec': {}}}, {time: @1}]}}
-          PROVEN  | {metadata: {generation: 2, managedFields: [{time: @99, fieldsV1: {'f:spec': {}}}, {fieldsV1: {'f:spec': {}}}]}}
-          """)
-  void refine_deployments_stallOnlyByTheControllersFault(State state, String items) {
-    putList("/apis/apps/v1/deployments", items);
-    putList("/apis/apps/v1/replicasets", "");
-
-    assertThat(refine(Part.CONTROLLER_MANAGER)).isEqualTo(state);
-    assertThat(unproven).isEmpty();
-    assertThat(api.calls).as("one page of each kind").hasSize(2);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '"',
-      textBlock =
-          """
-          SCHEDULER | STALLED | default-scheduler | ""
-          SCHEDULER | PROVEN  | default-scheduler | , conditions: [{type: PodScheduled, status: 'False'}]
-          SCHEDULER | PROVEN  | another           | ""
-          NODE      | STALLED | another           | ""
-          NODE      | PROVEN  | another           | , conditions: [{type: PodScheduled, lastTransitionTime: @5}]
-          NODE      | PROVEN  | another           | , startTime: @98
-          """)
-  void refine_pendingPod_stallsOnlyWithoutAnyReaction(
-      Part part, State state, String scheduler, String status) {
+  @EnumSource(names = {"CONTROLLER_MANAGER", "SCHEDULER", "NODE"})
+  void refine_usersObjectsWait_findsNoFault(Part part) {
     api.objects.put("/api/v1/nodes/m0", parse("{metadata: {name: m0}}"));
+    putList("/apis/apps/v1/deployments", "{metadata: {generation: 1, creationTimestamp: @999}}");
     putList(
         "/api/v1/pods",
-        "{metadata: {creationTimestamp: @99}, spec: {schedulerName: %s}, status: {phase: Pending%s}}"
-            .formatted(scheduler, status));
+        "{metadata: {creationTimestamp: @999}, spec: {schedulerName: default-scheduler}, status: {phase: Pending}}");
 
-    assertThat(refine(part)).isEqualTo(state);
+    assertThat(refine(part)).isEqualTo(State.PROVEN);
+    assertThat(reports).isEmpty();
     assertThat(unproven).isEmpty();
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"API_SERVER", "SCHEDULER", "NODE"})
+  @EnumSource(names = {"API_SERVER", "NODE"})
   void refine_readFails_saysWhatIsNotProven(Part part) {
     api.fault = call -> 504;
 

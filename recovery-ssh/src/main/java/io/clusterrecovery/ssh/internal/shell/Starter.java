@@ -211,7 +211,7 @@ public final class Starter {
       return failures.refused(
           Code.HOST_ACCESS_DENIED,
           "user %s could not become root with sudo: %s.".formatted(login(), end),
-          exec.questions() > 1 ? CHECK_PASSWORD : sudoAdvice(exec.said()));
+          exec.questions() > 1 ? CHECK_PASSWORD : sudoAdvice());
     }
     return failures.refused(
         Code.HOST_ACCESS_DENIED,
@@ -219,15 +219,12 @@ public final class Starter {
         "Give that user a shell that can start sh, or use another user.");
   }
 
-  /** sudo runs in the C locale; the words are from its sudoers.c and logging.c. */
-  private String sudoAdvice(String said) {
-    if (said.contains("you must have a tty")) {
-      return "The SDK runs sudo without a terminal. Add this line to sudoers: Defaults:%s !requiretty"
-          .formatted(SudoRecording.inSudoers(login()));
-    }
-    if (said.contains("a password is required") && password == null) {
-      return "Give the password with %s.".formatted(Setting.SUDO_PASSWORD);
-    }
-    return "Allow this user in sudoers to run all commands as root. Or use another user who may.";
+  /** Classic sudo and sudo-rs have different words, and one exit status for all their reasons. */
+  private String sudoAdvice() {
+    return (password == null
+            ? "If sudo wants a password, give it with %s. ".formatted(Setting.SUDO_PASSWORD)
+            : "")
+        + "sudoers must let this user run all commands as root, without a terminal (Defaults:%s !requiretty)."
+            .formatted(SudoRecording.inSudoers(login()));
   }
 }

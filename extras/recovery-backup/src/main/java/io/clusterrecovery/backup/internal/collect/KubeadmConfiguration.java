@@ -7,6 +7,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.SnapshotSender;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ToolFolders;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,7 +19,8 @@ public final class KubeadmConfiguration {
   private static final String KEY = "/registry/configmaps/kube-system/kubeadm-config";
   private static final String NAME = "ClusterConfiguration";
   private static final String BY_KUBECTL =
-      HostScripts.load(KubeadmConfiguration.class, "cluster-configuration.sh");
+      ToolFolders.IN_PATH
+          + HostScripts.load(KubeadmConfiguration.class, "cluster-configuration.sh");
   private static final ByteString MAGIC = ByteString.copyFromUtf8("k8s\0");
 
   private KubeadmConfiguration() {}

@@ -13,6 +13,7 @@ import io.clusterrecovery.Secret;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.NameLookup;
+import io.clusterrecovery.internal.shared.ToolFolders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -30,11 +31,12 @@ record EmptyHost(RemoteHost remote) {
   static final Duration LIMIT = Duration.ofMinutes(20);
 
   private static final String LOOK =
-      NameLookup.FUNCTIONS + HostScripts.load(EmptyHost.class, "look.sh");
+      NameLookup.FUNCTIONS + ToolFolders.IN_PATH + HostScripts.load(EmptyHost.class, "look.sh");
   private static final String INSTALL = HostScripts.load(EmptyHost.class, "install-file.sh");
   private static final String FOLDERS = HostScripts.load(EmptyHost.class, "install-folders.sh");
   private static final String DATA = HostScripts.load(EmptyHost.class, "data-directory.sh");
-  private static final String IN_PATH = HostScripts.load(EmptyHost.class, "in-path.sh");
+  private static final String IN_PATH =
+      ToolFolders.IN_PATH + HostScripts.load(EmptyHost.class, "in-path.sh");
 
   /** How far the set-up has come. */
   enum Mark {

@@ -15,6 +15,7 @@ import io.clusterrecovery.backup.internal.collect.Omissions;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
 import io.clusterrecovery.etcd.HostComponent;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ToolFolders;
 import io.clusterrecovery.site.SiteSection;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +34,8 @@ import java.util.stream.StreamSupport;
  */
 record KubeadmSetUp(KubeadmFirstMaster first) implements MarkedStep.Planning {
   private static final String CLEAR = HostScripts.load(KubeadmSetUp.class, "clear-kubeadm.sh");
-  private static final String PULL = HostScripts.load(KubeadmSetUp.class, "pull-image.sh");
+  private static final String PULL =
+      ToolFolders.IN_PATH + HostScripts.load(KubeadmSetUp.class, "pull-image.sh");
   private static final List<String> PARKED = Components.CONTROL_PLANE.subList(0, 2);
 
   @Override

@@ -1,5 +1,4 @@
 # shellcheck shell=sh
 # Prints kubeadm's ClusterConfiguration as the API has it.
-export PATH="$PATH:/usr/local/bin:/opt/bin"
 kubectl --kubeconfig /etc/kubernetes/admin.conf --cache-dir '' --request-timeout 10s -n kube-system \
   get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'

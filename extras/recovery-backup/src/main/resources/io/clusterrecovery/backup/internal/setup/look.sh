@@ -1,7 +1,6 @@
 # shellcheck shell=sh
 # Prints what an empty host has, as lines KEY=VALUE. Changes nothing.
 # Arguments: etcd's data directory; then questions, each as KIND:VALUE.
-export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/opt/bin"
 data=$1
 shift
 [ ! -e "$data/member" ] || echo "data=$data/member"

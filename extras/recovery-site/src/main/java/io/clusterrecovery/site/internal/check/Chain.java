@@ -3,12 +3,14 @@ package io.clusterrecovery.site.internal.check;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.Link.Part;
 import io.clusterrecovery.Link.State;
+import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.site.Diagnosis;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,20 +26,17 @@ public record Chain(List<Link> links) {
 
   /** {@return the work that nobody was asked for, as {@link Diagnosis#unproven} has it} */
   public List<String> unproven() {
-    return Stream.of(Part.CONTROLLER_MANAGER, Part.SCHEDULER)
-        .filter(
-            part ->
-                hasKubernetes()
-                    && of(part).stream()
-                        .allMatch(link -> link.isProven() && link.renewed().isEmpty()))
-        .map(
-            part ->
-                "the %s does its work (%s)"
-                    .formatted(
-                        DiagnosisText.words(part),
-                        of(part).isEmpty()
-                            ? "the SDK has found none"
-                            : "no master of a known name holds its lease"))
+    if (!hasKubernetes()) {
+      return List.of();
+    }
+    return Stream.concat(
+            Stream.of("new workloads start (the SDK creates none)"),
+            Stream.of(Part.CONTROLLER_MANAGER, Part.SCHEDULER)
+                .filter(part -> of(part).isEmpty())
+                .map(
+                    part ->
+                        "the %s does its work (the SDK has found none)"
+                            .formatted(DiagnosisText.words(part))))
         .toList();
   }
 
@@ -49,8 +48,9 @@ public record Chain(List<Link> links) {
    * {@return the state of the control plane, and its most basic link without proof}
    *
    * @param healthy whether the whole diagnosis has found nothing
+   * @param causes all that it has found
    */
-  public String headline(boolean healthy, Situation etcd) {
+  public String headline(boolean healthy, Situation etcd, List<Cause> causes) {
     if (healthy) {
       return "The control plane is healthy.";
     }
@@ -61,8 +61,17 @@ public record Chain(List<Link> links) {
     }
     return first(State.UNKNOWN::equals)
         .or(() -> first(State.STARTING::equals))
+        .filter(any -> causes.stream().noneMatch(Chain::isOwnFault))
         .map(link -> "The control plane is not proven healthy: %s.".formatted(clause(link)))
         .orElse("The control plane runs, but is not healthy.");
+  }
+
+  /**
+   * {@return whether a cause is a fault that was seen, and not just the reason of a link's state}
+   */
+  public static boolean isOwnFault(Cause cause) {
+    return !Set.of(Cause.Kind.BROKEN_LINK, Cause.Kind.NO_ACCESS, Cause.Kind.STARTING)
+        .contains(cause.kind());
   }
 
   /** A host that the SDK has not seen may serve, unless etcd has no quorum. */
@@ -104,9 +113,7 @@ public record Chain(List<Link> links) {
     return switch (link.state()) {
       case UNDEFINED -> subject + " is missing or invalid";
       case NOT_STARTED -> subject + " does not run";
-      case STALLED ->
-          subject
-              + (link.part() == Part.API_SERVER ? " has a stale cache" : " does not do its work");
+      case STALLED -> subject + " has a stale cache";
       case CRASHING -> subject + " crashes";
       case UNKNOWN -> "the SDK cannot ask " + subject;
       default -> subject + " is " + DiagnosisText.words(link.state());

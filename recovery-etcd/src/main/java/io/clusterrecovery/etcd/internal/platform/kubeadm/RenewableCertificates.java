@@ -4,11 +4,11 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
-import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.internal.shared.CertificateTexts;
 import io.clusterrecovery.internal.shared.Certificates;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ToolFolders;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;

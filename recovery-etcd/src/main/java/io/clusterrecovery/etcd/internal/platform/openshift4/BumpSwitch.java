@@ -3,8 +3,8 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ToolFolders;
 
 /**
  * The variable by which {@code cluster-restore.sh} raises revisions before 4.18

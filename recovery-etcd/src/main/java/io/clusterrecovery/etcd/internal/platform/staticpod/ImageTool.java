@@ -9,7 +9,6 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RestoreTool;
-import io.clusterrecovery.etcd.internal.host.ToolFolders;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.etcd.internal.platform.TemporaryTool;
 import io.clusterrecovery.etcd.internal.platform.UploadedTool;
@@ -17,6 +16,7 @@ import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.ToolFolders;
 import java.util.List;
 import java.util.Optional;
 

@@ -15,6 +15,7 @@ import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ToolFolders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,9 @@ import java.util.stream.Stream;
 /** etcd as a unit of systemd. */
 public record SystemdService(String unit) implements EtcdService {
   private static final String STATE =
-      EtcdLog.FILTER + HostScripts.load(SystemdService.class, "unit-state.sh");
+      ToolFolders.IN_PATH
+          + EtcdLog.FILTER
+          + HostScripts.load(SystemdService.class, "unit-state.sh");
 
   @Override
   public Optional<String> unitName() {
@@ -87,7 +90,7 @@ public record SystemdService(String unit) implements EtcdService {
                 .subList(seen.unit().activeState().equals("failed") ? 0 : 1, 2),
             List.of(systemctl(host, "stop", unit)),
             "with 'journalctl -u %s'".formatted(unit),
-            "etcdctl"),
+            answers.text("etcdctl").isEmpty() ? "etcdctl" : answers.text("etcdctl")),
         leftovers(host, seen));
   }
 
