@@ -76,7 +76,9 @@ public record Cause(
     /** The masters differ in an authority, a key or a setting that they must share. */
     MASTERS_DIFFER,
     /** Kubernetes or an operator of OpenShift reports a fault of the control plane. */
-    REPORTED_FAULT;
+    REPORTED_FAULT,
+    /** A host lacks a part of a whole master, as after a failed join or a reset. */
+    HALF_MADE;
 
     /**
      * {@return whether kubelets that wait for certificates can be readmitted before this is cured}

@@ -26,7 +26,8 @@ import java.util.function.Function;
  * thread-safe.
  *
  * <ol>
- *   <li>Waits until the new host gets an answer from the cluster's endpoint.
+ *   <li>Waits until the new host gets an answer from the cluster's endpoint. If the endpoint is
+ *       that host itself, kubeadm reaches the master of {@link #invitedBy} in its place.
  *   <li>{@link MemberExpander} adds the member. kubeadm finds this member by its peer URL, and does
  *       not add another one.
  *   <li>Writes the configuration to a file below {@code /run}, mode 0600, and deletes the file when
@@ -124,6 +125,19 @@ public final class KubeadmJoin implements MemberStarter {
    */
   public List<Refusal> checkMaster() {
     return source.master().map(KubeadmMaster::checkInvitation).orElse(List.of());
+  }
+
+  /**
+   * {@return why kubeadm on a new host would not reach the cluster at its endpoint now} Needs the
+   * API of the master of {@link #invitedBy}, and changes nothing.
+   *
+   * @param address the new host's address
+   */
+  public List<Refusal> checkEndpoint(RemoteHost host, String address) {
+    return source
+        .master()
+        .map(master -> KubeadmStart.checkEndpoint(master, host, address))
+        .orElse(List.of());
   }
 
   @Override

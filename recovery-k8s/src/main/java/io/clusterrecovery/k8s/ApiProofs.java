@@ -187,15 +187,19 @@ public final class ApiProofs {
                       new Master(node.name(), node.internalIps().stream().findFirst().orElse("")),
                       node.isReady()));
     } catch (ApiFailure e) {
-      throw Refusals.refused(
-          e.denied() ? Code.API_ACCESS_DENIED : Code.API_UNREACHABLE,
-          e.said() + ".",
-          e.denied()
-              ? "Check that the SDK's kubeconfig may list Nodes."
-              : "Give the API server a minute. If this stays so, look at its load and its log.",
-          e);
+      throw refuseUnlisted(e);
     }
     return ready;
+  }
+
+  static RefusedException refuseUnlisted(ApiFailure e) {
+    return Refusals.refused(
+        e.denied() ? Code.API_ACCESS_DENIED : Code.API_UNREACHABLE,
+        e.said() + ".",
+        e.denied()
+            ? "Check that the SDK's kubeconfig may list Nodes."
+            : "Give the API server a minute. If this stays so, look at its load and its log.",
+        e);
   }
 
   @Override

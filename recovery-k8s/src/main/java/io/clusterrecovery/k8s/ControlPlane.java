@@ -24,6 +24,7 @@ import io.clusterrecovery.k8s.internal.nodes.ClusterLooks;
 import io.clusterrecovery.k8s.internal.nodes.ControlPlaneRun;
 import io.clusterrecovery.k8s.internal.nodes.ControlPlaneSettings;
 import io.clusterrecovery.k8s.internal.nodes.MachineIds;
+import io.clusterrecovery.k8s.internal.nodes.NodeMarks;
 import io.clusterrecovery.k8s.internal.nodes.NodeState;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
@@ -109,6 +110,21 @@ public final class ControlPlane implements RecoveryStep<Readiness> {
     return new ApiCalls(api, RunContext.standalone())
         .read("read the node " + node, () -> api.find("/api/v1/nodes/" + node))
         .map(reply -> JsonDocument.created(reply.body()));
+  }
+
+  /**
+   * {@return the Nodes with a master's role or with one of these names, each with the labels and
+   * taints of that role} They are written as kubectl takes them: {@code KEY=} and {@code
+   * KEY:EFFECT}. Asks once, and changes nothing.
+   *
+   * @throws io.clusterrecovery.RecoveryException if the API cannot be used
+   */
+  public static Map<Master, Set<String>> readMarks(ApiClient client, List<Master> masters) {
+    try {
+      return NodeMarks.read(KubeApi.of(requireNonNull(client, "client")), masters);
+    } catch (ApiFailure e) {
+      throw ApiProofs.refuseUnlisted(e);
+    }
   }
 
   @Override

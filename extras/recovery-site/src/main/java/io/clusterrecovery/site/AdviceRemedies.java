@@ -67,13 +67,15 @@ record AdviceRemedies(
     };
   }
 
-  /** {@return a member of the cluster that a person keeps by letting a dropped host join} */
+  /** {@return a member of the cluster that a person keeps by letting another host join} */
   static Optional<String> kept(Advice advice, EtcdDiagnosis found) {
     return found.members().stream()
         .filter(
             any ->
                 advice.needs() == Advice.Need.CHOICE
-                    && found.situation() == Situation.MINORITY_BROKEN)
+                    && found.situation() != Situation.MEMBERS_DISAGREE
+                    && advice.commands().isEmpty())
+        .filter(member -> !advice.hosts().contains(member.name()))
         .filter(member -> member.etcd() == MemberHealth.Etcd.SERVING)
         .map(MemberHealth::name)
         .findFirst();

@@ -370,8 +370,7 @@ final class ClusterConnections implements AutoCloseable {
     ApiTunnel tunnel = apiTunnels.get(master);
     if (tunnel == null) {
       // A login can take long, and must not hold up the calls to other masters.
-      ApiTunnel opened =
-          ApiTunnel.open(host, client, master.address(), settings.port("port", API_PORT));
+      ApiTunnel opened = ApiTunnel.open(host, client, master.address(), apiPort());
       tunnel = apiTunnels.putIfAbsent(master, opened);
       if (tunnel == null) {
         resources.add(opened);
@@ -381,6 +380,10 @@ final class ClusterConnections implements AutoCloseable {
     }
     tunnel.route(client);
     return client;
+  }
+
+  int apiPort() {
+    return site.top().section("kubernetes").port("port", API_PORT);
   }
 
   /**

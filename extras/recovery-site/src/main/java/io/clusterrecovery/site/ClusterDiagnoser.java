@@ -20,6 +20,7 @@ import io.clusterrecovery.site.internal.check.LaterCauses;
 import io.clusterrecovery.site.internal.check.OtherNodes;
 import io.clusterrecovery.site.internal.check.WaitingNodes;
 import io.clusterrecovery.site.internal.discovery.ClusterApi;
+import io.clusterrecovery.site.internal.remedy.WholeMaster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,6 +136,15 @@ public final class ClusterDiagnoser {
           found.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.MASTERS_DIFFER);
       Supplier<List<Cause>> differences =
           differ ? List::of : Concurrently.supply(servers::compareServers);
+      WholeLook whole = new WholeLook(cluster, List.copyOf(links));
+      Supplier<List<WholeMaster>> masters =
+          Concurrently.supply(
+              () ->
+                  servers.ready().keySet().stream()
+                      .sorted()
+                      .findFirst()
+                      .map(whole::read)
+                      .orElse(List.of()));
       NodeLook nodes = new NodeLook(cluster, servers, unproven::add);
       OtherNodes others = nodes.findOtherNodes().orElse(OtherNodes.NONE);
       links.addAll(others.links());
@@ -146,6 +156,7 @@ public final class ClusterDiagnoser {
           LaterCauses.add(
               waiting.isPresent() ? waiting.get().addTo(found) : found,
               Stream.concat(differences.get().stream(), others.causes().stream()).toList());
+      found = whole.addTo(found, masters.get(), notes::add);
     }
     found = LaterCauses.add(found, servers.findReportedFaults(links));
     unproven.addAll(new Chain(links).unproven());

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Masters that {@code kubeadm} has made. Immutable and thread-safe.
@@ -105,7 +106,14 @@ public final class KubeadmPlatform implements SitePlatform {
   public void addGrowth(LostMastersRecoveryBuilder<RestoreResult> recovery, RecoverySite site) {
     List<String> lost = site.lostNodes().stream().map(Master::name).toList();
     recovery
-        .forgetting(found -> new LostNodes(site.kubernetes(), lost, found.restored().verifiedAt()))
+        .forgetting(
+            found ->
+                new LostNodes(
+                    site.kubernetes(),
+                    Stream.concat(lost.stream(), site.parts().findOwnOldNodes().stream())
+                        .distinct()
+                        .toList(),
+                    found.restored().verifiedAt()))
         .growth(found -> site.expander(found.masters()).starter(join.apply(site)).build())
         .after(RecoveryPart.APPROVAL, JOINED, found -> joined(found.masters().get(0), site))
         .describe(JOINED, "change nothing");

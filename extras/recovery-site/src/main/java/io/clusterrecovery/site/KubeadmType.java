@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Masters that kubeadm has made. */
-final class KubeadmType implements PlatformType {
+final class KubeadmType implements PlatformType, PlatformTraits {
   private static final String PKI = "/etc/kubernetes/pki/";
 
   @Override
@@ -58,6 +58,11 @@ final class KubeadmType implements PlatformType {
             PKI + "etcd/ca.crt",
             PKI + "apiserver-etcd-client.crt",
             PKI + "apiserver-etcd-client.key"));
+  }
+
+  @Override
+  public boolean joinsByKubeadm() {
+    return true;
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
 import java.util.ArrayList;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Compares the data on all hosts, as {@link HistoryCheck} does, and checks that each host
  *       that is to join will be able to.
  *   <li>Removes the members that leave, and fences their hosts where these answer.
- *   <li>Lets described hosts join again with empty data. Their nodes and certificates stay.
+ *   <li>Lets described hosts join again with empty data. Their nodes and certificates stay. With
+ *       kubeadm, a host that is no whole master is reset, and joins as a new one.
  *   <li>Lets new masters join, with their certificate requests, DNS records and load balancer
  *       targets, and cleans up after those that have left.
  * </ol>
@@ -48,6 +50,7 @@ public final class MasterChange {
   private final Map<ClusterHost, Master> successors = new LinkedHashMap<>();
   private final List<Master> added = new ArrayList<>();
   private final List<ClusterHost> byMachines = new ArrayList<>();
+  private final List<ClusterHost> halfMade = new ArrayList<>();
   private final List<String> words = new ArrayList<>();
   private @Nullable ClusterHost kept;
 
@@ -191,6 +194,18 @@ public final class MasterChange {
     HistoryCheck histories = histories(answering, fresh);
     Working working = working(staying, histories);
     logins.requireAllOf(rejoining);
+    boolean byKubeadm =
+        cluster.traits().joinsByKubeadm() && working.host().runs(ClusterHost.Role.API);
+    List<ClusterHost> anew =
+        byKubeadm && halfMade.isEmpty()
+            ? JoinPreparation.findHalfMade(
+                cluster,
+                rejoining.stream().filter(host -> !awaitsStart(host, working.members())).toList(),
+                working.host())
+            : List.of();
+    if (!anew.isEmpty()) {
+      return joiningAnew(anew).build();
+    }
     List<ClusterHost> gone = leaving.stream().filter(host -> !rejoining.contains(host)).toList();
     VacantPlaces vacant =
         new VacantPlaces(
@@ -218,9 +233,19 @@ public final class MasterChange {
         (fresh.isEmpty() ? site.withoutNewMasters() : site.masters(fresh.toArray(Master[]::new)))
             .build();
 
+    Optional<EndpointMove> move =
+        byKubeadm ? findMove(working, answering, fresh) : Optional.empty();
+    MemberRetirer removal = retirer(built, answering).build();
     RecoveryStep<RestoreResult> first =
         new MasterRemoval(
-            retirer(built, answering).build(),
+            byKubeadm
+                ? new JoinPreparation(
+                        built,
+                        SiteAssembly.masters(List.copyOf(successors.keySet())),
+                        SiteAssembly.masters(halfMade),
+                        move)
+                    .around(removal)
+                : removal,
             warnings(working.members()),
             logins.examine(gone, working.host()),
             new LaterGrowth(
@@ -234,13 +259,59 @@ public final class MasterChange {
         name ->
             built
                 .parts()
-                .startingWith(first)
+                .startingWith(first, move.isPresent())
                 .describe(Rejoin.TITLE, rejoinIntent(working.members()))
                 .check(histories)
                 .build()
                 .runbook(name),
         cluster.connect(working.host().name()),
         Optional.empty());
+  }
+
+  /** A second voter that has never started cannot be removed: only its start brings quorum back. */
+  private boolean awaitsStart(ClusterHost host, List<EtcdMember> members) {
+    return !leaving.contains(host)
+        && members.stream().anyMatch(member -> member.votes() && !member.started());
+  }
+
+  /** {@return this change, where each of these hosts is its own successor} */
+  private MasterChange joiningAnew(List<ClusterHost> hosts) {
+    MasterChange change = new MasterChange(cluster);
+    change.words.addAll(words);
+    change.kept = kept;
+    change.added.addAll(added);
+    change.halfMade.addAll(hosts);
+    change.leaving.addAll(Stream.concat(leaving.stream(), hosts.stream()).distinct().toList());
+    change.rejoining.addAll(rejoining.stream().filter(host -> !hosts.contains(host)).toList());
+    hosts.forEach(host -> change.successors.put(host, host.master()));
+    change.successors.putAll(successors);
+    return change;
+  }
+
+  /** A silent master that etcd no longer lists has left with an earlier restore. */
+  private Optional<EndpointMove> findMove(
+      Working working, List<ClusterHost> answering, List<Master> fresh) {
+    List<ClusterHost> staying =
+        Stream.concat(Stream.of(working.host()), answering.stream())
+            .filter(
+                host ->
+                    host.runs(ClusterHost.Role.API)
+                        && (rejoining.contains(host) || !leaving.contains(host)))
+            .distinct()
+            .toList();
+    List<Master> vacated =
+        cluster.etcdHosts().stream()
+            .filter(
+                host ->
+                    leaving.contains(host)
+                        || (!fresh.isEmpty() && keptMember(host, working.members()).isEmpty()))
+            .map(ClusterHost::master)
+            .filter(
+                old ->
+                    Stream.concat(fresh.stream(), SiteAssembly.masters(staying).stream())
+                        .noneMatch(now -> MasterIdentity.isSameHost(now, old)))
+            .toList();
+    return EndpointMove.find(cluster, vacated, SiteAssembly.masters(staying));
   }
 
   private List<String> warnings(List<EtcdMember> members) {

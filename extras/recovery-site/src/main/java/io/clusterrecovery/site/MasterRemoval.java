@@ -5,7 +5,6 @@ import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.etcd.MemberRetirer;
 import io.clusterrecovery.etcd.Membership;
 import io.clusterrecovery.etcd.RestoreResult;
 import io.clusterrecovery.etcd.SafetySnapshot;
@@ -22,7 +21,10 @@ import java.util.function.Consumer;
  * @param unseen tells of the hosts without a login
  */
 record MasterRemoval(
-    MemberRetirer retirer, List<String> warnings, Consumer<Plan.Builder> unseen, LaterGrowth growth)
+    RecoveryStep<Membership> retirer,
+    List<String> warnings,
+    Consumer<Plan.Builder> unseen,
+    LaterGrowth growth)
     implements RecoveryStep<RestoreResult> {
   private static final String REMOVED_AT = "removedAt";
   private static final SafetySnapshot NONE =

@@ -28,6 +28,13 @@ interface PlatformTraits {
     return false;
   }
 
+  /**
+   * {@return whether kubeadm sets new masters up, so that the SDK can make one of a half-made host}
+   */
+  default boolean joinsByKubeadm() {
+    return false;
+  }
+
   /** {@return whether a host can be an arbiter, which votes in etcd and runs no API server} */
   default boolean allowsArbiters() {
     return false;

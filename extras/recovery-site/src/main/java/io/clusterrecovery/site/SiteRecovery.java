@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.LostMastersRecovery;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
@@ -9,6 +10,7 @@ import io.clusterrecovery.Recovered;
 import io.clusterrecovery.RecoveryOrder;
 import io.clusterrecovery.RecoveryPart;
 import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TargetPool;
 import io.clusterrecovery.etcd.EtcdStore;
@@ -35,6 +37,7 @@ import io.clusterrecovery.k8s.Machines;
 import io.clusterrecovery.k8s.ReleaseCheck;
 import io.clusterrecovery.site.internal.discovery.ClusterApi;
 import io.clusterrecovery.site.internal.remedy.LivingTargets;
+import io.clusterrecovery.site.internal.remedy.MasterNodes;
 import io.clusterrecovery.site.internal.remedy.PatientStep;
 import io.clusterrecovery.site.internal.remedy.PlanCheck;
 import io.clusterrecovery.site.internal.remedy.SiteLayout;
@@ -44,6 +47,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -95,7 +99,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                       plan, Task.about(TaskSubject.MISSING_MASTERS.name(), growthTask()))));
     }
 
-    return withNewMasters(recovery, true);
+    return withNewMasters(recovery, true, layout().first().isPresent());
   }
 
   /**
@@ -125,7 +129,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   /** {@return the recovery that begins with another step, while etcd has quorum} */
-  LostMastersRecoveryBuilder<RestoreResult> startingWith(RecoveryStep<RestoreResult> first) {
+  LostMastersRecoveryBuilder<RestoreResult> startingWith(
+      RecoveryStep<RestoreResult> first, boolean movesEndpoint) {
     LostMastersRecoveryBuilder<RestoreResult> recovery =
         etcdParts(
             LostMastersRecovery.startingWith(
@@ -144,9 +149,31 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     List<String> unknown =
         settings.masters().names().stream().filter(name -> !lostNames().contains(name)).toList();
     if (layout().stacked() && !unknown.isEmpty()) {
-      recovery.check(new LeftNodes(settings.kubernetes(), unknown));
+      recovery.check(new LeftNodes(settings.kubernetes(), unknown, this::findOwnOldNodes));
     }
-    return withNewMasters(recovery, false);
+    return withNewMasters(recovery, false, movesEndpoint);
+  }
+
+  /**
+   * {@return the new masters that have a Node with their name and address} kubeadm refuses to join
+   * while that is Ready.
+   */
+  List<String> findOwnOldNodes() {
+    List<Master> fresh = settings.masters().there();
+    if (!settings.joinsByKubeadm() || fresh.isEmpty()) {
+      return List.of();
+    }
+    Set<Master> nodes = MasterNodes.read(settings::kubernetes, fresh).marks().keySet();
+    return fresh.stream()
+        .filter(
+            master ->
+                nodes.stream()
+                    .anyMatch(
+                        node ->
+                            node.name().equals(master.name())
+                                && MasterIdentity.of(master).hasAddress(node.address())))
+        .map(Master::name)
+        .toList();
   }
 
   /** Redundancy comes first: hosts that are there join before anything waits for the API. */
@@ -210,7 +237,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   private LostMastersRecoveryBuilder<RestoreResult> withNewMasters(
-      LostMastersRecoveryBuilder<RestoreResult> recovery, boolean restored) {
+      LostMastersRecoveryBuilder<RestoreResult> recovery, boolean restored, boolean setsEndpoint) {
     new FreshBackup(site, settings).addTo(recovery, restored);
     if (layout().stacked()) {
       recovery.nodes(this::nodes);
@@ -221,7 +248,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (settings.masters().any()) {
       addGrowth(recovery);
     }
-    if (layout().hasKubernetes() && layout().first().isEmpty()) {
+    if (layout().hasKubernetes() && !setsEndpoint) {
       recovery.check(endpoint(settings.masters().there(), List.of()));
     }
     // Last, so that DNS and load balancer are corrected, and the backup is kept in any case.
@@ -233,8 +260,12 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                 ENDPOINT,
                 found ->
                     new BalancerTask(site, settings, found.masters())
-                        .addTo(withSiteFileTask(endpoint(found.masters(), found.masters()), found)))
-            .describe(ENDPOINT, "check that the masters reach the API there");
+                        .addTo(
+                            withSiteFileTask(
+                                new WholeProof(site, settings, found.masters())
+                                    .addTo(endpoint(found.masters(), found.masters())),
+                                found)))
+            .describe(ENDPOINT, "check that the masters reach the API there, and are whole");
   }
 
   /** The platform's growth may change only what has the name of a new master. */
@@ -291,7 +322,10 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
                   restored && !mayBeFenced(master)
                       ? starter.checkNew(member, site.host(master))
                       : starter.check(member, site.host(master)))
-          .ifPresent(refusals -> refusals.forEach(plan::refuse));
+          .orElse(List.of())
+          .stream()
+          .filter(refusal -> restored || !isForTakeover(refusal))
+          .forEach(plan::refuse);
     }
     if (settings.masters().any() && layout().stacked() && layout().first().isEmpty()) {
       settings.platform().checkAdmission(site).forEach(plan::refuse);
@@ -311,6 +345,14 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (layout().stacked()) {
       layout().retired().forEach(master -> plan.remains(retirementTask(master)));
     }
+  }
+
+  /**
+   * In a change of masters, {@link Takeover} decides whether a host that kubeadm has set up may
+   * join.
+   */
+  private boolean isForTakeover(Refusal refusal) {
+    return refusal.code() == Code.MEMBER_ALREADY_THERE && settings.joinsByKubeadm();
   }
 
   /** The restore fences the host of an old master, and the growth then moves damaged data aside. */

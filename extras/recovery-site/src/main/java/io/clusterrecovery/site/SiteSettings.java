@@ -99,4 +99,10 @@ record SiteSettings(
   RecoveryOrder order() {
     return givenOrder.orElseGet(platform::order);
   }
+
+  /** {@return whether a description says that kubeadm sets this site's new masters up} */
+  boolean joinsByKubeadm() {
+    return layout.stacked()
+        && layout.description().filter(cluster -> cluster.traits().joinsByKubeadm()).isPresent();
+  }
 }

@@ -156,6 +156,17 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
+   * Switches a host off, and does the same as {@link #createWithoutMachine} at its address.
+   *
+   * @param old must stay off
+   * @return the new host, taking SSH connections
+   */
+  public LabHost createInPlaceOf(LabHost old, String name) {
+    old.powerOff();
+    return hosts.create(name, old.address());
+  }
+
+  /**
    * Makes and boots a host with systemd and sshd only.
    *
    * @param name its host name, which no other host of the lab may have

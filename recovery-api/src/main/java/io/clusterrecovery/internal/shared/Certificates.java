@@ -67,7 +67,7 @@ public final class Certificates {
       return false;
     }
     X509Certificate leaf = chain.get(0);
-    return authorities.stream().anyMatch(one -> one.equals(leaf) || hasIssued(one, leaf))
+    return authorities.stream().anyMatch(one -> one.equals(leaf) || isRenewalOf(one, leaf))
         || chain.stream().anyMatch(one -> hasPathAtStartOf(one, chain, authorities));
   }
 
@@ -75,10 +75,11 @@ public final class Certificates {
    * The JDK builds no path for a self-signed certificate, such as an authority that was renewed
    * with its old key. Go accepts that one.
    */
-  private static boolean hasIssued(X509Certificate authority, X509Certificate leaf) {
+  private static boolean isRenewalOf(X509Certificate authority, X509Certificate leaf) {
     try {
       leaf.verify(authority.getPublicKey());
-      return leaf.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
+      return leaf.getPublicKey().equals(authority.getPublicKey())
+          && leaf.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
     } catch (GeneralSecurityException e) {
       return false;
     }

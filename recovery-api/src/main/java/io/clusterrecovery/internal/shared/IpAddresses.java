@@ -3,6 +3,7 @@ package io.clusterrecovery.internal.shared;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -63,5 +64,11 @@ public final class IpAddresses {
   /** {@return an address or a name as a URL has it: an IPv6 address in brackets} */
   public static String bracketed(String host) {
     return host.contains(":") ? "[" + host + "]" : host;
+  }
+
+  /** {@return a text in which one whole address is replaced by another} */
+  public static String replaceIn(String text, String from, String to) {
+    String bounds = from.contains(":") ? "(?<![\\w:])%s(?![\\w:])" : "(?<![\\w.])%s(?!\\w|\\.\\w)";
+    return text.replaceAll(bounds.formatted(Pattern.quote(from)), Matcher.quoteReplacement(to));
   }
 }

@@ -36,6 +36,8 @@ public enum TaskSubject {
   TWO_VOTERS,
   /** The load balancers that the SDK does not manage. */
   OTHER_BALANCERS,
+  /** A master that a remedy has not left whole. */
+  HALF_MADE,
   /** A site file that describes former masters. */
   SITE_FILE,
   OPTIONAL_STEP("The optional step '(.+?)' is not done\\. ");

@@ -170,7 +170,8 @@ public final class KubeadmOutages {
             "etcd.yaml.bak",
             lab -> lab.on("cp %1$s/etcd.yaml %1$s/etcd.yaml.bak".formatted(MANIFESTS), 0)),
         Outage.of("kubeadm-emptied", ONE_MASTER, "founded a new cluster", KubeadmOutages::foundAnew)
-            .losingChanges());
+            .losingChanges(),
+        KubeadmYear.outage());
   }
 
   private static void reinstall(OutageLab lab) {

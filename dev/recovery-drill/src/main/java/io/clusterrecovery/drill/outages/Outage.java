@@ -34,7 +34,8 @@ public record Outage(
   /**
    * A lab. Each outage leaves its lab healthy, so the next one uses it too.
    *
-   * @param backUp saves a snapshot in the lab's folder, and gives its name
+   * @param backUp saves a snapshot in the lab's folder, and gives its name; an empty one for a
+   *     backup in the site's store
    * @param optionalTasks the beginnings of true tasks whose subjects only some commands look at
    */
   public record Kind(

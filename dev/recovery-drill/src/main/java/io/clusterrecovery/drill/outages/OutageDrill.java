@@ -129,8 +129,11 @@ public final class OutageDrill {
 
   private static void follow(Outage outage, OutageLab lab, String snapshot) {
     String diagnose =
-        "recover diagnose %s --snapshot %s --ssh-config %s"
-            .formatted(outage.host(), snapshot, lab.lab().sshConfig());
+        "recover diagnose %s%s --ssh-config %s"
+            .formatted(
+                outage.host(),
+                snapshot.isEmpty() ? "" : " --snapshot " + snapshot,
+                lab.lab().sshConfig());
     OutageLab.Typed found = lab.type(diagnose);
     if (!Pattern.compile(outage.shows())
         .matcher(found.screen() + found.screen().replaceAll("\\s*\\\\?\\n\\s*", " "))

@@ -5,6 +5,7 @@ import static io.clusterrecovery.etcd.internal.diagnosis.Roster.words;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Advice.Action;
 import io.clusterrecovery.etcd.Advice.Need;
+import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
 import io.clusterrecovery.etcd.internal.status.ProcessState;
 import java.util.ArrayList;
@@ -38,7 +39,11 @@ final class Advices {
 
   static List<String> reinstalled(List<MemberLook> hosts) {
     return Roster.names(
-        hosts.stream().filter(look -> look.process() == ProcessState.NOT_INSTALLED).toList());
+        hosts.stream()
+            .filter(
+                look ->
+                    look.process() == ProcessState.NOT_INSTALLED || look.has(Cause.Kind.HALF_MADE))
+            .toList());
   }
 
   /** {@return the advice to switch silent hosts on, unless the caller has called them all lost} */

@@ -92,7 +92,7 @@ public record CauseTraits(
       case BLOCKING_WEBHOOK ->
           new CauseTraits(
               Urgency.MINOR, Effect.OTHER, Scope.CLUSTER, Evidence.EXACT, Readmission.POSSIBLE);
-      case BROKEN_LINK, STARTING, REPORTED_FAULT ->
+      case BROKEN_LINK, STARTING, REPORTED_FAULT, HALF_MADE ->
           new CauseTraits(
               Urgency.MINOR, Effect.ABOVE_ETCD, Scope.HOST, Evidence.EXACT, Readmission.POSSIBLE);
     };

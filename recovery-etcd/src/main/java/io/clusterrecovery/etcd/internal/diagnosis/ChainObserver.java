@@ -125,14 +125,26 @@ public final class ChainObserver {
             visited.values().stream().flatMap(visit -> visit.values().stream()).toList());
     differences.notes().forEach(remarks.notes());
     differences.unproven().forEach(remarks.unproven());
-    return ChainCauses.add(
+    ClusterLook explained =
+        ChainCauses.add(
             seen.with(
                 seen.members(),
                 Stream.of(seen.causes(), differences.causes(), StaleCaches.causes(walked, surveys))
                     .flatMap(List::stream)
                     .toList()),
             verdicts,
-            service.unitName().isEmpty())
+            service.unitName().isEmpty());
+    Map<String, RemoteHost> masters =
+        hosts.stream()
+            .filter(
+                each ->
+                    walked.stream()
+                        .anyMatch(
+                            link ->
+                                link.host().equals(each.name()) && link.part() == Part.API_SERVER))
+            .collect(Collectors.toMap(HostToObserve::name, HostToObserve::host));
+    return new HalfMadeHosts(service, masters)
+        .markIn(explained)
         .withOverdue(
             surveys.entrySet().stream()
                 .filter(one -> one.getValue().hasEtcdHadItsTime())

@@ -178,6 +178,18 @@ record ChoiceRules(ClusterLook seen, Roster roster) {
             .filter(side -> !side.equals(kept))
             .flatMap(side -> hosts(side).stream())
             .toList();
+    if (seen.renewable()
+        && !isFoundedAnew(kept)
+        && others.size() == 1
+        && hosts(kept).stream()
+            .anyMatch(look -> look.quorum() && others.get(0).isAloneBeside(look))) {
+      return Advices.joining(
+          Action.REPLACE,
+          "To keep the cluster on %s (%s), let %s join it. The data of the other cluster is moved aside."
+              .formatted(kept.words(), kept.describe(), words(others)),
+          others,
+          Need.CHOICE);
+    }
     Advice discard =
         discard(
             "To keep the cluster on %s (%s)%s, stop etcd on %s and move that data aside."

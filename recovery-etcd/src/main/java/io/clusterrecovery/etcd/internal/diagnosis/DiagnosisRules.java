@@ -337,8 +337,13 @@ public final class DiagnosisRules {
       return List.of(
           Advices.joining(
               removing ? Action.REPLACE : Action.ADD,
-              "Let %s join again with empty data. The old data is moved aside. %s"
-                  .formatted(words(joining), lossOf(joining)),
+              "Let %s join %s moved aside. %s"
+                  .formatted(
+                      words(joining),
+                      joining.stream().anyMatch(look -> look.has(Kind.HALF_MADE))
+                          ? "anew. Any old data and leftover files are"
+                          : "again with empty data. The old data is",
+                      lossOf(joining)),
               joining,
               dropped ? Need.CHOICE : Need.NOTHING));
     }

@@ -132,6 +132,20 @@ public record MemberLook(
         evidence);
   }
 
+  MemberLook withCauses(List<Cause> instead) {
+    return new MemberLook(
+        name, member, peerUrl, status, history, progress, hash, service, discard, instead,
+        evidence);
+  }
+
+  /** {@return whether this is the only member of another Kubernetes cluster than the other's} */
+  boolean isAloneBeside(MemberLook other) {
+    return members().size() == 1
+        && identity().isPresent()
+        && other.identity().isPresent()
+        && !identity().equals(other.identity());
+  }
+
   boolean has(Cause.Kind kind) {
     return causes.stream().anyMatch(cause -> cause.kind() == kind);
   }

@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.diagnosis;
 
+import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.MemberHealth.Data;
@@ -128,6 +129,7 @@ record Roster(List<MemberLook> looks, Optional<MemberLook> reference, List<EtcdM
   boolean mustJoin(MemberLook look) {
     return look.host() == Host.ANSWERS
         && (look.process() == ProcessState.NOT_INSTALLED
+            || look.has(Cause.Kind.HALF_MADE)
             || look.data().isBroken()
             || !hasOwnData(look));
   }

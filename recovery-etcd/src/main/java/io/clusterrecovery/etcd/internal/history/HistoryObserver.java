@@ -62,7 +62,7 @@ public record HistoryObserver(StatusObserver members) {
 
   public boolean hasData(RemoteHost host) {
     return members
-        .directory(host)
+        .directoryOrJoins(host)
         .filter(path -> !(HostData.on(host, path) instanceof HostData.None))
         .isPresent();
   }

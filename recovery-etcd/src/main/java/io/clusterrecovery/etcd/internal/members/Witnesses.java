@@ -4,6 +4,7 @@ import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Testimony;
+import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.Witness;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.internal.MemberName;
@@ -120,8 +121,10 @@ public record Witnesses(List<Witness> all, Map<String, Master> hosts) {
   private static Stream<String> named(String host, RemoteHost resolver) {
     for (int look = 1; look < LOOKUPS; look++) {
       Reading<List<String>> found = NameLookup.findAddresses(resolver, host, RESOLVING);
-      if (!(found instanceof Reading.Failed)) {
-        return found.orRefuse().stream().flatMap(List::stream);
+      // A host that hangs would cost its limit each time.
+      if (!(found instanceof Reading.Failed<List<String>> failed)
+          || failed.why() instanceof TimedOutException) {
+        return found.orNote("where " + host + " leads").stream().flatMap(List::stream);
       }
     }
     return NameLookup.findOrNote(resolver, host, RESOLVING).stream();

@@ -60,6 +60,19 @@ public interface EtcdService {
     return Optional.empty();
   }
 
+  /**
+   * {@return why etcd alone cannot join again on a host, as a clause; empty if the platform has no
+   * other join}
+   */
+  default Optional<String> whyHalfMade(RemoteHost host, RemoteHost workingMaster) {
+    return Optional.empty();
+  }
+
+  /** {@return the data directory of a new member, if the platform's join sets a whole master up} */
+  default Optional<String> joinDirectory() {
+    return Optional.empty();
+  }
+
   /** {@return whether the SDK can renew expired certificates of a host} */
   default boolean renewsCertificates(RemoteHost host) {
     return false;

@@ -84,7 +84,7 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
    */
   public StatusObservation identify(
       RemoteHost host, Optional<Supplier<EtcdCluster>> etcd, LocalClient local) {
-    Optional<String> directory = directory(host);
+    Optional<String> directory = directoryOrJoins(host);
     HostData data =
         directory.map(path -> EtcdInstance.dataIn(host, path)).orElseGet(HostData.None::new);
     Optional<WalHead> owner =
@@ -111,6 +111,11 @@ public record StatusObserver(RestoreMethod method, Optional<EtcdService> service
     return method
         .dataDirectory(host)
         .or(() -> service.flatMap(known -> known.formerDataDirectory(host)));
+  }
+
+  /** {@return the same, or else the directory whose data a join would move aside} */
+  public Optional<String> directoryOrJoins(RemoteHost host) {
+    return directory(host).or(() -> service.flatMap(EtcdService::joinDirectory));
   }
 
   /** Asks the first endpoint. */

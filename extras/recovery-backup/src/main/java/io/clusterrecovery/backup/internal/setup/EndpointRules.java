@@ -3,6 +3,7 @@ package io.clusterrecovery.backup.internal.setup;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.internal.shared.StoredEndpoint;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,9 +50,7 @@ record EndpointRules(
       plan.warn(
           "Workers will NOT find the cluster: its endpoint %1$s was a lost master's own address. The new endpoint is %2$s. To spare the workers a change, give the first new master the address %1$s."
               .formatted(host, first.address()));
-      plan.remains(
-          "On each worker, replace %s by %s in /etc/kubernetes/kubelet.conf, and restart the kubelet. Then restart the pods of kube-proxy, and correct the kubeconfigs of your users."
-              .formatted(host, first.address()));
+      plan.remains(StoredEndpoint.taskAfterMove(host, first.address()));
     } else if (addresses.stream().anyMatch(old::contains)) {
       byName(plan, "leads to a lost master", hasZone);
     } else if (addresses.isEmpty()) {

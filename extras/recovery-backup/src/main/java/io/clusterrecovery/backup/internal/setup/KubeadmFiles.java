@@ -12,6 +12,7 @@ import io.clusterrecovery.backup.internal.collect.Components;
 import io.clusterrecovery.backup.internal.collect.Gaps;
 import io.clusterrecovery.backup.internal.collect.YamlText;
 import io.clusterrecovery.etcd.HostComponent;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,7 +119,7 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
 
   /** {@return a pod's manifest for a new master} */
   MasterFile manifest(HostComponent pod, Master master) {
-    String text = readdressed(source(pod).text(), old.address(), master.address());
+    String text = IpAddresses.replaceIn(source(pod).text(), old.address(), master.address());
     if (pod.name().equals("etcd")) {
       String peer =
           Components.pod(source(pod).with(text)).flag("initial-advertise-peer-urls").orElse("");
@@ -131,15 +132,9 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
     return source(pod).with(text);
   }
 
-  /** {@return a text in which one whole address is replaced by another} */
-  static String readdressed(String text, String from, String to) {
-    String bounds = from.contains(":") ? "(?<![\\w:])%s(?![\\w:])" : "(?<![\\w.])%s(?!\\w|\\.\\w)";
-    return text.replaceAll(bounds.formatted(Pattern.quote(from)), Matcher.quoteReplacement(to));
-  }
-
   /** {@return whether the text has that address, other than as a part of a longer one} */
   static boolean mentions(String text, String address) {
-    return !readdressed(text, address, "").equals(text);
+    return !IpAddresses.replaceIn(text, address, "").equals(text);
   }
 
   /**
@@ -214,7 +209,7 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
     if (moves && hasEndpoint()) {
       cluster.put(
           "controlPlaneEndpoint",
-          readdressed(
+          IpAddresses.replaceIn(
               configuration.path("controlPlaneEndpoint").asText(),
               endpointHost(),
               master.address()));
@@ -222,7 +217,9 @@ record KubeadmFiles(Manifest.Host old, List<MasterFile> files, JsonNode configur
     Optional<JsonNode> kubelet =
         file(KUBELET)
             .flatMap(
-                file -> YamlText.parse(readdressed(file.text(), old.address(), master.address())));
+                file ->
+                    YamlText.parse(
+                        IpAddresses.replaceIn(file.text(), old.address(), master.address())));
     return Stream.concat(Stream.of(init, cluster), kubelet.stream())
         .map(JsonNode::toString)
         .collect(Collectors.joining("\n---\n", "---\n", "\n"));

@@ -10,10 +10,10 @@ import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
-import io.clusterrecovery.Secret;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.backup.internal.setup.MarkedStep.Work;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.StoredEndpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +31,6 @@ record KubeadmNode(KubeadmFirstMaster first) implements MarkedStep.Planning {
    * A load balancer's health checks take minutes, and a person may have to correct the endpoint.
    */
   private static final Duration LIMIT = Duration.ofMinutes(10);
-
-  /** The ConfigMaps that name the endpoint, with their namespaces. */
-  private static final List<List<String>> NAMING_THE_ENDPOINT =
-      List.of(
-          List.of("kube-public", "cluster-info"),
-          List.of("kube-system", "kube-proxy"),
-          List.of("kube-system", "kubeadm-config"));
 
   private static final Pattern SOCKET = Pattern.compile("--container-runtime-endpoint=([^\\s\"]+)");
 
@@ -87,28 +80,7 @@ record KubeadmNode(KubeadmFirstMaster first) implements MarkedStep.Planning {
   }
 
   private void moveEndpoint() {
-    for (List<String> map : NAMING_THE_ENDPOINT) {
-      String was =
-          runChecked(
-                  host(),
-                  "reading the ConfigMap " + map.get(1),
-                  kubectl(
-                      "get",
-                      "configmap",
-                      "--ignore-not-found",
-                      "-o=json",
-                      "-n",
-                      map.get(0),
-                      map.get(1)))
-              .out();
-      String now = KubeadmFiles.readdressed(was, first.files().endpointHost(), master().address());
-      if (!now.equals(was)) {
-        runChecked(
-            host(),
-            "changing the ConfigMap " + map.get(1),
-            kubectl("replace", "-f", "-").stdin(Secret.of(now)));
-      }
-    }
+    new StoredEndpoint(host(), List.of()).move(first.files().endpointHost(), master().address());
   }
 
   /**
@@ -179,16 +151,8 @@ record KubeadmNode(KubeadmFirstMaster first) implements MarkedStep.Planning {
             .toArray(String[]::new));
   }
 
-  private static Command kubectl(String... words) {
-    return EmptyHost.command(
-        Stream.concat(
-                Stream.of(
-                    "kubectl",
-                    "--kubeconfig=/etc/kubernetes/admin.conf",
-                    "--cache-dir=",
-                    "--request-timeout=10s"),
-                Stream.of(words))
-            .toArray(String[]::new));
+  private Command kubectl(String... words) {
+    return new StoredEndpoint(host(), List.of()).kubectl(words);
   }
 
   private Master master() {

@@ -9,6 +9,7 @@ import io.clusterrecovery.backup.internal.archive.Contents;
 import io.clusterrecovery.backup.internal.archive.MasterFile;
 import io.clusterrecovery.backup.internal.collect.Components;
 import io.clusterrecovery.backup.internal.collect.YamlText;
+import io.clusterrecovery.internal.shared.IpAddresses;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,7 +96,7 @@ class KubeadmFilesTest {
     "'[fd00::1]:2379 fd00::1a', fd00::1, '[X]:2379 fd00::1a'"
   })
   void readdressed_replacesWholeAddressesOnly(String text, String from, String wanted) {
-    assertThat(KubeadmFiles.readdressed(text, from, "X")).isEqualTo(wanted);
+    assertThat(IpAddresses.replaceIn(text, from, "X")).isEqualTo(wanted);
   }
 
   private static KubeadmFiles files(List<MasterFile> files, String endpoint) {

@@ -23,19 +23,18 @@ public final class LaterCauses {
   public static EtcdDiagnosis add(EtcdDiagnosis found, List<Cause> causes) {
     List<Advice> advice =
         causes.stream()
-            .map(Cause::cure)
-            .distinct()
             .map(
-                cure ->
+                cause ->
                     new Advice(
                         Advice.Action.CURE,
-                        cure,
+                        cause.cure(),
                         List.of(),
                         List.of(),
                         List.of(),
                         List.of(),
-                        List.of(),
-                        Advice.Need.REPAIR))
+                        cause.commands(),
+                        cause.commands().isEmpty() ? Advice.Need.REPAIR : Advice.Need.NOTHING))
+            .distinct()
             .toList();
     boolean split = causes.stream().anyMatch(cause -> cause.kind() == Cause.Kind.MEMBERS_DIFFER);
     return new EtcdDiagnosis(

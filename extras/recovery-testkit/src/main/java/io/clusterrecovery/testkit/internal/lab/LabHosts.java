@@ -74,7 +74,12 @@ public final class LabHosts {
    */
   public LabHost create(String name) {
     check(name);
-    String address = frame.newAddress();
+    return create(name, frame.newAddress());
+  }
+
+  /** Likewise, at an address that no running host has. */
+  public LabHost create(String name, String address) {
+    check(name);
     HostSeed seed = controlPlane(name, address);
     if (plan.platform().kubernetes()) {
       seed.enable("kubelet.service");

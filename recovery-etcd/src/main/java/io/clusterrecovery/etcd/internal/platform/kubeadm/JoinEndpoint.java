@@ -7,16 +7,25 @@ import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
+import io.clusterrecovery.Refusal;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.NameLookup;
+import io.clusterrecovery.internal.shared.ToolFolders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +33,11 @@ import java.util.stream.Stream;
  * it goes on with the server in the ConfigMap {@code cluster-info} (kubeadm, {@code
  * app/discovery/discovery.go}), and writes {@code controlPlaneEndpoint} into its kubeconfigs.
  *
+ * @param address that of the new host
  * @param master the master that invites the new host, if there is one
  */
-record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
+record JoinEndpoint(
+    RemoteHost host, String address, List<EtcdMember> members, Optional<KubeadmMaster> master) {
   private static final String CLUSTER_INFO =
       "/api/v1/namespaces/kube-public/configmaps/cluster-info";
   private static final Pattern SERVER = Pattern.compile("server: https://([\\[\\]\\w.:-]+)");
@@ -44,14 +55,91 @@ record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
           + " into the ConfigMaps kube-public/cluster-info (server) and kube-system/kubeadm-config"
           + " (controlPlaneEndpoint).";
 
+  private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(5);
+
+  /** A load balancer without health checks sends some requests to a dead master. */
+  private static final int TRIES = 3;
+
+  static JoinEndpoint of(JoiningMember member, Optional<KubeadmMaster> master) {
+    return new JoinEndpoint(member.host(), Urls.host(member.peerUrl()), member.members(), master);
+  }
+
+  /** {@return why a join that began now would not reach the cluster} */
+  Optional<Refusal> check() {
+    List<String> endpoints = endpoints();
+    return checkDetour(endpoints)
+        .or(
+            () ->
+                endpoints.stream()
+                    .filter(one -> IntStream.range(0, TRIES).allMatch(any -> isSilent(one)))
+                    .findFirst()
+                    .map(
+                        endpoint -> new Refusal(Code.ENDPOINT_UNREACHABLE, found(endpoint), NEXT)));
+  }
+
+  private Optional<Refusal> checkDetour(List<String> endpoints) {
+    String tables = address.contains(":") ? "ip6tables" : "iptables";
+    return findOwn(endpoints)
+        .filter(
+            any ->
+                !HostCommands.ask(
+                        host,
+                        "trying " + tables,
+                        HostScripts.sh(
+                                ToolFolders.IN_PATH + "\"$1\" -w 30 -t nat -S OUTPUT", tables)
+                            .asRoot())
+                    .succeeded())
+        .map(
+            own ->
+                new Refusal(
+                    Code.TOOL_MISSING,
+                    "The cluster's endpoint %s is %s itself. The SDK needs '%s -t nat' there to lead kubeadm to another master, and that does not run."
+                        .formatted(own, labelOf(host), tables),
+                    "Install iptables on that host."));
+  }
+
+  /**
+   * {@return address and port of an endpoint that leads only to the new host, which would wait for
+   * itself}
+   */
+  Optional<String> findOwn() {
+    return master.flatMap(any -> findOwn(endpoints()));
+  }
+
+  private Optional<String> findOwn(List<String> endpoints) {
+    return endpoints.stream()
+        .filter(this::isOwn)
+        .findFirst()
+        .map(
+            own ->
+                IpAddresses.bracketed(address)
+                    + (own.matches(".*:\\d+") ? own.replaceFirst(".*:", ":") : ":443"));
+  }
+
+  private boolean isOwn(String endpoint) {
+    List<String> addresses =
+        master.isEmpty()
+            ? List.of()
+            : NameLookup.findOrNote(host, endpoint.replaceFirst(":\\d+$", ""), LOOKUP_LIMIT);
+    return !addresses.isEmpty()
+        && addresses.stream().allMatch(MasterIdentity.ofHost(List.of(address))::hasAddress);
+  }
+
   /** Warns if an endpoint does not answer now. It may answer by the time of the join. */
   void judge(Plan.Builder plan) {
     List<String> endpoints = endpoints();
     if (endpoints.isEmpty()) {
       plan.note(
           "The cluster's endpoint was not tried from %s: curl could not read the ConfigMap cluster-info there."
-              .formatted(labelOf(member.host())));
+              .formatted(labelOf(host)));
     }
+    checkDetour(endpoints).ifPresent(plan::refuse);
+    findOwn(endpoints)
+        .ifPresent(
+            own ->
+                plan.note(
+                    "The cluster's endpoint %s is %s itself. Until kubeadm ends, a firewall rule there leads it to a master that works."
+                        .formatted(own, labelOf(host))));
     silent(endpoints).ifPresent(endpoint -> plan.warn(found(endpoint) + " " + NEXT));
   }
 
@@ -63,7 +151,7 @@ record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
     }
     Duration limit = ADDRESS.matcher(first.get()).matches() ? ADDRESS_LIMIT : NAME_LIMIT;
     Duration end = run.clock().elapsed().plus(limit);
-    String name = "the cluster's endpoint answers on " + labelOf(member.host());
+    String name = "the cluster's endpoint answers on " + labelOf(host);
     // The last look ends the wait with advice, before the wait's own limit.
     run.await(
         Wait.named(name, limit.plusMinutes(1)).every(PACE),
@@ -81,7 +169,7 @@ record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
 
   private String found(String endpoint) {
     return "%s gets no answer from the cluster's endpoint %s, which kubeadm join needs."
-        .formatted(labelOf(member.host()), endpoint);
+        .formatted(labelOf(host), endpoint);
   }
 
   /** Everybody may read {@code cluster-info}. If the host cannot, nothing is known. */
@@ -104,7 +192,7 @@ record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
   }
 
   private Stream<String> serversOfMembers() {
-    return member.members().stream()
+    return members.stream()
         .filter(EtcdMember::votes)
         .flatMap(voter -> voter.peerUrls().stream())
         .map(url -> url.getRawAuthority().replaceFirst(":\\d+$", "") + API_PORT);
@@ -112,13 +200,17 @@ record JoinEndpoint(JoiningMember member, Optional<KubeadmMaster> master) {
 
   /** Any status counts as an answer: the request has no credentials. */
   private Optional<String> silent(List<String> endpoints) {
-    return endpoints.stream().filter(one -> !get(one, "/version").succeeded()).findFirst();
+    return endpoints.stream().filter(this::isSilent).findFirst();
+  }
+
+  private boolean isSilent(String endpoint) {
+    return !get(endpoint, "/version").succeeded() && !isOwn(endpoint);
   }
 
   /** The host has no authority yet to check certificates by. kubeadm does that later. */
   private CommandResult get(String server, String path) {
     String url = "https://" + server + path;
     return HostCommands.ask(
-        member.host(), "asking " + url, Command.of("curl", "-gsk", "-m", "5", url).asRoot());
+        host, "asking " + url, Command.of("curl", "-gsk", "-m", "5", url).asRoot());
   }
 }

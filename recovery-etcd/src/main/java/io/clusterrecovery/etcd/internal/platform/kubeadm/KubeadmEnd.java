@@ -53,6 +53,6 @@ public record KubeadmEnd(KubeadmJob job, Duration limit) implements RecoveryStep
     return Poll.never(
         Code.COMMAND_FAILED,
         "kubeadm join on %s ended with %s.".formatted(labelOf(job.host()), result.summary()),
-        "The new etcd member is a voter and stays in the cluster. Read kubeadm's output, and finish the join by hand on that host. If the kubelet has no certificate yet, it needs a new token.");
+        "The new etcd member is a voter and stays in the cluster. Correct the cause in kubeadm's output. Then abandon this run, and let 'recover replace' join the host anew. Or finish the join by hand, and resume.");
   }
 }

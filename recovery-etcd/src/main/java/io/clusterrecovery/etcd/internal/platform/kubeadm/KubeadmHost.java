@@ -16,6 +16,7 @@ import io.clusterrecovery.etcd.internal.platform.HostDataRules;
 import io.clusterrecovery.etcd.internal.status.TakenPort;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.IpAddresses;
+import io.clusterrecovery.internal.shared.KubeadmTraces;
 import io.clusterrecovery.internal.shared.ToolFolders;
 import java.net.URI;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import java.util.Optional;
  * @param hasJoined whether kubeadm has joined it to a cluster, or has begun to
  * @param runsEtcd whether an etcd may run there with the member's data directory or port
  * @param hasJob whether the SDK has started a join there for that member
+ * @param isTakenOver whether a change of masters has the consent to reset it
  */
 record KubeadmHost(
     JoiningMember joining,
@@ -38,7 +40,8 @@ record KubeadmHost(
     Optional<Refusal> noKubeadm,
     boolean hasJoined,
     boolean runsEtcd,
-    boolean hasJob) {
+    boolean hasJob,
+    boolean isTakenOver) {
 
   private static final String LOOK =
       ToolFolders.IN_PATH
@@ -50,7 +53,7 @@ record KubeadmHost(
           for made in kubelet.conf bootstrap-kubelet.conf manifests/etcd.yaml; do
             [ ! -e "/etc/kubernetes/$made" ] || echo joined
           done
-          true
+          [ ! -e "${1:-}" ] || echo takeover
           """;
 
   static KubeadmHost of(JoiningMember joining, String dataDirectory) {
@@ -62,7 +65,8 @@ record KubeadmHost(
         noKubeadm(labelOf(host), seen),
         seen.contains("joined"),
         EtcdProcesses.at(host, Optional.of(dataDirectory)).mayUse(joining.peerUrl()),
-        new KubeadmJob(host, joining.name()).exists());
+        new KubeadmJob(host, joining.name()).exists(),
+        seen.contains("takeover"));
   }
 
   /** Whether a join is still to be started, or what was begun to be gone on with. */
@@ -80,7 +84,7 @@ record KubeadmHost(
     if (verdict() instanceof HostDataRules.Verdict.Refused refused) {
       refusals.add(refused.why());
     }
-    if (hasJoined && !hasJob) {
+    if (hasJoined && !mayBeReset()) {
       refusals.add(joinedBefore(name(), joining.name()));
     }
     return refusals;
@@ -93,7 +97,11 @@ record KubeadmHost(
     }
     return verdict() instanceof HostDataRules.Verdict.Old old
         ? Optional.of(old.whose())
-        : Optional.of("files of an earlier kubeadm join").filter(left -> hasJob);
+        : Optional.of("files of an earlier kubeadm join").filter(left -> mayBeReset());
+  }
+
+  boolean mayBeReset() {
+    return hasJob || isTakenOver;
   }
 
   /** An interrupted run has begun to start it. */
@@ -103,11 +111,14 @@ record KubeadmHost(
 
   /** An etcd that this program has started itself may run still, if it could not be ended. */
   private HostDataRules.Verdict verdict() {
-    return new HostDataRules(joining, data, runsEtcd && !hasJob).verdict();
+    return new HostDataRules(joining, data, runsEtcd && !mayBeReset()).verdict(isTakenOver);
   }
 
   private static List<String> look(RemoteHost host) {
-    return runScript(host, "the check of kubeadm and the kubelet", LOOK).out().lines().toList();
+    return runScript(host, "the check of kubeadm and the kubelet", LOOK, KubeadmTraces.TAKEOVER)
+        .out()
+        .lines()
+        .toList();
   }
 
   /** {@return what keeps a host from joining, whatever the state of the cluster} */
@@ -163,8 +174,7 @@ record KubeadmHost(
         Code.MEMBER_ALREADY_THERE,
         "%s cannot become the new member %s, because kubeadm has joined this host to a cluster already."
             .formatted(host, member),
-        "Check that this is the right host. If its data is old, move etcd's data directory"
-            + " aside, run 'kubeadm reset' there, and plan again.");
+        "Check that this is the right host. While etcd has quorum, 'recover add' takes a half-made master as it is. Otherwise move etcd's data directory aside, run 'kubeadm reset' there, and plan again.");
   }
 
   private String name() {

@@ -2,7 +2,6 @@ package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.DetachedCommand;
 import io.clusterrecovery.RemoteHost;
@@ -24,6 +23,9 @@ import java.util.Optional;
 public record KubeadmJob(RemoteHost host, String member) {
   private static final String FILE = "/run/cluster-recovery-join.yaml";
 
+  private static final String DETOUR =
+      ToolFolders.IN_PATH + HostScripts.text(KubeadmJob.class, "endpoint-detour.sh");
+
   /** The job prints this line if it could not revoke its token. */
   static final String NOT_REVOKED = "The join token was not revoked.";
 
@@ -34,26 +36,32 @@ public record KubeadmJob(RemoteHost host, String member) {
    *
    * <p>For a token of the SDK, three more: the script that revokes it, and the script's arguments.
    * The kubelet needs the token until kubeadm ends, and the SDK may not run any more by then.
+   *
+   * <p>A sixth is the cluster's endpoint, if that is this host. kubeadm then reaches that server in
+   * its place.
    */
   static final String JOIN =
-      ToolFolders.IN_PATH
+      DETOUR
           + """
-          config=$1 data=$2 revoke=${3:-} server=${4:-} member=${5:-}
+          config=$1 data=$2 revoke=${3:-} server=${4:-} member=${5:-} own=${6:-}
           trap 'rm -f -- "$config"' EXIT
           set --
           kept=$(ls -A -- "$data" 2>/dev/null)
           others=$(printf '%s' "$kept" | grep -vxE 'lost[+]found|recovery-.*')
           [ -z "$kept" ] || [ -n "$others" ] ||
             set -- "--ignore-preflight-errors=DirAvailable-$(printf '%s' "$data" | tr / -)"
+          [ -z "$own" ] || begin_detour "$own" "$server" || exit
           kubeadm join --config "$config" "$@"
           status=$?
+          end_detour || status=$?
           [ -z "$revoke" ] || sh -c "$revoke" sh "$server" "$member" > /dev/null 2>&1 ||
           """
           + "echo '"
           + NOT_REVOKED
           + "'\nexit $status\n";
 
-  private static final String RESET = ToolFolders.IN_PATH + "exec kubeadm reset \"$@\"";
+  private static final String RESET =
+      ToolFolders.IN_PATH + HostScripts.load(KubeadmJob.class, "reset-host.sh");
 
   private static final Duration RESET_LIMIT = Duration.ofMinutes(5);
 
@@ -65,12 +73,17 @@ public record KubeadmJob(RemoteHost host, String member) {
    * Starts it, unless it was started before.
    *
    * @param revoking whether the job revokes the token when kubeadm has ended
+   * @param ownEndpoint the cluster's endpoint, if that leads only to this host
    */
-  void start(Secret configuration, String dataDirectory, boolean revoking) {
+  void start(
+      Secret configuration, String dataDirectory, boolean revoking, Optional<String> ownEndpoint) {
     HostFile.write(host, FILE, configuration);
     String revoke = revoking ? KubeadmMaster.REVOKE_FROM_NEW_HOST : "";
     String server = revoking ? JoinConfigurationRules.discoveryServer(configuration) : "";
-    host.start(name(), HostScripts.sh(JOIN, FILE, dataDirectory, revoke, server, member).asRoot());
+    host.start(
+        name(),
+        HostScripts.sh(JOIN, FILE, dataDirectory, revoke, server, member, ownEndpoint.orElse(""))
+            .asRoot());
   }
 
   /** How it ended; empty while it runs, or was never started. */
@@ -82,19 +95,22 @@ public record KubeadmJob(RemoteHost host, String member) {
   void stop() {
     host.find(name()).ifPresent(DetachedCommand::stop);
     runChecked(
-        host, "removing the join configuration", Command.of("rm", "-f", "--", FILE).asRoot());
+        host,
+        "removing the join configuration",
+        HostScripts.sh(DETOUR + "rm -f -- \"$1\" && end_detour", FILE).asRoot());
   }
 
   /**
    * Undoes what it has made of the host, and forgets it. The member is off the list already, and
    * its data was moved aside, so kubeadm must do neither.
    *
+   * @param copy the folder that gets the files which kubeadm deletes
    * @param criSocket the socket of the container runtime; kubeadm fails without it where a host has
    *     two
    */
-  void reset(Optional<String> criSocket) {
+  void reset(String copy, Optional<String> criSocket) {
     List<String> arguments =
-        new ArrayList<>(List.of("--force", "--skip-phases=remove-etcd-member"));
+        new ArrayList<>(List.of(copy, "--force", "--skip-phases=remove-etcd-member"));
     criSocket.ifPresent(socket -> arguments.add("--cri-socket=" + socket));
     runChecked(host, "kubeadm reset", HostScripts.sh(RESET, arguments).asRoot().limit(RESET_LIMIT));
     host.find(name()).ifPresent(DetachedCommand::remove);

@@ -11,6 +11,7 @@ import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.internal.shared.ToolFolders;
 import java.util.List;
 import java.util.Optional;
@@ -168,10 +169,32 @@ public record KubeadmMaster(RemoteHost host) {
 
   /** {@return the quota that kubeadm gives the etcd of a new master; empty if unknown} */
   Optional<DatabaseQuota> quota() {
-    String read = HostScripts.load(KubeadmMaster.class, "kubeadm-config.sh");
-    return HostCommands.read(host, "reading kubeadm-config", script(read, ""), NO_KUBECTL)
+    return readConfiguration()
         .orNote("etcd's quota on a new master")
         .flatMap(KubeadmMaster::quotaIn);
+  }
+
+  /**
+   * See {@code checkIfReadyForAdditionalControlPlane} in kubeadm's {@code
+   * cmd/phases/join/preflight.go}.
+   */
+  Optional<Refusal> checkStableEndpoint() {
+    return readConfiguration()
+        .orNote("whether the cluster has a controlPlaneEndpoint")
+        .filter(
+            text -> text.contains("ClusterConfiguration") && !text.contains("controlPlaneEndpoint"))
+        .map(
+            any ->
+                new Refusal(
+                    Code.ETCD_CONFIG_UNSUPPORTED,
+                    "The cluster has no controlPlaneEndpoint, so kubeadm lets no further master join.",
+                    "Add 'controlPlaneEndpoint: ADDRESS:6443' to the ClusterConfiguration with 'kubectl -n kube-system edit configmap kubeadm-config'. The address of %s will do."
+                        .formatted(labelOf(host))));
+  }
+
+  private Reading<String> readConfiguration() {
+    String read = HostScripts.load(KubeadmMaster.class, "kubeadm-config.sh");
+    return HostCommands.read(host, "reading kubeadm-config", script(read, ""), NO_KUBECTL);
   }
 
   /** The setting is a key or a named entry of {@code extraArgs}, or of {@code extraEnvs}. */

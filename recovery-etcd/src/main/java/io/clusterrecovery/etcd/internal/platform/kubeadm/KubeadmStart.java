@@ -85,11 +85,11 @@ public final class KubeadmStart implements Start {
       }
     }
     if (member.stage() == Stage.NEW) {
-      if (!seen.runsEtcd() && !seen.hasJob()) {
+      if (!seen.runsEtcd() && !seen.mayBeReset()) {
         KubeadmHost.takenClientPort(host, List.of("localhost", Urls.host(member.peerUrl())))
             .ifPresent(plan::refuse);
       }
-      new JoinEndpoint(member, source.master()).judge(plan);
+      JoinEndpoint.of(member, source.master()).judge(plan);
     }
     return new KubeadmStart(member, source, paths, run, seen.leftover());
   }
@@ -107,9 +107,17 @@ public final class KubeadmStart implements Start {
     return Stream.concat(check(member, host).stream(), data.stream()).toList();
   }
 
+  /** {@return why the cluster would not let this host join now} */
+  public static List<Refusal> checkEndpoint(KubeadmMaster master, RemoteHost host, String address) {
+    return Stream.concat(
+            master.checkStableEndpoint().stream(),
+            new JoinEndpoint(host, address, List.of(), Optional.of(master)).check().stream())
+        .toList();
+  }
+
   @Override
   public void awaitReady() {
-    new JoinEndpoint(member, source.master()).await(run);
+    JoinEndpoint.of(member, source.master()).await(run);
   }
 
   /** kubeadm writes etcd's manifest from the cluster's configuration, unless it has patches. */
@@ -147,7 +155,11 @@ public final class KubeadmStart implements Start {
     }
     Optional<Refusal> against = JoinConfigurationRules.against(text(), member);
     InnerSteps.requireNone(against.stream().toList(), run);
-    job.start(text(), paths.dataDir(), source.master().isPresent());
+    job.start(
+        text(),
+        paths.dataDir(),
+        source.master().isPresent(),
+        JoinEndpoint.of(member, source.master()).findOwn());
   }
 
   @Override
@@ -184,10 +196,10 @@ public final class KubeadmStart implements Start {
   public void undo() {
     source.master().ifPresent(this::revoke);
     job.stop();
-    new StaticPodHost(host(), StaticPodFiles.of(host(), paths.runFolder())).stop(run);
+    new StaticPodHost(host(), StaticPodFiles.of(host(), paths.runFolder())).stopWithOrphans(run);
     runChecked(
         host(), "moving the learner's data aside", DataDirectoryScripts.moveLearnerAside(paths));
-    job.reset(criSocket());
+    job.reset(paths.runFolder() + "/before-reset", criSocket());
   }
 
   /** A token that stays is no reason to leave the host half joined. */

@@ -18,6 +18,7 @@ import io.clusterrecovery.etcd.internal.platform.staticpod.StaticPodProcesses.Po
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The static pods of a control plane that kubeadm has set up, found by their processes. */
@@ -64,15 +65,24 @@ public final class StaticPodHost {
 
   /** Ends every container of the control plane; when it returns none is left or can come. */
   public void stop(RunContext run) {
-    end();
+    stop(run, found -> found.of(files));
+  }
+
+  /** Likewise, and also ends those whose manifests are gone. */
+  public void stopWithOrphans(RunContext run) {
+    stop(run, StaticPodProcesses::all);
+  }
+
+  private void stop(RunContext run, Function<StaticPodProcesses, List<PodProcess>> which) {
+    end(which.apply(StaticPodProcesses.on(host)));
     run.await(
         Wait.named("control plane stopped on " + labelOf(host), STOP_LIMIT).every(PACE),
         () -> {
-          List<PodProcess> left = StaticPodProcesses.on(host).of(files);
+          List<PodProcess> left = which.apply(StaticPodProcesses.on(host));
           if (left.isEmpty()) {
             return Poll.done(true);
           }
-          end();
+          end(left);
           return Poll.notYet(
               "these processes still run: " + left.stream().map(PodProcess::pid).toList());
         });
@@ -139,9 +149,8 @@ public final class StaticPodHost {
     return PodGroup.logged(host, container(manifest), phrases);
   }
 
-  private void end() {
-    List<String> pids =
-        StaticPodProcesses.on(host).of(files).stream().map(p -> String.valueOf(p.pid())).toList();
+  private void end(List<PodProcess> processes) {
+    List<String> pids = processes.stream().map(p -> String.valueOf(p.pid())).toList();
 
     runChecked(
         host,

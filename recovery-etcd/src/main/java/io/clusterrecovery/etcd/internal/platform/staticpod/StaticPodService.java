@@ -12,6 +12,7 @@ import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.KubeadmTraces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,16 @@ public record StaticPodService() implements EtcdService {
         .flatMap(bytes -> PodManifest.parse(new String(bytes, UTF_8)))
         .filter(etcd -> !StaticPodRules.settings(etcd).isGiven("force-new-cluster"))
         .flatMap(StaticPodRules::dataDir);
+  }
+
+  @Override
+  public Optional<String> whyHalfMade(RemoteHost host, RemoteHost workingMaster) {
+    return KubeadmTraces.read(host).whyHalfMadeBeside(KubeadmTraces.read(workingMaster));
+  }
+
+  @Override
+  public Optional<String> joinDirectory() {
+    return Optional.of("/var/lib/etcd");
   }
 
   @Override

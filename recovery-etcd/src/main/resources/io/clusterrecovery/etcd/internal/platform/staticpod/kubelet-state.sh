@@ -10,7 +10,10 @@ for file in /etc/kubernetes/etcd.y* /etc/kubernetes/*/etcd.yaml /root/etcd.y* /r
   /home/*/etcd.y* /tmp/etcd.y* /tmp/*/etcd.yaml; do
   [ ! -f "$file" ] || [ "$(stat -c %u -- "$file")" != 0 ] || echo "moved=$file"
 done
-[ ! -e /etc/kubernetes/pki/etcd/server.crt ] || echo joined=yes
+# kubeadm writes the certificate before it asks etcd, so a refused join leaves it too.
+if [ -e /etc/kubernetes/kubelet.conf ] || [ -e /var/lib/etcd/member ]; then
+  [ ! -e /etc/kubernetes/pki/etcd/server.crt ] || echo joined=yes
+fi
 logs=$(stat -c '%Y %n' /var/log/pods/"$1"_etcd-*/etcd/*.log /var/log/pods/*/etcd-member/*.log 2> /dev/null |
   sort -n | tail -n 2 | cut -d ' ' -f 2)
 for log in $logs; do

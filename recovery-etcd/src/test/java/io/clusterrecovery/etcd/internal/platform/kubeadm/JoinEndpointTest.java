@@ -86,7 +86,7 @@ class JoinEndpointTest {
 
   private JoinEndpoint endpoint() {
     URI peer = URI.create("https://10.0.0.2:2380");
-    return new JoinEndpoint(
+    return JoinEndpoint.of(
         new JoiningMember("two", peer, host, Stage.NEW, "c", List.of()),
         Optional.of(new KubeadmMaster(master)));
   }

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.platform.kubeadm;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
@@ -141,7 +142,7 @@ class KubeadmJoinTest {
     HostData held = data.equals("none") ? NONE : data.equals("old") ? OLD : OF_ONE;
     Optional<Refusal> noKubeadm =
         KubeadmHost.noKubeadm("h", kubeadm ? List.of("kubeadm") : List.of());
-    KubeadmHost host = new KubeadmHost(joining(stage), held, noKubeadm, joined, etcd, job);
+    KubeadmHost host = new KubeadmHost(joining(stage), held, noKubeadm, joined, etcd, job, false);
 
     assertThat(host.refusals().stream().map(Refusal::code).distinct().map(Code::toString))
         .isEqualTo(refused.isEmpty() ? List.of() : List.of(refused));
@@ -254,7 +255,7 @@ class KubeadmJoinTest {
         Secret.of(
             "kind: JoinConfiguration\nnodeRegistration: {criSocket: '%s'}\n".formatted(socket));
 
-    new KubeadmJob(host, "two").reset(JoinConfigurationRules.criSocket(configuration));
+    new KubeadmJob(host, "two").reset("/copy", JoinConfigurationRules.criSocket(configuration));
 
     assertThat(host.commands())
         .singleElement()

@@ -1,0 +1,128 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Link;
+import io.clusterrecovery.Master;
+import io.clusterrecovery.etcd.Advice;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.site.internal.check.LaterCauses;
+import io.clusterrecovery.site.internal.remedy.MasterNodes;
+import io.clusterrecovery.site.internal.remedy.WholeMaster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Adds the gaps of masters that are not {@linkplain WholeMaster whole} to the diagnosis of a
+ * healthy etcd. The links stand for their components.
+ */
+record WholeLook(ClusterDescription cluster, List<Link> links) {
+  /** {@return the masters} Asks a host whose API server is ready. */
+  List<WholeMaster> read(String through) {
+    List<Master> hosts = SiteAssembly.masters(cluster.hosts());
+    Supplier<MasterNodes> nodes =
+        Concurrently.supply(
+            () ->
+                MasterNodes.read(
+                    () -> cluster.connections().kubernetes(cluster.host(through).master()), hosts));
+    return Concurrently.map(
+            hosts,
+            master -> {
+              Optional<Link> api = find(master, Link.Part.API_SERVER);
+              if (find(master, Link.Part.HOST).filter(Link::isProven).isEmpty()
+                  || (api.isEmpty() && !nodes.get().hasRole(master))) {
+                return Optional.<WholeMaster>empty();
+              }
+              Optional<WholeMaster.Host> host =
+                  WholeMaster.Host.read(master, cluster.connect(master.name()));
+              boolean defined =
+                  api.map(link -> link.state() != Link.State.UNDEFINED)
+                      .orElseGet(
+                          () ->
+                              host.filter(seen -> !seen.working().contains(WholeMaster.API_SERVER))
+                                  .isEmpty());
+              return Optional.of(
+                  new WholeMaster(
+                      master,
+                      true,
+                      defined ? List.of() : List.of(WholeMaster.API_SERVER),
+                      nodes.get(),
+                      host));
+            })
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /**
+   * {@return the diagnosis with a cause for each gap} A gap that may be intended, or does no harm
+   * today, is a note.
+   */
+  EtcdDiagnosis addTo(EtcdDiagnosis found, List<WholeMaster> masters, Consumer<String> notes) {
+    List<Cause> causes = new ArrayList<>();
+    List<Advice> joins = new ArrayList<>();
+    for (WholeMaster one : masters) {
+      String name = one.master().name();
+      for (WholeMaster.Gap gap : one.gaps()) {
+        if (gap.part() == WholeMaster.Part.MARK || gap.part() == WholeMaster.Part.BOOT) {
+          notes.accept(gap.found() + " " + gap.cure());
+        } else {
+          causes.add(
+              new Cause(
+                  Cause.Kind.HALF_MADE,
+                  name,
+                  gap.found(),
+                  gap.part() == WholeMaster.Part.COMPONENT
+                      ? "Set kube-apiserver up on %s as on the other masters, and start it. If that host is no master any more, take the role from its Node."
+                          .formatted(name)
+                      : gap.cure(),
+                  gap.command().isEmpty()
+                      ? List.of()
+                      : List.of(new HostCommand(name, gap.command()))));
+        }
+      }
+      if (joins.isEmpty() && needsJoin(one)) {
+        joins.add(
+            new Advice(
+                Advice.Action.REPLACE,
+                "%s %s join anew. Its old data and leftover files are moved aside. This keeps all data that etcd serves."
+                    .formatted(found.advice().isEmpty() ? "Let" : "Or let", name),
+                List.of(name),
+                List.of(),
+                List.of(name),
+                List.of(),
+                List.of(),
+                Advice.Need.NOTHING));
+      }
+    }
+    return LaterCauses.add(
+        new EtcdDiagnosis(
+            found.situation(),
+            found.summary(),
+            found.members(),
+            found.causes(),
+            Stream.concat(found.advice().stream(), joins.stream()).toList(),
+            found.snapshot()),
+        causes);
+  }
+
+  private boolean needsJoin(WholeMaster one) {
+    ClusterHost host = cluster.host(one.master().name());
+    return cluster.traits().joinsByKubeadm()
+        && cluster.etcdHosts().size() > 1
+        && host.runs(ClusterHost.Role.ETCD)
+        && host.runs(ClusterHost.Role.API)
+        && (one.nodes().lacksRole(one.master()) || !one.missing().isEmpty());
+  }
+
+  private Optional<Link> find(Master master, Link.Part part) {
+    return links.stream()
+        .filter(link -> link.host().equals(master.name()) && link.part() == part)
+        .findFirst();
+  }
+}

@@ -1,0 +1,137 @@
+package io.clusterrecovery.site;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Poll;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
+import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
+import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.ForwardingStep;
+import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.internal.shared.TaskSubject;
+import io.clusterrecovery.site.internal.remedy.MasterNodes;
+import io.clusterrecovery.site.internal.remedy.Takeover;
+import io.clusterrecovery.site.internal.remedy.WholeMaster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The end of a remedy: proves that the masters are {@linkplain WholeMaster whole}. A resume could
+ * not close a gap, so each gap becomes a task.
+ *
+ * @param fresh the new masters
+ */
+record WholeProof(RecoverySite site, SiteSettings settings, List<Master> fresh) {
+  /** A component that has just started needs a moment. */
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  /** {@return the step, with the proof after its own work} */
+  <R> RecoveryStep<R> addTo(RecoveryStep<R> step) {
+    if (!settings.layout().stacked()) {
+      return step;
+    }
+    return new ForwardingStep<>(
+        step,
+        run -> {
+          Prepared<R> own = step.prepare(run);
+          return new Prepared<>(
+              own.plan(),
+              acting -> {
+                R result = own.act().apply(acting);
+                prove(acting);
+                return result;
+              });
+        });
+  }
+
+  private void prove(RunContext run) {
+    Duration end = run.clock().elapsed().plus(LIMIT);
+    // The last look ends the wait, before the wait's own limit.
+    List<WholeMaster> masters =
+        run.await(
+            Wait.named("the masters are whole", LIMIT.plusMinutes(5)).every(Duration.ofSeconds(2)),
+            () -> {
+              List<WholeMaster> seen = look();
+              return seen.stream()
+                  .flatMap(one -> one.gaps().stream())
+                  .filter(
+                      gap ->
+                          gap.part() == WholeMaster.Part.COMPONENT
+                              && run.clock().elapsed().compareTo(end) < 0)
+                  .findFirst()
+                  .map(gap -> Poll.<List<WholeMaster>>notYet(gap.found()))
+                  .orElseGet(() -> Poll.done(seen));
+            });
+    masters.forEach(
+        one ->
+            run.remainsFor(
+                TaskSubject.HALF_MADE.of(one.master().name()),
+                one.gaps().stream().map(gap -> gap.found() + " " + gap.cure()).toList()));
+    if (settings.joinsByKubeadm()) {
+      fresh.forEach(master -> Takeover.end(site.host(master)));
+    }
+  }
+
+  /**
+   * The survivor shows which components a master of this site has. Nobody may have a login on a
+   * Machine.
+   */
+  private List<WholeMaster> look() {
+    List<Master> masters =
+        Stream.of(
+                List.of(settings.survivor()),
+                site.deadHosts().leaveOutOf(settings.layout().rejoining()),
+                fresh)
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    Supplier<MasterNodes> nodes =
+        Concurrently.supply(() -> MasterNodes.read(settings::kubernetes, masters));
+    Supplier<Optional<List<EtcdMember>>> members =
+        Concurrently.supply(
+            () ->
+                Reading.of(() -> EtcdMember.listedBy(settings.etcd()))
+                    .orNote("whether each master still votes"));
+    List<Optional<WholeMaster.Host>> hosts =
+        Concurrently.map(
+            masters,
+            master ->
+                Optional.of(master)
+                    .filter(site::isReached)
+                    .flatMap(any -> WholeMaster.Host.read(master, site.host(master))));
+    List<String> components =
+        hosts.get(0).map(WholeMaster.Host::working).orElse(List.of(WholeMaster.API_SERVER));
+    return masters.stream()
+        .map(
+            master -> {
+              Optional<WholeMaster.Host> host = hosts.get(masters.indexOf(master));
+              return new WholeMaster(
+                  master,
+                  members.get().map(all -> votes(master, all)).orElse(true),
+                  components.stream()
+                      .filter(
+                          name -> host.filter(seen -> !seen.working().contains(name)).isPresent())
+                      .distinct()
+                      .sorted()
+                      .toList(),
+                  nodes.get(),
+                  host);
+            })
+        .toList();
+  }
+
+  private boolean votes(Master master, List<EtcdMember> members) {
+    return members.stream()
+        .filter(EtcdMember::votes)
+        .anyMatch(
+            member ->
+                member.name().equals(settings.memberName(master))
+                    || MasterIdentity.of(master).isAt(member.peerUrls()));
+  }
+}

@@ -1,0 +1,68 @@
+package io.clusterrecovery.site.internal.remedy;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.internal.shared.MasterIdentity;
+import io.clusterrecovery.internal.shared.Reading;
+import io.clusterrecovery.k8s.ControlPlane;
+import io.kubernetes.client.openapi.ApiClient;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The Nodes of the masters, with the marks that {@link ControlPlane#readMarks} gives. */
+public record MasterNodes(Map<Master, Set<String>> marks) {
+  /** Reads them. After a failed read, which becomes a note, no master lacks a mark. */
+  public static MasterNodes read(Supplier<ApiClient> client, List<Master> masters) {
+    return new MasterNodes(
+        Reading.of(() -> ControlPlane.readMarks(client.get(), masters))
+            .orNote("whether the masters' Nodes have their roles")
+            .orElse(Map.of()));
+  }
+
+  /** {@return the Node with the master's name, or else with its address} */
+  public Optional<Master> find(Master master) {
+    return marks.keySet().stream()
+        .filter(
+            node ->
+                node.name().equals(master.name())
+                    || MasterIdentity.of(master).hasAddress(node.address()))
+        .max(Comparator.comparing(node -> node.name().equals(master.name())));
+  }
+
+  public boolean hasRole(Master master) {
+    return of(master).stream().anyMatch(MasterNodes::isLabel);
+  }
+
+  /** {@return whether other Nodes have the role, and this master has no such Node} */
+  public boolean lacksRole(Master master) {
+    return !hasRole(master) && marks.keySet().stream().anyMatch(this::hasRole);
+  }
+
+  /** {@return the marks that all other masters have, and that this one lacks} */
+  public List<String> lacking(Master master) {
+    List<Set<String>> peers =
+        marks.keySet().stream()
+            .filter(node -> hasRole(node) && !find(master).equals(Optional.of(node)))
+            .map(this::of)
+            .toList();
+    return peers.stream()
+        .flatMap(Set::stream)
+        .filter(
+            mark ->
+                !of(master).contains(mark) && peers.stream().allMatch(peer -> peer.contains(mark)))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  static boolean isLabel(String mark) {
+    return mark.endsWith("=");
+  }
+
+  private Set<String> of(Master master) {
+    return find(master).map(marks::get).orElse(Set.of());
+  }
+}
