@@ -111,7 +111,8 @@ record KubeadmHost(
 
   /** An etcd that this program has started itself may run still, if it could not be ended. */
   private HostDataRules.Verdict verdict() {
-    return new HostDataRules(joining, data, runsEtcd && !mayBeReset()).verdict(isTakenOver);
+    return new HostDataRules(joining, data, runsEtcd && !mayBeReset())
+        .verdict(isTakenOver && data instanceof HostData.Unreadable);
   }
 
   private static List<String> look(RemoteHost host) {

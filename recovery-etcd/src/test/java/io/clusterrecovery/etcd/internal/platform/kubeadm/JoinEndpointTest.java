@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.Plan;
+import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
@@ -29,6 +30,7 @@ class JoinEndpointTest {
     master.on("inventory.sh").prints(PrintedInventory.of("", "pods="));
     master.on("kubeadm-config").prints("10.0.0.1:6443\n");
     host.on("curl").fails(28, "");
+    host.on("ask-resolver.sh").fails(2, "");
     host.on("https://10.0.0.1:6443/version").prints("{}");
   }
 
@@ -71,6 +73,27 @@ class JoinEndpointTest {
 
     assertThat(planned().notes()).singleElement().asString().contains("was not tried");
     endpoint().await(run);
+  }
+
+  @Test
+  void await_endpointIsTheNewHost_doesNotWaitForItself() {
+    clusterInfo("10.0.0.2:6443");
+    host.on("-t nat").prints("");
+
+    endpoint().await(run);
+
+    assertThat(endpoint().check()).isEmpty();
+    assertThat(endpoint().findOwn()).contains("10.0.0.2:6443");
+  }
+
+  @Test
+  void check_joinThatCannotWork_isRefused() {
+    clusterInfo("10.0.0.9:6443");
+    assertThat(endpoint().check().map(Refusal::code)).contains(Code.ENDPOINT_UNREACHABLE);
+
+    clusterInfo("10.0.0.2:6443");
+    host.on("-t nat").fails(127, "iptables: not found");
+    assertThat(endpoint().check().map(Refusal::code)).contains(Code.TOOL_MISSING);
   }
 
   private void clusterInfo(String server) {

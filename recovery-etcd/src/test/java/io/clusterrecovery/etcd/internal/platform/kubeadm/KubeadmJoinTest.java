@@ -193,6 +193,28 @@ class KubeadmJoinTest {
         .doesNotContain(TOKEN);
   }
 
+  @Test
+  void host_takenOver_isClearedUnlessItsMemberIsListed() {
+    KubeadmHost damaged =
+        new KubeadmHost(
+            joining(Stage.NEW),
+            new HostData.Unreadable("no log"),
+            Optional.empty(),
+            true,
+            true,
+            false,
+            true);
+    assertThat(damaged.refusals()).isEmpty();
+    assertThat(damaged.leftover()).contains("damaged data");
+
+    assertThat(
+            new KubeadmHost(joining(Stage.NEW), OF_ONE, Optional.empty(), true, true, false, true)
+                .refusals())
+        .singleElement()
+        .asString()
+        .contains("still in the member list");
+  }
+
   /** kubeadm wants an empty folder, which a file system of its own never is. */
   @ParameterizedTest
   @CsvSource({

@@ -1,0 +1,49 @@
+package io.clusterrecovery.site.internal.remedy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterrecovery.Master;
+import io.clusterrecovery.Plan;
+import io.clusterrecovery.internal.shared.KubeadmTraces;
+import io.clusterrecovery.testkit.FakeHost;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TakeoverTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      pki/apiserver.crt              | other | false | false |
+      pki/apiserver.crt kubelet.conf | ours  | false | false |
+      pki/apiserver.crt kubelet.conf | other | true  | false |
+      pki/apiserver.crt kubelet.conf | other | false | true  |
+      pki/apiserver.crt kubelet.conf | other | false | false | a master of another cluster
+      kubelet.conf                   | ours  | false | true  |
+      kubelet.conf                   | ours  | false | false | a worker of this cluster
+      kubelet.conf                   | other | true  | true  | a worker of another cluster
+      """)
+  void addTo_hostThatMayBeInUse_isRefused(
+      String files, String authority, boolean data, boolean inPlace, String refused) {
+    Plan.Builder plan = Plan.of("replace", "m2");
+    var unused =
+        new Takeover(
+                new Master("m2", "10.0.0.12"),
+                FakeHost.named("m2"),
+                new KubeadmTraces(
+                    List.of(files.split(" ", -1)), List.of(authority), data, Optional.empty()),
+                new KubeadmTraces(List.of(), List.of("ours"), true, Optional.empty()),
+                inPlace)
+            .addTo(plan);
+
+    if (refused == null) {
+      assertThat(plan.build().changes()).hasSize(1);
+      assertThat(plan.build().warnings()).singleElement().asString().contains("kubeadm reset");
+    } else {
+      assertThat(plan.build().refusals()).singleElement().asString().contains(refused);
+    }
+  }
+}
