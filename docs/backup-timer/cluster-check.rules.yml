@@ -7,13 +7,13 @@ groups:
         for: 15m
         labels: {severity: critical}
         annotations:
-          summary: "A recovery of {{ $labels.site }} would be refused, or fail."
+          summary: "A recovery of {{ $labels.site }} ({{ $labels.file }}) would be refused, or fail."
       - alert: ClusterRecoveryCheckFailed
         expr: cluster_recovery_check_undecided == 1
         for: 15m
         labels: {severity: critical}
         annotations:
-          summary: "The recovery of {{ $labels.site }} could not be checked."
+          summary: "The recovery of {{ $labels.site }} ({{ $labels.file }}) could not be checked."
       - alert: ClusterRecoveryCheckStale
         expr: time() - cluster_recovery_check_timestamp_seconds > 26 * 3600 or absent(cluster_recovery_check_timestamp_seconds)
         for: 15m
@@ -21,14 +21,14 @@ groups:
         annotations:
           summary: "No recovery was checked in the last 26 hours."
       - alert: ClusterRecoveryNotProven
-        expr: count by (instance, site) (cluster_recovery_check_answer{answer="not_proven"})
+        expr: count by (instance, site, file) (cluster_recovery_check_answer{answer="not_proven"})
         for: 15m
         labels: {severity: info}
         annotations:
-          summary: "Some recoveries of {{ $labels.site }} are not proven."
+          summary: "Some recoveries of {{ $labels.site }} ({{ $labels.file }}) are not proven."
       - alert: ClusterRecoveryWarnings
         expr: cluster_recovery_check_warnings > 0
         for: 15m
         labels: {severity: info}
         annotations:
-          summary: "The check of {{ $labels.site }} has warnings, such as certificates that end soon."
+          summary: "The check of {{ $labels.site }} ({{ $labels.file }}) has warnings, such as certificates that end soon."

@@ -6,6 +6,7 @@ import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.TimeOuts;
 import io.clusterrecovery.internal.shared.UnreadNotes;
 import java.util.List;
 import java.util.Set;
@@ -54,6 +55,7 @@ final class PlanOrRefusal {
     try {
       return LibraryConflicts.refusing(() -> step.prepare(run));
     } catch (RecoveryException e) {
+      TimeOuts.reportIfOne(e);
       return refused(step, Refusals.reasons(e), e);
     } catch (RuntimeException e) {
       String found = "The current state could not be read: " + FailureText.of(e) + ".";

@@ -116,7 +116,7 @@ class ExpansionRefusedIT {
     second.script(OTHER_CERTIFICATE).orThrow();
     try {
       assertThat(refusal(expander().add("two", EtcdLab.peer(second), secondSsh)))
-          .contains("The certificate of the new member two", EtcdLab.peer(second).toString());
+          .contains("The certificate of member two", EtcdLab.peer(second).toString());
     } finally {
       second.script(OWN_CERTIFICATE).orThrow();
     }

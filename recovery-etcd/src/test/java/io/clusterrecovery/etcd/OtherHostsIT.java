@@ -27,7 +27,7 @@ class OtherHostsIT {
       """
       mkdir -p /opt/listed
       for program in %s; do ln -s "$(PATH=/usr/bin:/usr/sbin; which $program)" /opt/listed/; done
-      echo 'Defaults secure_path=/opt/listed' > /etc/sudoers.d/path
+      echo 'Defaults!ALL secure_path=/opt/listed' > /etc/sudoers.d/path
       """;
 
   /**

@@ -81,7 +81,7 @@ final class CheckCommand implements Callable<Integer> {
       return found.isReady() ? 0 : NOT_READY;
     } finally {
       if (metrics != null) {
-        MetricsFile.write(metrics, CheckMetrics.of(site.typed(), start, result));
+        MetricsFile.write(metrics, CheckMetrics.of(site.typed(), metrics, start, result));
       }
     }
   }

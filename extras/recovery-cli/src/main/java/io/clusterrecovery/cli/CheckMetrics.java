@@ -1,7 +1,7 @@
 package io.clusterrecovery.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterrecovery.site.RecoveryReadiness;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,8 +13,10 @@ final class CheckMetrics {
   private final StringBuilder text = new StringBuilder();
   private final String site;
 
-  private CheckMetrics(String site) {
-    this.site = label("site", site);
+  /** Two clusters can have the same argument, but not the same file of metrics. */
+  private CheckMetrics(String site, Path file) {
+    this.site =
+        label("site", site) + "," + label("file", file.toAbsolutePath().normalize().toString());
   }
 
   /**
@@ -22,8 +24,8 @@ final class CheckMetrics {
    *
    * @param result empty if the check could not be made
    */
-  static String of(String site, Instant at, Optional<RecoveryReadiness> result) {
-    CheckMetrics metrics = new CheckMetrics(site);
+  static String of(String site, Path file, Instant at, Optional<RecoveryReadiness> result) {
+    CheckMetrics metrics = new CheckMetrics(site, file);
     metrics.addGauge("timestamp_seconds", "When the check began.", at.getEpochSecond());
     metrics.addGauge("undecided", "Whether the check could not be made.", result.isEmpty() ? 1 : 0);
     metrics.addGauge(
@@ -45,15 +47,20 @@ final class CheckMetrics {
                     "The time that a restore of the newest backup would lose.",
                     loss.toSeconds()));
     addHead("answer", "1 for the answer that holds for a disaster and a master.");
-    for (JsonNode cell : Facts.parse(result.toJson()).path("answers")) {
-      text.append(
-          "%sanswer{%s,%s,%s,%s} 1\n"
-              .formatted(
-                  PREFIX,
-                  site,
-                  label("disaster", cell.path("disaster").asText().toLowerCase(Locale.ROOT)),
-                  label("master", cell.path("master").asText()),
-                  label("answer", cell.path("answer").asText().toLowerCase(Locale.ROOT))));
+    for (RecoveryReadiness.Disaster disaster : RecoveryReadiness.Disaster.values()) {
+      boolean all = disaster == RecoveryReadiness.Disaster.ALL_LOST;
+      for (String master : all ? result.masters().subList(0, 1) : result.masters()) {
+        text.append(
+            "%sanswer{%s,%s,%s,%s} 1\n"
+                .formatted(
+                    PREFIX,
+                    site,
+                    label("disaster", disaster.name().toLowerCase(Locale.ROOT)),
+                    label("master", all ? "" : master),
+                    label(
+                        "answer",
+                        result.answer(disaster, master).name().toLowerCase(Locale.ROOT))));
+      }
     }
   }
 

@@ -50,7 +50,9 @@ class RecoverTest {
     assertThat(new ObjectMapper().readTree(out.toString()).path("refusals")).hasSize(3);
     assertThat(metrics)
         .content()
-        .contains("check_undecided{site=\"site.yaml\"} 1", "check_ready{site=\"site.yaml\"} 0");
+        .contains(
+            "check_undecided{site=\"site.yaml\",file=\"%s\"} 1".formatted(metrics),
+            "check_ready{site=\"site.yaml\",file=\"%s\"} 0".formatted(metrics));
   }
 
   @Test

@@ -107,7 +107,7 @@ record BackupForecast(
     verified.ifPresent(
         snapshot ->
             snapshot.ifPresentOrElse(
-                any -> tellUnserved("recover backup verify SITE --age-key FILE"),
+                any -> tellUnserved("recover backup verify"),
                 () ->
                     findings.add(
                         Answer.NOT_PROVEN,
@@ -145,7 +145,7 @@ record BackupForecast(
         new Refusal(
             Code.COMMAND_FAILED,
             "That the restore tool works, and etcd serves its result.",
-            "Run '%s'.".formatted(command)),
+            "Only '%s' tries that; the check does not know its result.".formatted(command)),
         Set.of());
   }
 

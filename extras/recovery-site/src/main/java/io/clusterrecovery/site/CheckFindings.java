@@ -8,9 +8,13 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.internal.shared.LibraryConflicts;
 import io.clusterrecovery.internal.shared.MasterNames;
+import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.Refusals;
+import io.clusterrecovery.internal.shared.TimeOuts;
+import io.clusterrecovery.internal.shared.UnreadNotes;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Finding;
+import io.clusterrecovery.site.internal.check.Mentions;
 import io.clusterrecovery.site.internal.check.Scenario;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,15 +24,42 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Collects the findings of one check. Equal ones become one. Thread-safe. */
 final class CheckFindings {
+  /** The codes with which a planner refuses a server that has not answered. */
+  private static final Set<Code> UNANSWERED =
+      Set.of(
+          Code.WAIT_TIMED_OUT,
+          Code.HOST_UNREACHABLE,
+          Code.JUMP_HOST_UNREACHABLE,
+          Code.CONNECTION_LOST,
+          Code.ETCD_UNREACHABLE,
+          Code.MEMBERSHIP_UNHEALTHY,
+          Code.QUORUM_UNKNOWN,
+          Code.API_UNREACHABLE,
+          Code.CLOUD_UNREACHABLE);
+
+  /** The codes that a member that is down causes in the plans of all masters. */
+  private static final Set<Code> SYMPTOMS =
+      Set.of(
+          Code.WAIT_TIMED_OUT,
+          Code.HOST_UNREACHABLE,
+          Code.ETCD_UNREACHABLE,
+          Code.MEMBERSHIP_UNHEALTHY);
+
   private final Map<Key, Set<Scenario>> found = new HashMap<>();
   private final Set<String> warnings = new TreeSet<>();
 
-  private record Key(Answer answer, Refusal words) {}
+  private record Key(Answer answer, Refusal words) {
+    boolean isUnanswered() {
+      return answer == Answer.NOT_READY && UNANSWERED.contains(words.code());
+    }
+  }
 
   synchronized void add(Answer answer, Refusal words, Set<Scenario> scenarios) {
     if (words.code() == Code.INTERRUPTED) {
@@ -47,16 +78,95 @@ final class CheckFindings {
 
   /** Adds the refusals of a look, or its failure. */
   void ask(Set<Scenario> scenarios, Supplier<List<Refusal>> look) {
-    attempt(scenarios, look).ifPresent(all -> all.forEach(why -> refuse(why, scenarios)));
+    attempt(scenarios, look, (all, own) -> all.forEach(why -> own.refuse(why, scenarios)));
   }
 
   /**
    * {@return the result of a look} A recovery would meet the same failure, so that is a finding.
    */
   <T> Optional<T> attempt(Set<Scenario> scenarios, Supplier<T> look) {
+    return attempt(scenarios, look, (result, own) -> {});
+  }
+
+  /**
+   * Likewise. If a time-out has spoiled the look, it is made once more. What still has no answer
+   * then is not proven.
+   *
+   * @param judge adds the findings of a result to those of its try
+   */
+  <T> Optional<T> attempt(
+      Set<Scenario> scenarios, Supplier<T> look, BiConsumer<T, CheckFindings> judge) {
+    Try<T> last = Try.of(scenarios, look, judge);
+    if (last.late()) {
+      CheckFindings first = last.findings();
+      QuickLook.giveSecondChance();
+      last = Try.of(scenarios, look, judge);
+      if (last.late()) {
+        first.found.keySet().removeIf(Key::isUnanswered);
+        addAll(first, true);
+      }
+    }
+    addAll(last.findings(), last.late());
+    return last.result();
+  }
+
+  private record Try<T>(Optional<T> result, CheckFindings findings, boolean late) {
+    static <T> Try<T> of(
+        Set<Scenario> scenarios, Supplier<T> look, BiConsumer<T, CheckFindings> judge) {
+      CheckFindings own = new CheckFindings();
+      TimeOuts timeOuts = new TimeOuts();
+      Optional<T> result =
+          timeOuts.watch(
+              () -> UnreadNotes.collectWithInner(own::warn, () -> own.catching(scenarios, look)));
+      result.ifPresent(seen -> judge.accept(seen, own));
+      return new Try<>(result, own, timeOuts.wereSeen() && own.hasObstacle());
+    }
+  }
+
+  private void addAll(CheckFindings other, boolean late) {
+    synchronized (other) {
+      other.warnings.forEach(this::warn);
+      other.found.forEach(
+          (key, scenarios) -> {
+            if (late && key.isUnanswered()) {
+              addLate(key.words().found(), scenarios);
+            } else {
+              add(key.answer(), key.words(), scenarios);
+            }
+          });
+    }
+  }
+
+  private void addLate(String seen, Set<Scenario> scenarios) {
+    add(
+        Answer.NOT_PROVEN,
+        new Refusal(
+            Code.WAIT_TIMED_OUT,
+            seen,
+            "Both tries have timed out, which proves no fault. Look at load and firewalls, and check again."),
+        scenarios);
+  }
+
+  /**
+   * Adds the reason why a master is down. It replaces each finding that only says that this master
+   * does not answer, and takes its cells.
+   */
+  synchronized void explain(ClusterHost down, Refusal why, Set<Scenario> scenarios) {
+    Pattern named = Mentions.of(List.of(down.name(), down.master().address()));
+    Set<Scenario> spoiled = new HashSet<>(scenarios);
+    for (Key key : List.copyOf(found.keySet())) {
+      if (SYMPTOMS.contains(key.words().code()) && named.matcher(key.words().found()).find()) {
+        spoiled.addAll(found.remove(key));
+      }
+    }
+    refuse(why, spoiled);
+  }
+
+  private <T> Optional<T> catching(Set<Scenario> scenarios, Supplier<T> look) {
     try {
       return Optional.of(LibraryConflicts.refusing(look));
     } catch (TimedOutException e) {
+      TimeOuts.report();
       refuse(
           new Refusal(
               e.code(),
@@ -64,6 +174,7 @@ final class CheckFindings {
               e.next()),
           scenarios);
     } catch (RecoveryException e) {
+      TimeOuts.reportIfOne(e);
       Refusals.reasons(e).forEach(why -> refuse(why, scenarios));
     } catch (IllegalArgumentException e) {
       refuse(
@@ -82,6 +193,10 @@ final class CheckFindings {
 
   synchronized boolean hasObstacle(Set<Scenario> scenarios) {
     return covered(Answer.NOT_READY).containsAll(scenarios);
+  }
+
+  synchronized boolean has(Code code) {
+    return found.keySet().stream().anyMatch(key -> key.words().code() == code);
   }
 
   private Set<Scenario> covered(Answer answer) {

@@ -4,24 +4,27 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.internal.shared.Concurrently;
-import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.Forecasts;
 import io.clusterrecovery.internal.shared.HostLogin;
 import io.clusterrecovery.internal.shared.Limits;
 import io.clusterrecovery.internal.shared.MasterNames;
 import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.SetOnce;
+import io.clusterrecovery.internal.shared.UnreadNotes;
 import io.clusterrecovery.site.internal.check.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +58,8 @@ public final class ClusterChecker {
   }
 
   /**
-   * {@return the answers} A master that cannot be asked is not ready.
+   * {@return the answers} A master that is down or denies the login is not ready. What times out
+   * twice is not proven.
    *
    * @throws RefusedException if the check could not be made, such as when no master can be asked
    */
@@ -68,9 +72,15 @@ public final class ClusterChecker {
   }
 
   private RecoveryReadiness check(RunContext run) {
-    Instant now = run.clock().now();
     CheckFindings findings = new CheckFindings();
-    List<ClusterHost> answering = logIn(findings);
+    return UnreadNotes.collectWithInner(findings::warn, () -> check(findings, run));
+  }
+
+  private RecoveryReadiness check(CheckFindings findings, RunContext run) {
+    Instant now = run.clock().now();
+    Map<ClusterHost, Refusal> failedLogins = logIn(findings);
+    List<ClusterHost> answering =
+        cluster.hosts().stream().filter(host -> !failedLogins.containsKey(host)).toList();
     HealthForecast health = new HealthForecast(cluster, answering, findings);
     Supplier<Optional<Diagnosis>> diagnosis = Concurrently.supply(health::diagnose);
     BackupForecast backups = new BackupForecast(cluster, key, snapshot, maxAge, findings);
@@ -95,15 +105,7 @@ public final class ClusterChecker {
                         file -> restorer.fromSnapshot(file).acceptSnapshotAge(maxAge),
                         restorer::fromOwnData));
     Concurrently.join(others);
-    // On small hosts, the check's own load can make a probe fail. Such a fault must show twice.
-    diagnosis
-        .get()
-        .flatMap(
-            first ->
-                first.isHealthy() || findings.hasObstacle()
-                    ? Optional.of(first)
-                    : health.diagnose())
-        .ifPresent(health::judge);
+    diagnosis.get().ifPresent(first -> health.judge(first, failedLogins));
     MasterNames names = cluster.masterNames();
     return new RecoveryReadiness(
         now,
@@ -113,30 +115,33 @@ public final class ClusterChecker {
         source.time().map(time -> time.isAfter(now) ? Duration.ZERO : Duration.between(time, now)));
   }
 
-  private List<ClusterHost> logIn(CheckFindings findings) {
-    List<Optional<FailedLook>> failures =
-        Concurrently.map(
-            cluster.hosts(),
-            host -> HostLogin.attempt(cluster.connect(host.name()), LOGIN_LIMIT, () -> true));
-    List<ClusterHost> answering = new ArrayList<>();
-    List<Refusal> reasons = new ArrayList<>();
-    for (ClusterHost host : cluster.hosts()) {
-      failures
-          .get(cluster.hosts().indexOf(host))
-          .ifPresentOrElse(
-              failed -> {
-                Refusal why =
-                    new Refusal(
-                        failed.why().code(), failed.about(host.name()), failed.why().next());
-                reasons.add(why);
-                findings.refuse(why, Scenario.needing(host, cluster));
-              },
-              () -> answering.add(host));
+  /** {@return the reasons of the logins that have failed} */
+  private Map<ClusterHost, Refusal> logIn(CheckFindings findings) {
+    Map<ClusterHost, Refusal> failures = new ConcurrentHashMap<>();
+    Concurrently.map(
+        cluster.hosts(),
+        host -> {
+          Set<Scenario> needing = Scenario.needing(host, cluster);
+          RemoteHost remote = cluster.connect(host.name());
+          return findings
+              .attempt(
+                  needing,
+                  () -> logIn(host, remote),
+                  (failure, own) -> failure.ifPresent(why -> own.refuse(why, needing)))
+              .flatMap(failure -> failure)
+              .map(why -> failures.put(host, why));
+        });
+    if (failures.size() == cluster.hosts().size()) {
+      throw new RefusedException(cluster.hosts().stream().map(failures::get).toList());
     }
-    if (answering.isEmpty()) {
-      throw new RefusedException(reasons);
-    }
-    return answering;
+    return failures;
+  }
+
+  private Optional<Refusal> logIn(ClusterHost host, RemoteHost remote) {
+    return HostLogin.attempt(remote, LOGIN_LIMIT, () -> true)
+        .map(
+            failed ->
+                new Refusal(failed.why().code(), failed.about(host.name()), failed.why().next()));
   }
 
   @Override

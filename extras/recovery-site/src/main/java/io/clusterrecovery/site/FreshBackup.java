@@ -40,6 +40,20 @@ record FreshBackup(RecoverySite site, SiteSettings settings) {
                     .findFirst()
                     .filter(finder -> finder.canTake(described)));
     if (taking.isEmpty()) {
+      // A recovery on empty hosts has a task of its own.
+      if (restored
+          && settings.layout().first().isEmpty()
+          && cluster
+              .filter(described -> described.settings().section("backup").keys().contains("store"))
+              .isPresent()) {
+        recovery.check(
+            new PlanCheck(
+                "look for the signing key",
+                "",
+                plan ->
+                    plan.remains(
+                        "Run 'recover backup take' where the site's signing key is. This run cannot sign a backup, so it takes none.")));
+      }
       // Journals and fingerprints have this step by the part's title.
       settings
           .backups()

@@ -2,15 +2,20 @@ package io.clusterrecovery.site;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.HostState;
+import io.clusterrecovery.Link;
 import io.clusterrecovery.Preflight;
 import io.clusterrecovery.PreflightReport;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RefusedException;
+import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.LockEntry;
+import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
+import io.clusterrecovery.site.internal.check.Chain;
 import io.clusterrecovery.site.internal.check.DiagnosisText;
 import io.clusterrecovery.site.internal.check.Scenario;
 import java.time.Duration;
@@ -22,12 +27,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Adds to a check what {@link Preflight} and the diagnosis find today. */
 record HealthForecast(
     ClusterDescription cluster, List<ClusterHost> answering, CheckFindings findings) {
   private static final Duration CERTIFICATES = Duration.ofDays(30);
   private static final String DIAGNOSE = "Run 'recover diagnose', and follow its advice.";
+
+  /** No planner looks for these, so no obstacle repeats them. */
+  private static final Set<Cause.Kind> UNPLANNED =
+      Set.of(
+          Cause.Kind.REPORTED_FAULT,
+          Cause.Kind.MASTERS_DIFFER,
+          Cause.Kind.BLOCKING_WEBHOOK,
+          Cause.Kind.SLOW_DISK,
+          Cause.Kind.UNSTABLE_LEADER);
 
   /**
    * If there are problems, a look at each host alone tells whose they are. The rest, such as clocks
@@ -36,29 +51,33 @@ record HealthForecast(
   void checkHosts() {
     cluster.warnings().forEach(findings::warn);
     cluster.site().snapshotFolderWarning().ifPresent(findings::warn);
-    findings.ask(
-        Scenario.about(cluster.etcdHosts()),
-        () -> {
-          PreflightReport all = preflight(answering);
-          all.hosts()
-              .forEach(
-                  (name, host) ->
-                      host.unread()
-                          .forEach(
-                              file ->
-                                  findings.warn(
-                                      "%s: certificates not checked: %s.".formatted(name, file))));
-          findEndingCertificates(
-                  all.hosts().values(), cluster.traits().rotatesCertificates(), Instant.now())
-              .ifPresent(findings::warn);
-          List<Refusal> common = new ArrayList<>(all.problems());
-          for (ClusterHost host : all.isClear() ? List.<ClusterHost>of() : answering) {
+    findings.attempt(
+        Scenario.about(cluster.etcdHosts()), () -> preflight(answering), this::judgeHosts);
+  }
+
+  private void judgeHosts(PreflightReport all, CheckFindings ofAll) {
+    all.hosts()
+        .forEach(
+            (name, host) ->
+                host.unread()
+                    .forEach(
+                        file ->
+                            findings.warn(
+                                "%s: certificates not checked: %s.".formatted(name, file))));
+    findEndingCertificates(
+            all.hosts().values(), cluster.traits().rotatesCertificates(), Instant.now())
+        .ifPresent(findings::warn);
+    List<Refusal> common = new ArrayList<>(all.problems());
+    for (ClusterHost host : all.isClear() ? List.<ClusterHost>of() : answering) {
+      findings.ask(
+          Scenario.needing(host, cluster),
+          () -> {
             List<Refusal> own = preflight(List.of(host)).problems();
-            own.forEach(why -> findings.refuse(why, Scenario.needing(host, cluster)));
             common.removeAll(own);
-          }
-          return common;
-        });
+            return own;
+          });
+    }
+    common.forEach(why -> ofAll.refuse(why, Scenario.about(cluster.etcdHosts())));
   }
 
   /**
@@ -132,63 +151,130 @@ record HealthForecast(
     }
   }
 
-  /** Called last: the diagnosis speaks only where no planner has found the reason. */
-  void judge(Diagnosis found) {
-    Set<Scenario> all = Scenario.about(cluster.etcdHosts());
+  /**
+   * Called last. On small hosts, the check's own load can make a probe fail, so a second diagnosis
+   * may clear a fault.
+   */
+  void judge(Diagnosis first, Map<ClusterHost, Refusal> failedLogins) {
+    QuickLook.giveSecondChance();
+    Diagnosis found = first.isHealthy() ? first : diagnose().orElse(first);
+    List<Link> links = withUnclearedFaults(found.links(), first.links());
     found.causes().stream()
         .filter(cause -> cause.kind() == Cause.Kind.UNFINISHED_RUN)
         .forEach(
             cause ->
                 findings.refuse(
-                    new Refusal(Code.HOST_LOCKED, cause.evidence(), cause.cure()), all));
-    answering.forEach(host -> judgeHost(host, found));
+                    new Refusal(Code.HOST_LOCKED, cause.evidence(), cause.cure()),
+                    Scenario.about(cluster.etcdHosts())));
+    // A host is silent only if the other masters get no answer either.
+    failedLogins.forEach(
+        (host, why) -> {
+          if (found.members().stream()
+              .anyMatch(
+                  member ->
+                      member.name().equals(host.name())
+                          && member.host() == MemberHealth.Host.SILENT)) {
+            findings.explain(host, why, Scenario.needing(host, cluster));
+          }
+        });
+    answering.forEach(
+        host ->
+            judgeHost(
+                host, links.stream().filter(link -> link.host().equals(host.name())).toList()));
+    judgeSituation(found);
+    boolean obstacles = findings.hasObstacle();
+    found.causes().stream()
+        .filter(
+            cause ->
+                obstacles
+                    ? UNPLANNED.contains(cause.kind())
+                    : Chain.isOwnFault(cause)
+                        || links.stream().noneMatch(link -> isOpenOn(cause.host(), link)))
+        .forEach(
+            cause ->
+                findings.warn(FailedLook.about(cause.host(), cause.evidence()) + " " + DIAGNOSE));
+  }
+
+  /** {@return whether the link has a finding of its own} */
+  private boolean isOpenOn(String name, Link link) {
+    return !link.isProven()
+        && link.host().equals(name)
+        && cluster.hosts().stream().anyMatch(host -> host.name().equals(name));
+  }
+
+  /** {@return the later links, and each broken one that could not be asked again} */
+  static List<Link> withUnclearedFaults(List<Link> later, List<Link> earlier) {
+    return Stream.concat(
+            later.stream(),
+            earlier.stream()
+                .filter(
+                    old ->
+                        old.state().isBroken()
+                            && later.stream()
+                                .noneMatch(
+                                    link ->
+                                        link.host().equals(old.host())
+                                            && link.part() == old.part()
+                                            && link.state() != Link.State.UNKNOWN)))
+        .toList();
+  }
+
+  /** The state of etcd as a whole counts unless the findings of single members tell it. */
+  private void judgeSituation(Diagnosis found) {
     Situation situation = found.situation();
-    boolean explained =
-        (situation == Situation.MINORITY_BROKEN || situation == Situation.UNKNOWN)
-            && findings.hasObstacle();
-    if (situation != Situation.HEALTHY && !explained) {
+    boolean ofMembers =
+        situation == Situation.MINORITY_BROKEN
+            || (situation == Situation.UNKNOWN
+                && found.advice().stream()
+                    .noneMatch(advice -> advice.needs() == Advice.Need.CHOICE));
+    boolean told =
+        findings.has(Code.MEMBER_UNKNOWN)
+            || findings.has(Code.MEMBERSHIP_UNHEALTHY)
+            || found.links().stream()
+                .anyMatch(
+                    link ->
+                        !link.isProven()
+                            && (link.part() == Link.Part.HOST || link.part() == Link.Part.ETCD));
+    if (situation != Situation.HEALTHY && !(ofMembers && told)) {
       findings.refuse(
           new Refusal(
               situation == Situation.TWO_CLUSTERS ? Code.TWO_CLUSTERS : Code.MEMBERSHIP_UNHEALTHY,
               found.summary(),
               DIAGNOSE),
-          all);
-    }
-    if (!found.isHealthy() && !findings.hasObstacle()) {
-      findings.warn(
-          found.causes().stream()
-                  .findFirst()
-                  .map(cause -> FailedLook.about(cause.host(), cause.evidence()))
-                  .orElse(found.headline())
-              + " "
-              + DIAGNOSE);
+          Scenario.about(cluster.etcdHosts()));
     }
   }
 
   /** A restore ends only when each part works on the survivor. */
-  private void judgeHost(ClusterHost host, Diagnosis found) {
+  private void judgeHost(ClusterHost host, List<Link> links) {
     Set<Scenario> alone =
         Scenario.surviving(host.runs(ClusterHost.Role.ETCD) ? List.of(host) : cluster.etcdHosts());
-    if (findings.hasObstacle(alone)) {
-      return;
+    for (Link link : links) {
+      if (link.state().isBroken() && link.part() == Link.Part.ETCD) {
+        findings.explain(host, describe(link), alone);
+      } else if (link.state().isBroken()) {
+        findings.refuse(describe(link), alone);
+      }
     }
-    found.links().stream()
-        .filter(link -> link.host().equals(host.name()) && !link.isProven())
-        .min(Comparator.comparing(link -> !link.state().isBroken()))
-        .ifPresent(
-            link ->
-                findings.add(
-                    link.state().isBroken() ? Answer.NOT_READY : Answer.NOT_PROVEN,
-                    new Refusal(
-                        Code.VERIFICATION_FAILED,
-                        FailedLook.about(
-                            host.name(),
-                            link.evidence().stream()
-                                .findFirst()
-                                .orElse(
-                                    "%s is not proven to work."
-                                        .formatted(DiagnosisText.words(link.part())))),
-                        DIAGNOSE),
-                    alone));
+    if (!findings.hasObstacle(alone)) {
+      links.stream()
+          .filter(link -> !link.isProven())
+          .findFirst()
+          .ifPresent(link -> findings.add(Answer.NOT_PROVEN, describe(link), alone));
+    }
+  }
+
+  private static Refusal describe(Link link) {
+    return new Refusal(
+        Code.VERIFICATION_FAILED,
+        FailedLook.about(
+            link.host(),
+            link.evidence().stream()
+                .findFirst()
+                .orElse(
+                    "the state of %s is '%s'."
+                        .formatted(
+                            DiagnosisText.words(link.part()), DiagnosisText.words(link.state())))),
+        DIAGNOSE);
   }
 }

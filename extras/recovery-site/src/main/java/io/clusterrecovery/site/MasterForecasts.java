@@ -20,6 +20,7 @@ import io.clusterrecovery.etcd.RestoreForecast;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.HostPrograms;
+import io.clusterrecovery.internal.shared.ShortList;
 import io.clusterrecovery.k8s.AccessReview;
 import io.clusterrecovery.k8s.EndpointCheck;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
@@ -60,6 +61,7 @@ record MasterForecasts(
                 .attempt(Scenario.needing(host, cluster), () -> connect(host, source))
                 .map(site -> sites.put(host, site)));
     List<ClusterHost> usable = masters.stream().filter(sites::containsKey).toList();
+    masters.stream().filter(host -> !usable.contains(host)).forEach(this::tellUnplanned);
     boolean replaces = tellMissingRemedies();
     List<Runnable> looks = new ArrayList<>();
     for (ClusterHost host : usable) {
@@ -77,8 +79,9 @@ record MasterForecasts(
                               Scenario.of(List.of(lost), Disaster.MASTER_LOST),
                               () -> planReplacement(lost, site))));
     }
-    if (usable.size() == 1) {
-      findings.refuse(
+    if (usable.size() == 1 && !findings.hasObstacle(Scenario.of(usable, Disaster.MASTER_LOST))) {
+      findings.add(
+          Answer.NOT_PROVEN,
           new Refusal(
               Code.ETCD_UNREACHABLE,
               "The SDK can use no master besides %s.".formatted(usable.get(0).name()),
@@ -119,7 +122,32 @@ record MasterForecasts(
     return arbiter;
   }
 
+  /** The planners need a master's programs and its etcd. */
+  private void tellUnplanned(ClusterHost host) {
+    findings.add(
+        Answer.NOT_PROVEN,
+        new Refusal(
+            Code.VERIFICATION_FAILED,
+            "That %s has no further obstacle: no plan could be made there.".formatted(host.name()),
+            "Check again when that is mended."),
+        Scenario.surviving(List.of(host)));
+  }
+
   private void tellUnprovable() {
+    findings.add(
+        Answer.NOT_PROVEN,
+        new Refusal(
+            Code.DOWNLOAD_UNREACHABLE,
+            "Image pulls, if the masters run pods.",
+            "Try one on a spare host."),
+        Set.of());
+    findings.add(
+        Answer.NOT_PROVEN,
+        new Refusal(
+            Code.LOSS_UNCONFIRMED,
+            "Witnesses, if you use any.",
+            "Ask them about a host that is off."),
+        Set.of());
     if (cluster.hasPeerNames() && !cluster.connections().isDiscovered() && !cluster.hasZone()) {
       findings.add(
           Answer.NOT_PROVEN,
@@ -149,11 +177,14 @@ record MasterForecasts(
       return describe(host, source);
     } catch (RecoveryException | InvalidSiteException e) {
       // A file of etcd that is gone also breaks the SDK's connection, whose advice would mislead.
-      List<Refusal> cause =
-          RestoreForecast.findRestartObstacles(
-              remote, cluster.platform().method(cluster.site().platformSettings()));
+      List<Refusal> cause = findRestartObstacles(host);
       throw cause.isEmpty() ? e : new RefusedException(cause);
     }
+  }
+
+  private List<Refusal> findRestartObstacles(ClusterHost host) {
+    return RestoreForecast.findRestartObstacles(
+        cluster.connect(host.name()), cluster.platform().method(cluster.site().platformSettings()));
   }
 
   /**
@@ -229,15 +260,18 @@ record MasterForecasts(
 
   private void checkRestore(ClusterHost host, RecoverySite site) {
     List<ClusterHost> survivor = List.of(host);
-    findings
-        .attempt(Scenario.surviving(survivor), () -> site.restorer().forecast())
-        .ifPresent(
-            forecast -> {
-              findings.ask(
-                  Scenario.of(survivor, Disaster.QUORUM_LOST_OWN_DATA), forecast::fromOwnData);
-              findings.ask(
-                  Scenario.of(survivor, Disaster.QUORUM_LOST_BACKUP), forecast::fromSnapshot);
+    Optional<RestoreForecast> made =
+        findings.attempt(
+            Scenario.surviving(survivor),
+            () -> site.restorer().forecast(),
+            (forecast, own) -> {
+              own.ask(Scenario.of(survivor, Disaster.QUORUM_LOST_OWN_DATA), forecast::fromOwnData);
+              own.ask(Scenario.of(survivor, Disaster.QUORUM_LOST_BACKUP), forecast::fromSnapshot);
             });
+    if (made.isEmpty()) {
+      findings.ask(Scenario.surviving(survivor), () -> findRestartObstacles(host));
+      tellUnplanned(host);
+    }
   }
 
   /** The lost master's own host stands in for its successor. */
@@ -335,7 +369,7 @@ record MasterForecasts(
                 .formatted(
                     survivor.name(),
                     endpoint,
-                    String.join(" and ", behind.stream().map(Master::name).toList())),
+                    ShortList.all(behind.stream().map(Master::name).toList())),
             "Use a load balancer, a virtual address or a name that leads to all masters."),
         scenarios);
   }

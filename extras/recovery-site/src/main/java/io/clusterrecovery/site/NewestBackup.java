@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
@@ -55,7 +56,11 @@ final class NewestBackup {
       found.ifPresent(backup -> notes.add(backup.words()));
       return found;
     } catch (CompletionException e) {
-      notes.add("No backup was found. " + words(e, "The store has not answered"));
+      boolean isMissing =
+          e.getCause() instanceof RecoveryException known && known.code() == Code.BACKUP_MISSING;
+      notes.add(
+          (isMissing ? "No backup was found. " : "The SDK cannot name the newest backup. ")
+              + words(e, "The store has not answered"));
       return Optional.empty();
     }
   }

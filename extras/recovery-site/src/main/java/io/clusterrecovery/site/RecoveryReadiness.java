@@ -42,9 +42,9 @@ public final class RecoveryReadiness {
   public enum Answer {
     /** The check has found no obstacle. */
     READY,
-    /** Something that the recovery needs could not be tried. */
+    /** Something that the recovery needs could not be tried, or has timed out twice. */
     NOT_PROVEN,
-    /** The recovery would be refused or fail, or a host could not be asked. */
+    /** The recovery would be refused or fail, or a host is down or denies the login. */
     NOT_READY,
     /** The SDK has no such recovery for this cluster. */
     NO_REMEDY

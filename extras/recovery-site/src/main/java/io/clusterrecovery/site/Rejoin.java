@@ -37,8 +37,10 @@ record Rejoin(RecoverySite site, SiteSettings settings, boolean restored)
   static String intent(List<Master> emptied) {
     return emptied.isEmpty()
         ? "make sure that each added member votes"
-        : "move the old data on %s aside, and add each to etcd"
-            .formatted(emptied.stream().map(Master::name).collect(Collectors.joining(", ")));
+        : "move the old data on %s aside, and add %s to etcd"
+            .formatted(
+                emptied.stream().map(Master::name).collect(Collectors.joining(", ")),
+                emptied.size() == 1 ? "it" : "each");
   }
 
   @Override

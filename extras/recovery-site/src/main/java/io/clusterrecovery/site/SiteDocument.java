@@ -3,6 +3,7 @@ package io.clusterrecovery.site;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.internal.shared.DnsName;
+import io.clusterrecovery.internal.shared.ShortList;
 import io.clusterrecovery.site.ClusterHost.Role;
 import io.clusterrecovery.site.internal.sitefile.SiteValue;
 import java.nio.file.Path;
@@ -232,7 +233,7 @@ record SiteDocument(
         .map(
             shared ->
                 "The masters %s have the same address, %s. Correct the site file, or take a master out that is gone."
-                    .formatted(String.join(" and ", shared.getValue()), shared.getKey()))
+                    .formatted(ShortList.all(shared.getValue()), shared.getKey()))
         .toList();
   }
 

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.HostState;
+import io.clusterrecovery.Link;
 import io.clusterrecovery.Refusal;
+import io.clusterrecovery.internal.shared.Forecasts;
 import io.clusterrecovery.internal.shared.MasterNames;
+import io.clusterrecovery.internal.shared.TimeOuts;
+import io.clusterrecovery.internal.shared.UnreadNotes;
 import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
 import io.clusterrecovery.site.internal.check.Scenario;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +35,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterCheckerTest {
   private static final String SITE =
       "platform: systemd\nssh: {config: config}\nmasters: {a: 127.0.0.1, b: 192.0.2.2, c: 192.0.2.3}\n";
+
+  private static final Set<Scenario> B_LOST = Set.of(new Scenario(Disaster.MASTER_LOST, "b"));
+  private static final Refusal SILENT =
+      new Refusal(Code.ETCD_UNREACHABLE, "No answer.", "Correct the endpoint.");
 
   @TempDir Path folder;
   private final CheckFindings findings = new CheckFindings();
@@ -176,5 +187,92 @@ class ClusterCheckerTest {
 
     assertThat(result().isReady()).isTrue();
     assertThat(result().answer(Disaster.ALL_LOST, "c")).isEqualTo(Answer.NO_REMEDY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true, READY, 2", "2, true, NOT_PROVEN, 2", "2, false, NOT_READY, 1"})
+  void ask_noAnswer_isTriedAgainAndNotProvenOnlyAfterATimeOut(
+      int failures, boolean late, Answer answer, int tries) {
+    AtomicInteger made = new AtomicInteger();
+
+    findings.ask(
+        B_LOST,
+        () -> {
+          if (made.incrementAndGet() > failures) {
+            return List.of();
+          }
+          TimeOuts.reportIfOne(late ? new SocketTimeoutException() : new ConnectException());
+          return List.of(SILENT);
+        });
+
+    assertThat(result().answer(Disaster.MASTER_LOST, "b")).isEqualTo(answer);
+    assertThat(made).hasValue(tries);
+  }
+
+  @Test
+  void ask_faultSeenBeforeTheSecondTimeOut_stays() {
+    AtomicInteger made = new AtomicInteger();
+
+    findings.ask(
+        B_LOST,
+        () -> {
+          TimeOuts.report();
+          return made.incrementAndGet() == 1
+              ? List.of(SILENT, new Refusal(Code.DISK_FULL, "No room.", "Free some."))
+              : List.of(SILENT);
+        });
+
+    assertThat(result().findings(Answer.NOT_READY))
+        .extracting(RecoveryReadiness.Finding::code)
+        .containsExactly(Code.DISK_FULL);
+    assertThat(result().toString())
+        .contains("Not proven: No answer.")
+        .doesNotContain("Correct the endpoint");
+  }
+
+  @Test
+  void ask_readFailsInsideAPlan_warns() {
+    findings.ask(
+        B_LOST,
+        () ->
+            Forecasts.make(
+                "plan",
+                run -> {
+                  UnreadNotes.add("the quota", "awk has failed.");
+                  return List.of();
+                }));
+
+    assertThat(result().warnings())
+        .containsExactly("The SDK cannot tell the quota. awk has failed.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PROVEN, false", "UNKNOWN, true"})
+  void withUnclearedFaults_secondDiagnosis_clearsOnlyByAnAnswer(Link.State later, boolean stays) {
+    Link broken = Link.of("a", Link.Part.SCHEDULER, Link.State.CRASHING);
+
+    assertThat(
+            HealthForecast.withUnclearedFaults(
+                    List.of(Link.of("a", Link.Part.SCHEDULER, later)), List.of(broken))
+                .contains(broken))
+        .isEqualTo(stays);
+  }
+
+  @Test
+  void toString_oneMistakeOnEachMaster_isOneEntry() {
+    Map.of("a", "192.0.2.1", "b", "192.0.2.2", "c", "192.0.2.3")
+        .forEach(
+            (name, address) ->
+                findings.refuse(
+                    new Refusal(
+                        Code.MEMBER_MISMATCH,
+                        "%s is not %s.".formatted(name, address),
+                        "Issue one for %s.".formatted(address)),
+                    Set.of(new Scenario(Disaster.MASTER_LOST, name))));
+
+    assertThat(result().toString())
+        .endsWith(
+            "Not ready: a is not 192.0.2.1. Likewise for b and c.\n  Next: Issue one for 192.0.2.1. Do the same for the others.");
+    assertThat(result().details()).contains("c is not 192.0.2.3.");
   }
 }

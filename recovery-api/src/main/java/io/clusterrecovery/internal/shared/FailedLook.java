@@ -40,6 +40,7 @@ public record FailedLook(Reach reach, Refusal why) {
 
   /** The outermost mark counts, because an inner one can be that of a jump host. */
   public static FailedLook of(RecoveryException failure) {
+    TimeOuts.reportIfOne(failure);
     Reach reach =
         Causes.chain(failure)
             .flatMap(cause -> Stream.of(cause.getSuppressed()))

@@ -48,6 +48,9 @@ public final class HostLogin {
   private static Optional<FailedLook> await(
       CompletableFuture<Optional<FailedLook>> login, Duration limit) {
     Questions.await(login, limit);
+    if (!login.isDone()) {
+      TimeOuts.report();
+    }
     return login.isDone() ? Concurrently.join(login) : Optional.of(FailedLook.underWay());
   }
 }

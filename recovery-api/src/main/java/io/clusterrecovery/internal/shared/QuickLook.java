@@ -3,8 +3,10 @@ package io.clusterrecovery.internal.shared;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.TimedOutException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,6 +28,7 @@ public final class QuickLook {
 
   private final Duration limit;
   private final Map<String, TimedOutException> hanging = new ConcurrentHashMap<>();
+  private final Set<String> forgiven = new HashSet<>();
   private volatile boolean ended;
 
   private QuickLook(Duration limit) {
@@ -52,6 +55,17 @@ public final class QuickLook {
     }
   }
 
+  /** Lets each host that has hung run commands again, once in this look. */
+  public static void giveSecondChance() {
+    current()
+        .ifPresent(
+            look -> {
+              synchronized (look) {
+                look.hanging.keySet().removeIf(look.forgiven::add);
+              }
+            });
+  }
+
   /**
    * Runs a host's command.
    *
@@ -60,7 +74,12 @@ public final class QuickLook {
    */
   public static <T> T runCommand(String host, Duration own, Function<Duration, T> command) {
     Optional<QuickLook> look = current();
-    return look.isPresent() ? look.get().runLimited(host, own, command) : command.apply(own);
+    try {
+      return look.isPresent() ? look.get().runLimited(host, own, command) : command.apply(own);
+    } catch (TimedOutException e) {
+      TimeOuts.report();
+      throw e;
+    }
   }
 
   private <T> T runLimited(String host, Duration own, Function<Duration, T> command) {

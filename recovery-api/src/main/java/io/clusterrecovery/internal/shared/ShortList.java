@@ -13,4 +13,12 @@ public final class ShortList {
         : "%s and %s more"
             .formatted(String.join(", ", names.subList(0, most)), names.size() - most);
   }
+
+  /** {@return all names, such as "a, b and c"} */
+  public static String all(List<String> names) {
+    int last = names.size() - 1;
+    return last < 1
+        ? String.join("", names)
+        : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+  }
 }

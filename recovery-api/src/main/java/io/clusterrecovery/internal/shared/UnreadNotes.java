@@ -15,10 +15,12 @@ public final class UnreadNotes {
   private static final ThreadLocal<UnreadNotes> CURRENT = new InheritableThreadLocal<>();
 
   private final Consumer<String> reader;
+  private final Consumer<String> overhearing;
   private final Set<String> questions = new HashSet<>();
   private boolean ended;
 
-  private UnreadNotes(Consumer<String> reader) {
+  private UnreadNotes(Consumer<String> reader, Consumer<String> overhearing) {
+    this.overhearing = overhearing;
     this.reader = reader;
   }
 
@@ -27,7 +29,16 @@ public final class UnreadNotes {
    */
   public static <T> T collect(Consumer<String> reader, Supplier<T> work) {
     UnreadNotes outer = CURRENT.get();
-    UnreadNotes own = new UnreadNotes(reader);
+    return collectIn(new UnreadNotes(reader, outer == null ? note -> {} : outer.overhearing), work);
+  }
+
+  /** Likewise, and also gives the reader the notes of the work's plans, from several threads. */
+  public static <T> T collectWithInner(Consumer<String> reader, Supplier<T> work) {
+    return collectIn(new UnreadNotes(note -> {}, reader), work);
+  }
+
+  private static <T> T collectIn(UnreadNotes own, Supplier<T> work) {
+    UnreadNotes outer = CURRENT.get();
     CURRENT.set(own);
     try {
       return work.get();
@@ -52,6 +63,7 @@ public final class UnreadNotes {
   private synchronized void tell(String question, String note) {
     if (!ended && questions.add(question)) {
       reader.accept(note);
+      overhearing.accept(note);
     }
   }
 

@@ -249,7 +249,7 @@ class BackupIT {
     }
     assertThat(lab.folder().resolve("cluster-check.prom"))
         .content()
-        .contains("cluster_recovery_check_ready{site=\"s3.yaml\"} 1");
+        .containsPattern("cluster_recovery_check_ready\\{site=\"s3.yaml\",file=\".+\"} 1");
     assertThat(lab.folder().resolve("cluster-backup.prom"))
         .content()
         .contains("cluster_recovery_backup_verified{cluster_uid=\"etcd-lab\",wanted=\"served\"} 1");

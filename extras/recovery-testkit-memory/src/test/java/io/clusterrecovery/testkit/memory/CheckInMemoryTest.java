@@ -55,11 +55,12 @@ class CheckInMemoryTest {
             """
       Ready: the check has found no obstacle to a recovery.
 
-        master       is lost    alone, own data  alone, backup
-        a            ready      ready            ready
-        b            ready      ready            ready
-        c            ready      ready            ready
-        all masters  no remedy
+        master       if it is lost:  if only it is left:  if only it is left:
+                     replace it      restore its data     restore a backup
+        a            ready           ready                ready
+        b            ready           ready                ready
+        c            ready           ready                ready
+        all masters  no remedy  (restore a backup on empty hosts)
       """);
     assertThat(found.warnings()).isEmpty();
     assertThat(cluster.voters()).containsExactlyInAnyOrder("a", "b", "c");
@@ -114,6 +115,10 @@ class CheckInMemoryTest {
         .as(found.details())
         .containsExactly(Answer.READY, Answer.READY, Answer.NOT_READY);
     assertThat(row(found, Disaster.MASTER_LOST)).containsOnly(Answer.NOT_READY);
+    assertThat(found.findings(Answer.NOT_READY))
+        .extracting(Finding::code)
+        .as(found.details())
+        .containsExactly(Code.HOST_UNREACHABLE);
   }
 
   @Test

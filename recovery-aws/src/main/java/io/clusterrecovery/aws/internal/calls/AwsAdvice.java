@@ -2,6 +2,7 @@ package io.clusterrecovery.aws.internal.calls;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.internal.shared.Causes;
+import io.clusterrecovery.internal.shared.TimeOuts;
 import java.net.UnknownHostException;
 import java.util.Set;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -52,6 +53,7 @@ record AwsAdvice(Code code, String next) {
   }
 
   private static AwsAdvice onClient(SdkException failure) {
+    TimeOuts.reportIfOne(failure);
     if (Causes.include(failure, UnknownHostException.class)) {
       return new AwsAdvice(
           Code.CLOUD_UNREACHABLE,

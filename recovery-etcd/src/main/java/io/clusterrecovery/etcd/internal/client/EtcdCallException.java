@@ -1,5 +1,6 @@
 package io.clusterrecovery.etcd.internal.client;
 
+import io.clusterrecovery.internal.shared.TimeOuts;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,11 @@ public final class EtcdCallException extends RuntimeException {
   EtcdCallException(Kind kind, URI endpoint, String call, String why, @Nullable Throwable cause) {
     super(call + " at " + endpoint + ": " + why, cause);
     this.kind = kind;
+    if (says("request timed out") || says("deadline exceeded")) {
+      TimeOuts.report();
+    } else {
+      TimeOuts.reportIfOne(this);
+    }
   }
 
   /** {@return the failure of a call that got no answer} */

@@ -211,7 +211,7 @@ public final class GrowthPlanner {
       MemberToAdd add, List<VoterReport> reports, boolean beforeRemoval) {
     JoinConnection connection = new JoinConnection(add.host(), add.peerUrl(), etcdSettings(add));
     return beforeRemoval
-        ? connection.beforeRemoval(reports, settings.probeHosts())
+        ? connection.beforeRemoval(reports, settings.probeHosts(), false)
         : connection.rejections(reports);
   }
 

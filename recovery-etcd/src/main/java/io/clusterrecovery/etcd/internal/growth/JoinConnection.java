@@ -14,6 +14,7 @@ import io.clusterrecovery.etcd.internal.members.VoterReport;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,6 +39,14 @@ public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> s
    * @param members hosts of members that stay
    */
   public List<Refusal> beforeRemoval(List<VoterReport> voters, List<RemoteHost> members) {
+    return beforeRemoval(voters, members, true);
+  }
+
+  /**
+   * Likewise; without the names in the peers' certificates for a caller that judges those itself.
+   */
+  List<Refusal> beforeRemoval(
+      List<VoterReport> voters, List<RemoteHost> members, boolean withNames) {
     List<EtcdMember> peers = healthy(voters);
     if (peers.isEmpty()) {
       return withoutQuorum(voters);
@@ -62,16 +71,16 @@ public record JoinConnection(RemoteHost host, URI peerUrl, Map<String, String> s
         .filter(member -> isOpenHere(PeerPorts.askAt(host, List.of(peerUrl))))
         .findFirst()
         .ifPresent(member -> refusals.add(blocked(peerUrl, member)));
-    return refusals.isEmpty()
-        ? handshake(
-            peers,
-            Set.of(
-                PeerHandshake.Verdict.REJECTED,
-                PeerHandshake.Verdict.CLOSED,
-                PeerHandshake.Verdict.FILE_MISSING,
-                PeerHandshake.Verdict.WRONG_NAME,
-                PeerHandshake.Verdict.NOT_ASKED))
-        : refusals;
+    Set<PeerHandshake.Verdict> refused =
+        EnumSet.of(
+            PeerHandshake.Verdict.REJECTED,
+            PeerHandshake.Verdict.CLOSED,
+            PeerHandshake.Verdict.FILE_MISSING,
+            PeerHandshake.Verdict.NOT_ASKED);
+    if (withNames) {
+      refused.add(PeerHandshake.Verdict.WRONG_NAME);
+    }
+    return refusals.isEmpty() ? handshake(peers, refused) : refusals;
   }
 
   /** The start of a listed voter can give quorum back, so one voter that it reaches is enough. */

@@ -65,6 +65,6 @@ public record PeerCertificateRules(List<Shown> shown) {
   }
 
   private static String label(EtcdMember member) {
-    return "member %s (%s)".formatted(MemberName.label(member), member.id());
+    return "member " + MemberName.label(member);
   }
 }

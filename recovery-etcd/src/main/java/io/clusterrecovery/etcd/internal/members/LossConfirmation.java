@@ -12,6 +12,7 @@ import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.ShortList;
 import io.clusterrecovery.internal.shared.StoredTexts;
 import io.clusterrecovery.internal.shared.Task;
 import io.clusterrecovery.internal.shared.TaskSubject;
@@ -166,7 +167,7 @@ public final class LossConfirmation {
         unconfirmed.stream()
             .map(m -> MemberName.label(m.member()))
             .sorted()
-            .collect(Collectors.joining(" and "));
+            .collect(Collectors.collectingAndThen(Collectors.toList(), ShortList::all));
     return unconfirmed.size() == 1
         ? "Nobody has confirmed that %s is off. If it runs, you get two clusters.".formatted(names)
         : "Nobody has confirmed that %s are off. If they run, you get two clusters."

@@ -89,7 +89,7 @@ record StandardJoin(
 
   /** Checks the certificate that etcd would show. etcd itself reports one that cannot be read. */
   private static Optional<Refusal> certificateRefusal(EtcdRuntime etcd, JoiningMember member) {
-    String whose = "the new member " + member.name();
+    String whose = "member " + member.name();
     return etcd.settings()
         .flatMap(settings -> settings.value("peer-cert-file"))
         .flatMap(etcd::onHost)

@@ -1,6 +1,7 @@
 package io.clusterrecovery.k8s.internal.api;
 
 import io.clusterrecovery.FailureText;
+import io.clusterrecovery.internal.shared.TimeOuts;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,6 +28,11 @@ public final class ApiFailure extends RuntimeException {
     this.status = status;
     this.said = message;
     this.retryAfter = retryAfter;
+    if (status == 504) {
+      TimeOuts.report();
+    } else {
+      TimeOuts.reportIfOne(this);
+    }
   }
 
   /** {@return this failure, with the time after which the server wants to be asked again} */

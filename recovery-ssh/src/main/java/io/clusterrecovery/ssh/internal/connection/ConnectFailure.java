@@ -11,6 +11,7 @@ import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.FailedLook.Reach;
 import io.clusterrecovery.internal.shared.Refusals;
 import io.clusterrecovery.internal.shared.Setting;
+import io.clusterrecovery.internal.shared.TimeOuts;
 import io.clusterrecovery.ssh.internal.ConnectionFailures;
 import io.clusterrecovery.ssh.internal.Failures;
 import io.clusterrecovery.ssh.internal.TurnedAway;
@@ -180,6 +181,7 @@ final class ConnectFailure {
 
   static RefusedException late(
       Reach reach, SshSettings settings, Failures failures, Throwable cause) {
+    TimeOuts.report();
     String found =
         String.format(
             Locale.ROOT,

@@ -4,6 +4,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.backup.internal.collect.Components;
+import io.clusterrecovery.internal.shared.ShortList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ record KubeadmHostRules(Master master, HostLook look, String kubernetes, boolean
       refusals.add(
           HostLook.notEmpty(
               master,
-              String.join(" and ", there),
+              ShortList.all(there),
               "move etcd's data aside, and run 'kubeadm reset' there"));
     }
     List<String> missing = new ArrayList<>();

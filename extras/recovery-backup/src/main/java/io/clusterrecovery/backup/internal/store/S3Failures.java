@@ -6,6 +6,7 @@ import io.clusterrecovery.Code;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.aws.AwsHttp;
+import io.clusterrecovery.internal.shared.TimeOuts;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -178,6 +179,7 @@ final class S3Failures {
     if (Thread.currentThread().isInterrupted()) {
       return new Advice(Code.INTERRUPTED, "Find out what has interrupted the program.");
     }
+    TimeOuts.reportIfOne(failure);
     return new Advice(Code.CLOUD_UNREACHABLE, AwsHttp.adviceOn(failure));
   }
 

@@ -9,9 +9,7 @@ import io.clusterrecovery.site.RecoveryReadiness.Answer;
 import io.clusterrecovery.site.RecoveryReadiness.Disaster;
 import io.clusterrecovery.site.RecoveryReadiness.Finding;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,9 +24,9 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
   /** {@return the table, and as many findings as fit into these lines} */
   public String fit(int most) {
     List<List<Finding>> obstacles = groups(Answer.NOT_READY);
-    List<String> blocks = new ArrayList<>(blocks(Answer.NOT_READY, obstacles));
+    List<String> blocks = new ArrayList<>(blocks(Answer.NOT_READY, obstacles, most > SCREEN));
     Stream.of(Answer.NOT_PROVEN, Answer.NO_REMEDY)
-        .forEach(answer -> blocks.addAll(blocks(answer, groups(answer))));
+        .forEach(answer -> blocks.addAll(blocks(answer, groups(answer), most > SCREEN)));
     result.warnings().forEach(warning -> blocks.add(paragraph("Warning: ", warning)));
     for (int shown = Math.min(blocks.size(), most); ; shown--) {
       String screen = screen(obstacles, blocks, shown);
@@ -52,7 +50,10 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
 
   private String head(List<List<Finding>> obstacles, int shown) {
     List<List<String>> rows =
-        new ArrayList<>(List.of(List.of("master", "is lost", "alone, own data", "alone, backup")));
+        new ArrayList<>(
+            List.of(
+                List.of("master", "if it is lost:", "if only it is left:", "if only it is left:"),
+                List.of("", "replace it", "restore its data", "restore a backup")));
     for (String master : result.masters()) {
       rows.add(
           Stream.concat(
@@ -75,7 +76,7 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
                         .formatted(Ages.words(age)))
             .orElse("")
         + "\n\n"
-        + TextTable.of(rows, Wrapped.WIDTH - 2).indent(2);
+        + (TextTable.of(rows, Wrapped.WIDTH - 2) + "  (restore a backup on empty hosts)").indent(2);
   }
 
   private String headline() {
@@ -93,7 +94,7 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
         : "Ready: the check has found no obstacle to a recovery.";
   }
 
-  private List<String> blocks(Answer answer, List<List<Finding>> groups) {
+  private List<String> blocks(Answer answer, List<List<Finding>> groups, boolean whole) {
     return IntStream.range(0, groups.size())
         .mapToObj(
             i ->
@@ -104,32 +105,29 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
                       case NO_REMEDY -> "No remedy: ";
                       case NOT_PROVEN, READY -> "Not proven: ";
                     },
-                    groups.get(i)))
+                    groups.get(i),
+                    whole))
         .toList();
   }
 
-  /** The same fault on several masters has one cure. */
   private List<List<Finding>> groups(Answer answer) {
-    Map<List<String>, List<Finding>> alike =
-        result.findings(answer).stream()
-            .collect(
-                Collectors.groupingBy(
-                    one -> List.of(withoutMasters(one.found()), one.next()),
-                    LinkedHashMap::new,
-                    Collectors.toList()));
-    return List.copyOf(alike.values());
+    return new SameCauses(result.masters()).group(result.findings(answer));
   }
 
-  private String block(String label, List<Finding> same) {
-    String found = same.stream().map(Finding::found).collect(Collectors.joining(" "));
+  private String block(String label, List<Finding> same, boolean whole) {
+    String found =
+        whole
+            ? same.stream().map(Finding::found).distinct().collect(Collectors.joining(" "))
+            : new SameCauses(result.masters()).summarize(same);
     Finding first = same.get(0);
+    String next =
+        first.next()
+            + (same.stream().allMatch(one -> one.next().equals(first.next()))
+                ? ""
+                : " Do the same for the others.");
     return first.answer() == Answer.NOT_READY
-        ? paragraph(label, found) + "\n" + paragraph("  Next: ", first.next())
-        : paragraph(label, found + " " + first.next());
-  }
-
-  private String withoutMasters(String text) {
-    return result.masters().stream().reduce(text, (rest, master) -> rest.replace(master, ""));
+        ? paragraph(label, found) + "\n" + paragraph("  Next: ", next)
+        : paragraph(label, found + " " + next);
   }
 
   private String paragraph(String label, String text) {
@@ -153,7 +151,7 @@ public record ReadinessText(RecoveryReadiness result, UnaryOperator<String> word
     List<String> cited =
         own.stream()
             .filter(i -> i < shown)
-            .limit(own.size() > 3 ? 2 : 3)
+            .limit(own.size() > 4 || own.get(own.size() - 1) >= shown ? 2 : 4)
             .map(i -> String.valueOf(i + 1))
             .collect(Collectors.toCollection(ArrayList::new));
     if (cited.size() < own.size()) {

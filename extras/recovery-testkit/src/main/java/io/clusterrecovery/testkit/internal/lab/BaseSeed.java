@@ -8,6 +8,17 @@ import java.util.List;
 
 /** What every lab host is set up with: identity, sshd, the user core, and a trimmed systemd. */
 final class BaseSeed {
+  /**
+   * A typed command gets RHEL's path. Shells keep Debian's, because tests put stand-ins for a
+   * host's programs in {@code /usr/local}.
+   */
+  private static final String SUDOERS =
+      """
+      core ALL=(ALL) NOPASSWD: ALL
+      Defaults secure_path = /sbin:/bin:/usr/sbin:/usr/bin
+      Defaults!/bin/sh, /bin/bash secure_path = /usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+      """;
+
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int CORE = 1000;
 
@@ -86,7 +97,7 @@ final class BaseSeed {
   }
 
   private static void ssh(HostSeed seed, LabFrame lab, Path root) {
-    seed.file("/etc/sudoers.d/core", "core ALL=(ALL) NOPASSWD: ALL\n", "r--r-----")
+    seed.file("/etc/sudoers.d/core", SUDOERS, "r--r-----")
         .file("/home/core/.ssh/authorized_keys", lab.ssh().authorizedKey() + "\n")
         .file("/etc/ssh/sshd_config", HostSeed.resource("host/sshd_config"));
     for (String own : List.of("/home/core", "/home/core/.ssh", "/home/core/.ssh/authorized_keys")) {

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 interface EtcdFiles {
   String UNIT = "/etc/systemd/system/etcd.service";
 
-  /** RHEL's, where etcd's tools are in no folder of root's path. */
-  String SUDOERS = "Defaults secure_path = /sbin:/bin:/usr/sbin:/usr/bin\n";
+  /** RHEL's for scripts too, where etcd's tools are in no folder of root's path. */
+  String SUDOERS = "Defaults!ALL secure_path = /sbin:/bin:/usr/sbin:/usr/bin\n";
 
   /** Writes them; the settings have the names of variables. */
   void write(HostSeed seed, Map<String, String> settings);

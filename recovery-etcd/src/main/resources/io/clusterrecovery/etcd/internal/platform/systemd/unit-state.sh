@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Prints how often a unit was restarted, the path of etcdctl, and the telling lines of its log. Argument: the unit.
+# Prints how often a unit was restarted, the path of etcdctl, and the telling lines of its log.
+# Arguments: the unit, etcdctl's name.
 systemctl show "$1" --property=NRestarts
-echo "etcdctl=$(command -v etcdctl)"
+echo "etcdctl=$(command -v "$2")"
 journalctl --unit="$1" --lines=3000 --output=short-unix --no-pager 2> /dev/null | telling

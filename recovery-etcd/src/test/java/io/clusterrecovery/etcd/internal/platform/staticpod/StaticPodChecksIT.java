@@ -76,7 +76,7 @@ class StaticPodChecksIT {
     assertThat(joinRefusals(URI.create("https://127.0.0.9:2380")))
         .singleElement()
         .asString()
-        .contains("The certificate of the new member master-0");
+        .contains("The certificate of member master-0");
   }
 
   @Test
