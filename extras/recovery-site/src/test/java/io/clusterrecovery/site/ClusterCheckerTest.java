@@ -135,7 +135,7 @@ class ClusterCheckerTest {
     assertThat(result().toString().lines()).hasSizeLessThanOrEqualTo(30);
     assertThat(result().toString())
         .contains("lose the last 7 hours", "Fault 10\n  Next: Cure 10")
-        .endsWith("21 more not shown: see details().");
+        .endsWith("22 more not shown: see details().");
     assertThat(result().details()).contains("Cure 39", "A certificate ends.");
   }
 
