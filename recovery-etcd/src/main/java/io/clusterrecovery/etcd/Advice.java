@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param text when to take this way, what it does and what it loses
  * @param hosts the hosts that the action is for; for a restore, the one to restore on
- * @param lost for a restore, the hosts that must be off
+ * @param lost for a restore, the hosts that must be off; for a replacement, those that are removed
+ *     first
  * @param reinstalled hosts that answer and have no etcd set up, so that they join as new masters
  * @param former for a restore, members that only the snapshot lists, and that must be off
  * @param commands what a person runs on hosts

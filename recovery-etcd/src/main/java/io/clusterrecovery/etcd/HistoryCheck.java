@@ -15,10 +15,14 @@ import io.clusterrecovery.etcd.internal.history.HistoryGuard;
 import io.clusterrecovery.etcd.internal.history.HistoryRules;
 import io.clusterrecovery.etcd.internal.history.KnownHost;
 import io.clusterrecovery.etcd.internal.history.MemberHistory;
+import io.clusterrecovery.etcd.internal.history.PresentMembers;
+import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -82,6 +86,48 @@ public final class HistoryCheck implements RecoveryStep<List<String>> {
    */
   public List<String> findPrevailing() {
     return guard.observe(List.of()).prevailing();
+  }
+
+  /**
+   * {@return the newest member list on the hosts} It is empty if none was read, or if the hosts
+   * have the data of several clusters.
+   *
+   * @param retired takes each given member that was removed and fenced while the cluster served
+   */
+  public List<EtcdMember> findMembers(Consumer<String> retired) {
+    PresentMembers present = new PresentMembers(guard.observe(List.of()).histories());
+    present.retired().forEach(retired);
+    return present.listed();
+  }
+
+  /**
+   * {@return whether the data on a host proves to be of a cluster}
+   *
+   * @param uid that of the cluster's namespace {@code kube-system}
+   * @param memberIds members that the cluster has had; they decide for data without a readable UID
+   */
+  public boolean findsCluster(String uid, Set<String> memberIds) {
+    RestoreMethod method = guard.observer().members().method();
+    return guard.known().stream()
+        .anyMatch(
+            known ->
+                guard
+                    .observer()
+                    .observe(List.of(known))
+                    .get(0)
+                    .history()
+                    .filter(
+                        data ->
+                            PresentMembers.descends(
+                                data,
+                                uid,
+                                memberIds,
+                                () ->
+                                    SurvivorData.of(known.host(), method)
+                                            instanceof SurvivorData.Read read
+                                        ? read.data().stored().removed()
+                                        : Set.of()))
+                    .isPresent());
   }
 
   /**

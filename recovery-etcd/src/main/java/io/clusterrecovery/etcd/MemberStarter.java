@@ -121,6 +121,14 @@ public interface MemberStarter {
     }
 
     /**
+     * {@return the peer URLs that this etcd advertises besides the given one} The member is added
+     * with all of them.
+     */
+    default List<URI> furtherPeerUrls() {
+      return List.of();
+    }
+
+    /**
      * {@return the change that moves old data aside before the member is added; empty if there is
      * no old data}
      */

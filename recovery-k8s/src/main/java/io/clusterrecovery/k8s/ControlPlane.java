@@ -2,6 +2,7 @@ package io.clusterrecovery.k8s;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Prepared;
@@ -110,6 +111,21 @@ public final class ControlPlane implements RecoveryStep<Readiness> {
     return new ApiCalls(api, RunContext.standalone())
         .read("read the node " + node, () -> api.find("/api/v1/nodes/" + node))
         .map(reply -> JsonDocument.created(reply.body()));
+  }
+
+  /**
+   * Adds labels and taints to a Node, written as {@link #readMarks} gives them. Tries once.
+   *
+   * @return why that has failed, such as before the kubelet has registered; empty after success
+   */
+  public static Optional<String> addMarks(ApiClient client, String node, List<String> marks) {
+    try {
+      return NodeMarks.write(KubeApi.of(requireNonNull(client, "client")), node, marks)
+          ? Optional.empty()
+          : Optional.of("its kubelet has not registered");
+    } catch (ApiFailure e) {
+      return Optional.of(FailureText.of(e));
+    }
   }
 
   /**

@@ -14,10 +14,12 @@ import io.clusterrecovery.backup.internal.collect.Gaps;
 import io.clusterrecovery.backup.internal.collect.KubeadmConfiguration;
 import io.clusterrecovery.backup.internal.collect.MasterFiles;
 import io.clusterrecovery.backup.internal.collect.YamlText;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.SnapshotSender;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.MasterIdentity;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterHost;
 import java.time.Instant;
@@ -103,6 +105,15 @@ record BackupLook(
     BackupPlatform platform = BackupPlatform.of(cluster);
     List<MasterFile> files = masters.stream().flatMap(one -> one.files().stream()).toList();
     List<String> gaps = new ArrayList<>(silent);
+    if (platform.collectsFiles()) {
+      sender.members().stream()
+          .filter(member -> member.started() && member.votes() && !isDescribed(member))
+          .forEach(
+              member ->
+                  gaps.add(
+                      "The backup lacks the files of %s. etcd lists that member, and the SDK has not found its host."
+                          .formatted(member.name())));
+    }
     gaps.addAll(rules.gaps(previous));
     masters.forEach(one -> gaps.addAll(one.gaps()));
     gaps.addAll(Gaps.of(files));
@@ -131,5 +142,16 @@ record BackupLook(
             List.of()),
         files,
         kubeadm);
+  }
+
+  private boolean isDescribed(EtcdMember member) {
+    return cluster.hosts().stream()
+        .anyMatch(
+            host ->
+                List.of(host.member(), cluster.platform().memberName(host.name()))
+                        .contains(member.name())
+                    || host.peerUrl().filter(member.peerUrls()::contains).isPresent()
+                    || MasterIdentity.of(host.master()).isAt(member.peerUrls())
+                    || MasterIdentity.of(host.master()).isAt(member.clientUrls()));
   }
 }

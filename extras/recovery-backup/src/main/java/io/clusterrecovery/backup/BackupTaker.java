@@ -113,11 +113,15 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
     Envelope.requireZstd();
     Optional<SigningKey> key = settings.section().path("signingKey").map(SigningKey::read);
     List<String> warnings = new ArrayList<>();
-    BackupLook look = UnreadNotes.collect(warnings::add, () -> BackupLook.at(cluster, settings));
+    ClusterDescription present = cluster.withPresentMasters();
+    present.warnings().stream()
+        .filter(warning -> !cluster.warnings().contains(warning))
+        .forEach(warnings::add);
+    BackupLook look = UnreadNotes.collect(warnings::add, () -> BackupLook.at(present, settings));
     SenderRules rules = look.senders().rules();
     warnings.addAll(rules.warnings());
     Optional<Backup> previous =
-        previous(run.clock().now(), new AbandonedBackups(cluster, look.senders()), warnings::add);
+        previous(run.clock().now(), new AbandonedBackups(present, look.senders()), warnings::add);
     Optional<Refusal> loss =
         previous.flatMap(backup -> rules.lossSince(backup.name(), backup.revision()));
     List<Refusal> refusals = refusals(key);
@@ -219,7 +223,7 @@ public final class BackupTaker implements RecoveryStep<TakenBackup> {
       Path database = folder.file(Contents.SNAPSHOT);
       Path resources = folder.file(Contents.STATIC_RESOURCES);
       OpenShift4Snapshot.save(
-              cluster.connect(contents.manifest().member()), database, resources, run)
+              look.cluster().connect(contents.manifest().member()), database, resources, run)
           .ifPresent(
               why ->
                   gaps.add(

@@ -13,6 +13,7 @@ import io.clusterrecovery.backup.internal.archive.SignatureFile;
 import io.clusterrecovery.backup.internal.archive.SigningKey;
 import io.clusterrecovery.backup.internal.setup.EmptyHosts;
 import io.clusterrecovery.backup.internal.setup.FirstMasters;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.Ages;
 import io.clusterrecovery.site.BackupFinder;
 import io.clusterrecovery.site.ClusterDescription;
@@ -64,12 +65,19 @@ public final class SiteBackupFinder implements BackupFinder {
 
   @Override
   public Map<String, String> members(ClusterDescription cluster, Found backup) {
+    return signatureOf(cluster, backup).map(SignatureFile::signedMembers).orElse(Map.of());
+  }
+
+  @Override
+  public List<EtcdMember> locateMembers(ClusterDescription cluster, Found backup) {
+    return signatureOf(cluster, backup).map(SignatureFile::locatedMembers).orElse(List.of());
+  }
+
+  private static Optional<SignatureFile> signatureOf(ClusterDescription cluster, Found backup) {
     return ClusterBackups.of(cluster)
         .catalog(Instant.now())
         .named(backup.name())
-        .flatMap(StoredBackup::signed)
-        .map(SignatureFile::signedMembers)
-        .orElse(Map.of());
+        .flatMap(StoredBackup::signed);
   }
 
   private static String describe(Backup newest, Catalog catalog) {

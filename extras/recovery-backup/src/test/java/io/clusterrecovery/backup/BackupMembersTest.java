@@ -40,6 +40,13 @@ class BackupMembersTest {
       assertThat(text).as("the lines that earlier releases read").startsWith(earlier);
       assertThat(finder.members(cluster, finder.newest(cluster).orElseThrow()))
           .isEqualTo(known ? Map.of("a1", "m ä=0\n", "c3", "") : Map.of());
+      assertThat(finder.locateMembers(cluster, finder.newest(cluster).orElseThrow()))
+          .isEqualTo(known ? List.of(member("a1", "m ä=0\n"), member("c3", "")) : List.of());
+
+      Files.writeString(file, text.replace("10.0.0.1", "10.0.0.9"));
+      assertThat(finder.locateMembers(cluster, finder.newest(cluster).orElseThrow()))
+          .hasSize(2)
+          .allMatch(member -> member.peerUrls().isEmpty());
     }
   }
 

@@ -63,7 +63,7 @@ final class DiagnoseCommand implements Callable<Integer> {
           "a diagnosis decrypts no backup. Leave out --snapshot: with a site file, it finds the newest backup in the store");
     }
     ClusterReader reader = ssh.reader();
-    try (ClusterDescription cluster = output.await(() -> site.open(reader, file))) {
+    try (ClusterDescription cluster = output.await(() -> site.open(reader, file, output.command))) {
       ClusterDiagnoser.Builder diagnoser =
           ClusterDiagnoser.on(cluster).lost(lost.toArray(String[]::new));
       file.ifPresent(diagnoser::snapshot);

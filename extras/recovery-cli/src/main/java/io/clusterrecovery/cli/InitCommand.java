@@ -1,9 +1,11 @@
 package io.clusterrecovery.cli;
 
 import io.clusterrecovery.OwnerOnly;
+import io.clusterrecovery.site.ClusterDescription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -21,8 +23,10 @@ final class InitCommand implements Callable<Integer> {
   @Mixin Output output = new Output();
   @Mixin SshOptions ssh = new SshOptions();
 
-  @Parameters(paramLabel = "HOST", description = "A master, as ssh calls it.")
-  String target = "";
+  @Parameters(
+      paramLabel = SiteArgument.LABEL,
+      description = "A master, as ssh calls it; or a site file, whose copy gets today's masters.")
+  SiteArgument site = new SiteArgument("", Path.of(""));
 
   @Option(
       names = {"-o", "--output"},
@@ -35,7 +39,7 @@ final class InitCommand implements Callable<Integer> {
     if (file != null && Files.exists(file)) {
       throw new IllegalArgumentException(file + " exists already; name another file");
     }
-    String text = ssh.reader().siteFile(target);
+    String text = site.isFile() ? updated() : ssh.reader().siteFile(site.typed());
     if (file != null) {
       Files.createFile(file, OwnerOnly.file(file));
       Files.writeString(file, text);
@@ -53,5 +57,11 @@ final class InitCommand implements Callable<Integer> {
                   : "Written to %s. Read it, and fill in what it lacks.%n".formatted(file));
     }
     return 0;
+  }
+
+  private String updated() {
+    try (ClusterDescription cluster = site.open(ssh.reader(), Optional.empty())) {
+      return cluster.text();
+    }
   }
 }

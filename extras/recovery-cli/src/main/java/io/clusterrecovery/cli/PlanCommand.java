@@ -30,7 +30,8 @@ final class PlanCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     ClusterReader reader = run.applyTo(ssh.reader());
-    try (ClusterDescription cluster = output.await(() -> site.open(reader, options.snapshot()))) {
+    try (ClusterDescription cluster =
+        output.await(() -> site.open(reader, options.snapshot(), output.command))) {
       return detail.show(
           output.await(
               () ->

@@ -35,7 +35,7 @@ public final class PromptAccess {
 
   /** {@return the cluster of a site file or a master} */
   public ClusterDescription open(String site) {
-    return new SiteArgument(site, OptionValues.path(site)).open(options.reader(), Optional.empty());
+    return new SiteArgument(site, OptionValues.path(site)).read(options.reader(), Optional.empty());
   }
 
   /** {@return a host as the SSH configuration describes it} */

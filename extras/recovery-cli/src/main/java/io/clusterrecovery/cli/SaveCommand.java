@@ -33,7 +33,7 @@ final class SaveCommand implements Callable<Integer> {
     if (Files.exists(file)) {
       throw new IllegalArgumentException(file + " exists already; name another file");
     }
-    try (ClusterDescription cluster = site.open(ssh.reader(), Optional.empty())) {
+    try (ClusterDescription cluster = site.open(ssh.reader(), Optional.empty(), output.command)) {
       output.print(
           InspectCommand.facts(Snapshot.save(cluster.etcd(master.of(cluster, site)), file), file));
       return 0;

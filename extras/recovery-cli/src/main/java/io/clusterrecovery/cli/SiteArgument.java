@@ -1,11 +1,15 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.backup.ClusterBackups;
+import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.site.ClusterDescription;
 import io.clusterrecovery.site.ClusterReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The argument that names a cluster: a site file, or a host.
@@ -35,6 +39,30 @@ public record SiteArgument(String typed, Path path) {
    * @param snapshot names the members if the host cannot
    */
   ClusterDescription open(ClusterReader reader, Optional<Path> snapshot) {
+    return open(reader, snapshot, CommandSpec.create());
+  }
+
+  /** {@return the cluster with its present masters, and those of the file that a command names} */
+  ClusterDescription open(ClusterReader reader, Optional<Path> snapshot, CommandSpec command) {
+    List<Master> fresh = RemedyArguments.masters(valuesOf(command, RemedyArguments.NEW));
+    ClusterDescription written = read(reader, snapshot);
+    try {
+      return QuickLook.run(() -> written.withPresentMasters(valuesOf(command, "MASTER"), fresh));
+    } catch (RuntimeException e) {
+      written.close();
+      throw e;
+    }
+  }
+
+  private static List<String> valuesOf(CommandSpec command, String label) {
+    return command.args().stream()
+        .filter(argument -> argument.paramLabel().equals(label))
+        .flatMap(argument -> argument.stringValues().stream())
+        .toList();
+  }
+
+  /** {@return the cluster as it is written} For a file, this connects to nothing. */
+  ClusterDescription read(ClusterReader reader, Optional<Path> snapshot) {
     snapshot.filter(file -> !ClusterBackups.isBackup(file)).ifPresent(reader::snapshot);
     return isFile() ? reader.read(path) : reader.discover(typed);
   }

@@ -34,12 +34,12 @@ class RecoverTest {
     }
     Files.writeString(
         folder.resolve("site.yaml"),
-        "platform: systemd\nmasters: {a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3}\n");
+        "platform: systemd\nmasters: {a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3}\nssh: {config: config}\n");
+    Files.writeString(folder.resolve("config"), "ProxyCommand false\n");
   }
 
   @Test
   void check_noMasterCanBeAsked_endsWith4AndReplacesOldMetrics() throws Exception {
-    Files.writeString(folder.resolve("config"), "ProxyCommand false\n");
     Path metrics = Files.writeString(folder.resolve("check.prom"), "old");
 
     assertThat(

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** Writes a diagnosis' remedies as the Java that a person types at the prompt. */
 record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
-  private static final String CLUSTER = "cluster.description()";
+
   private static final String ANY_MASTER = "new Master(NAME, ADDRESS)";
 
   /** {@return the lines up to the plan; empty for advice that is carried out on a host} */
@@ -30,7 +30,7 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
               List.of(
                   "Remedy.renewing(%s%s)"
                       .formatted(
-                          CLUSTER, advice.hosts().isEmpty() ? "" : ", " + quote(advice.hosts())));
+                          cluster(), advice.hosts().isEmpty() ? "" : ", " + quote(advice.hosts())));
           case ADD, REPLACE, REMOVE -> change(advice);
           case RESTORE_OWN_DATA -> restore(advice, source("fromOwnData()"));
           case RESTORE_DATABASE_COPY -> restore(advice, source("fromDatabaseCopy()"));
@@ -49,9 +49,10 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
   }
 
   private List<String> change(Advice advice) {
-    List<String> calls = new ArrayList<>(List.of("MasterChange.of(%s)".formatted(CLUSTER)));
+    List<String> calls = new ArrayList<>(List.of("MasterChange.of(%s)".formatted(cluster())));
     AdviceRemedies.kept(advice, found)
         .ifPresent(name -> calls.add("keepClusterOf(%s)".formatted(quote(name))));
+    advice.lost().forEach(name -> calls.add("remove(%s)".formatted(quote(name))));
     for (String name : advice.hosts()) {
       Optional<String> fresh =
           advice.needs() == Advice.Need.HOST
@@ -94,7 +95,7 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
             remedies
                 .fileFor(advice)
                 .map(file -> source("fromSnapshot(Path.of(%s))".formatted(quote(file.toString()))))
-                .or(() -> remedies.backup().map(AdviceCalls::backup))
+                .or(() -> remedies.backup().map(this::backup))
                 .orElse(source("fromSnapshot(Path.of(FILE))")));
     AdviceRemedies.Accepted accepted = remedies.accepted(advice, found);
     accepted
@@ -112,16 +113,21 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
     return calls;
   }
 
-  private static List<String> backup(BackupFinder.Found newest) {
+  private List<String> backup(BackupFinder.Found newest) {
     return List.of(
-        "ClusterBackups.of(%s)".formatted(CLUSTER),
+        "ClusterBackups.of(%s)".formatted(cluster()),
         "opener(%s)".formatted(quote(newest.name())),
         "key(AgeKey.read(Path.of(FILE))).open()",
-        "restoring(ClusterRestore.of(%s))".formatted(CLUSTER));
+        "restoring(ClusterRestore.of(%s))".formatted(cluster()));
   }
 
-  private static List<String> source(String call) {
-    return List.of("ClusterRestore.of(%s)".formatted(CLUSTER), restoring(call));
+  private List<String> source(String call) {
+    return List.of("ClusterRestore.of(%s)".formatted(cluster()), restoring(call));
+  }
+
+  private String cluster() {
+    return "cluster.description()"
+        + (remedies.cluster().outdatedWarning().isPresent() ? ".withPresentMasters()" : "");
   }
 
   private static String restoring(String call) {
@@ -129,7 +135,7 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
   }
 
   private String master(String name) {
-    return "%s.host(%s).master()".formatted(CLUSTER, quote(name));
+    return "%s.host(%s).master()".formatted(cluster(), quote(name));
   }
 
   private static String quote(List<String> texts) {

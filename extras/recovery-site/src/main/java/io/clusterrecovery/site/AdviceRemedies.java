@@ -102,6 +102,7 @@ record AdviceRemedies(
   private Remedy change(Advice advice, EtcdDiagnosis found) {
     MasterChange change = MasterChange.of(cluster);
     kept(advice, found).ifPresent(change::keepClusterOf);
+    advice.lost().forEach(change::remove);
     for (String name : advice.hosts()) {
       Optional<Master> fresh =
           Optional.of(cluster.host(name).master())
@@ -228,7 +229,12 @@ record AdviceRemedies(
               List.of());
       case ADD ->
           add(advice, same.isEmpty() ? List.of() : List.of(String.join(",", same)), options);
-      case REPLACE -> recover("replace", List.of(hosts), options);
+      case REPLACE ->
+          Stream.concat(
+                  recover("remove", List.of(String.join(",", advice.lost())), List.of()).stream()
+                      .filter(any -> !advice.lost().isEmpty()),
+                  recover("replace", List.of(hosts), options).stream())
+              .toList();
       case RESUME ->
           advice.commands().stream()
               .map(command -> command.words().stream().map(Quoting::ifNeeded).toList())

@@ -5,6 +5,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.EtcdMember;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +44,16 @@ public interface BackupFinder {
    */
   default Map<String, String> members(ClusterDescription cluster, Found backup) {
     return Map.of();
+  }
+
+  /**
+   * {@return the members in a backup, with their URLs as far as it has recorded them; by default
+   * none} Decrypts nothing.
+   *
+   * @param backup the result of {@link #newest}
+   */
+  default List<EtcdMember> locateMembers(ClusterDescription cluster, Found backup) {
+    return List.of();
   }
 
   /**

@@ -52,6 +52,13 @@ public final class ClusterChecker {
     this.maxAge = Objects.requireNonNullElse(settings.maxAge, USUAL_AGE);
   }
 
+  private ClusterChecker(ClusterChecker settings, ClusterDescription cluster) {
+    this.cluster = cluster;
+    this.key = settings.key;
+    this.snapshot = settings.snapshot;
+    this.maxAge = settings.maxAge;
+  }
+
   /** {@return a builder} The description stays the caller's. */
   public static Builder on(ClusterDescription cluster) {
     return new Builder(requireNonNull(cluster, "cluster"));
@@ -68,7 +75,14 @@ public final class ClusterChecker {
         () ->
             Forecasts.make(
                 "check the recovery",
-                run -> cluster.connections().resources().whileOpen(() -> check(run))));
+                run ->
+                    cluster
+                        .connections()
+                        .resources()
+                        .whileOpen(
+                            () ->
+                                new ClusterChecker(this, cluster.withPresentMasters())
+                                    .check(run))));
   }
 
   private RecoveryReadiness check(RunContext run) {

@@ -52,8 +52,11 @@ final class ClusterConnections implements AutoCloseable {
   private final Map<RemoteHost, Duration> withoutEtcdAt = new ConcurrentHashMap<>();
   private final Map<Master, String> etcdAddresses = new ConcurrentHashMap<>();
   private final Map<Master, RemoteHost> lent = new ConcurrentHashMap<>();
-  private final Map<Master, ApiTunnel> apiTunnels = new ConcurrentHashMap<>();
-  private final OpenResources resources = new OpenResources();
+  private final Map<Master, ApiTunnel> apiTunnels;
+  private final Map<Login, RemoteHost> logins;
+  private final OpenResources resources;
+
+  private record Login(String target, boolean brief) {}
 
   /**
    * Connects to nothing yet.
@@ -66,8 +69,26 @@ final class ClusterConnections implements AutoCloseable {
     this.site = site;
     this.access = access.with(site.top().section("ssh"));
     this.discovered = !open.isEmpty();
+    this.apiTunnels = new ConcurrentHashMap<>();
+    this.logins = new ConcurrentHashMap<>();
+    this.resources = new OpenResources();
     hosts.putAll(open);
     open.forEach(this::closeLater);
+  }
+
+  private ClusterConnections(SiteDocument site, ClusterConnections shared) {
+    this.site = site;
+    this.caller = shared.caller;
+    this.access = shared.access;
+    this.discovered = shared.discovered;
+    this.apiTunnels = shared.apiTunnels;
+    this.logins = shared.logins;
+    this.resources = shared.resources;
+  }
+
+  /** {@return the connections of the same site with other masters} No host needs a second login. */
+  ClusterConnections sharedWith(SiteDocument other) {
+    return new ClusterConnections(other, this);
   }
 
   /** {@return whether the description comes from a host, and not from a site file} */
@@ -122,7 +143,9 @@ final class ClusterConnections implements AutoCloseable {
    * a host is therefore called by its address.
    */
   private RemoteHost open(Master master, String target, boolean brief) {
-    RemoteHost host = closeLater(target, access.open(target, brief));
+    RemoteHost host =
+        logins.computeIfAbsent(
+            new Login(target, brief), any -> closeLater(target, access.open(target, brief)));
     boolean resolved =
         described(master)
             .map(known -> !known.ssh().equals(target))
@@ -178,6 +201,13 @@ final class ClusterConnections implements AutoCloseable {
   }
 
   private String chooseTarget(ClusterHost host) {
+    int at = host.ssh().lastIndexOf('@') + 1;
+    if (!discovered
+        && access.own().apply(host.ssh()) == null
+        && access.lacksAlias(host.ssh().substring(at), host.master().address())) {
+      return host.ssh().substring(0, at)
+          + access.target(host.master().address(), host.master().address());
+    }
     return !namesTarget(host)
             && !hosts.containsKey(host.ssh())
             && access.standsFor(host.name(), host.ssh())
@@ -210,6 +240,12 @@ final class ClusterConnections implements AutoCloseable {
     if (known != null && !isOutdated(host)) {
       return known;
     }
+    return readSetup(master);
+  }
+
+  /** {@return the set-up as it is now} A successor may have taken the host's address. */
+  EtcdSetup readSetup(Master master) {
+    RemoteHost host = host(master);
     EtcdSetup read = EtcdSetup.on(host, site.platform().method(site.platformSettings()));
     setups.put(host, read);
     if (read.member().isEmpty()) {

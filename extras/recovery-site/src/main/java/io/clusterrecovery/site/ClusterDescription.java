@@ -2,16 +2,23 @@ package io.clusterrecovery.site;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.EtcdCluster;
 import io.clusterrecovery.internal.shared.Arbiters;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.MasterNames;
+import io.clusterrecovery.internal.shared.Quoting;
+import io.clusterrecovery.internal.shared.ReadOnlyWork;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +42,19 @@ public final class ClusterDescription implements AutoCloseable {
   private final ClusterConnections connections;
   private @Nullable List<String> warnings;
 
+  /** What a site file has described; null if this is that description, or there is no file. */
+  private final @Nullable ClusterDescription written;
+
   ClusterDescription(SiteDocument site, String source, ClusterConnections connections) {
+    this(site, source, connections, null);
+  }
+
+  private ClusterDescription(
+      SiteDocument site,
+      String source,
+      ClusterConnections connections,
+      @Nullable ClusterDescription written) {
+    this.written = written;
     this.site = site;
     this.source = source;
     this.connections = connections;
@@ -61,6 +80,74 @@ public final class ClusterDescription implements AutoCloseable {
   /** {@return the cluster of a host} See {@link ClusterReader#discover(RemoteHost)}. */
   public static ClusterDescription discover(RemoteHost host) {
     return reader().discover(host);
+  }
+
+  /**
+   * {@return this cluster with the masters that it has now} The search starts at a site file's
+   * masters, and goes on to the members that etcd or the newest backup lists, and to the cluster's
+   * endpoint. One of the {@link #warnings} names the differences. Connects to the hosts, and
+   * changes nothing.
+   *
+   * <p>Both descriptions share their connections, so closing one closes both. A description that
+   * was discovered, or has come from this method, returns itself.
+   */
+  public ClusterDescription withPresentMasters() {
+    return withPresentMasters(List.of(), List.of());
+  }
+
+  /**
+   * {@return the same for a remedy}
+   *
+   * @param named the masters that the remedy names; they stay, although etcd may no longer list
+   *     them
+   * @param fresh its new masters; an earlier attempt may have made them members, and they stay new
+   */
+  public ClusterDescription withPresentMasters(Collection<String> named, Collection<Master> fresh) {
+    if (hasPresentMasters()) {
+      return this;
+    }
+    List<ClusterHost> present = ReadOnlyWork.run(() -> new MasterSearch(this).find(named, fresh));
+    SiteDocument now = present.equals(hosts()) ? site : site.rewritten(present);
+    return new ClusterDescription(now, source, connections.sharedWith(now), this);
+  }
+
+  /** {@return this description with the masters that a remedy has left} */
+  ClusterDescription withHosts(List<ClusterHost> present) {
+    ClusterDescription known = new ClusterDescription(site.withHosts(present), source, connections);
+    return new ClusterDescription(known.site, source, connections, known);
+  }
+
+  boolean hasPresentMasters() {
+    return written != null || connections.isDiscovered();
+  }
+
+  /** {@return the one warning of a site file whose masters have changed} */
+  Optional<String> outdatedWarning() {
+    List<Master> now = SiteAssembly.masters(hosts());
+    List<Master> before = written == null ? now : SiteAssembly.masters(written.hosts());
+    String differences =
+        Stream.of(
+                tellOnly(now, before, "also uses "),
+                tellOnly(before, now, "leaves out the former "))
+            .flatMap(Optional::stream)
+            .collect(Collectors.joining(", and "));
+    String arguments =
+        Stream.concat(Stream.of(source), connections.access().options().stream())
+            .map(Quoting::ifNeeded)
+            .collect(Collectors.joining(" "));
+    return differences.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The site file is out of date: the SDK %s. 'recover init %s' prints the file with today's masters."
+                .formatted(differences, arguments));
+  }
+
+  private static Optional<String> tellOnly(List<Master> these, List<Master> others, String verb) {
+    return these.stream()
+        .filter(master -> !others.contains(master))
+        .map(master -> "%s (%s)".formatted(master.name(), master.address()))
+        .reduce((one, next) -> one + ", " + next)
+        .map(verb::concat);
   }
 
   /** {@return how the hosts run etcd} */
@@ -113,7 +200,10 @@ public final class ClusterDescription implements AutoCloseable {
    */
   public synchronized List<String> warnings() {
     if (warnings == null) {
-      warnings = SiteKeys.findWarnings(site);
+      warnings =
+          written == null
+              ? SiteKeys.findWarnings(site)
+              : Stream.concat(written.warnings().stream(), outdatedWarning().stream()).toList();
     }
     return warnings;
   }

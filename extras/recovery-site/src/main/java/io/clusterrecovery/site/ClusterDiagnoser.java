@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.RestoreMethod;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.LibraryConflicts;
+import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.SetOnce;
 import io.clusterrecovery.internal.shared.UnreadNotes;
 import io.clusterrecovery.site.internal.check.Chain;
@@ -63,6 +64,28 @@ public final class ClusterDiagnoser {
    * @throws RefusedException if the snapshot cannot be used, or the platform has no diagnosis
    */
   public Diagnosis diagnose() {
+    Diagnosis found = diagnoseDescribed();
+    if (cluster.hasPresentMasters() || !mayLackMasters(found)) {
+      return found;
+    }
+    ClusterDescription present = QuickLook.run(() -> cluster.withPresentMasters(lost, List.of()));
+    if (present.hosts().equals(cluster.hosts())) {
+      return found;
+    }
+    Builder again = on(present);
+    present.hosts().stream().map(ClusterHost::name).filter(lost::contains).forEach(again::lost);
+    snapshot.ifPresent(again::snapshot);
+    again.hashLarge = hashLarge;
+    return again.build().diagnoseDescribed();
+  }
+
+  private static boolean mayLackMasters(Diagnosis found) {
+    return !Set.of(Situation.HEALTHY, Situation.MINORITY_BROKEN).contains(found.situation())
+        || found.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.UNDESCRIBED_MEMBER)
+        || found.members().stream().anyMatch(member -> member.etcd() == MemberHealth.Etcd.REMOVED);
+  }
+
+  private Diagnosis diagnoseDescribed() {
     Set<String> notes = new ConcurrentSkipListSet<>();
     return LibraryConflicts.refusing(
         () ->
@@ -168,7 +191,7 @@ public final class ClusterDiagnoser {
     }
     return new Diagnosis(
         new AdviceRemedies(cluster, snapshot, lost, backup),
-        NewestBackup.advised(found, backup),
+        NewestBackup.advised(found, backup, newest.awaitUndescribed()),
         new Chain(List.copyOf(links)),
         List.copyOf(notes),
         List.copyOf(unproven));

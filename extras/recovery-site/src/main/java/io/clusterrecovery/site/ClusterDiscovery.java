@@ -39,7 +39,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,6 +50,10 @@ final class ClusterDiscovery {
   private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(2);
 
   private static final String NODE = HostScripts.load(ClusterDiscovery.class, "node-name.sh");
+
+  private static final String ENDPOINT = HostScripts.load(ClusterDiscovery.class, "endpoint.sh");
+  private static final Pattern SERVER =
+      Pattern.compile("https://(\\[[0-9a-fA-F:]+]|[A-Za-z0-9.-]+)");
 
   private final String target;
   private final String user;
@@ -281,7 +287,7 @@ final class ClusterDiscovery {
         .orElse(List.of());
   }
 
-  private static List<EtcdMember> listed(Supplier<List<EtcdMember>> list) {
+  static List<EtcdMember> listed(Supplier<List<EtcdMember>> list) {
     try {
       return list.get();
     } catch (RefusedException e) {
@@ -337,6 +343,11 @@ final class ClusterDiscovery {
         members.add(asked);
       }
     }
+    if (theirs.isEmpty() && own.platform().hasKubeadmCertificates()) {
+      behindEndpoint(own.platform()).stream()
+          .filter(member -> find(members, member).isEmpty())
+          .forEach(members::add);
+    }
     if (members.isEmpty() && own.setup().member().isEmpty()) {
       throw refused(
           Code.FILE_UNREADABLE,
@@ -344,6 +355,38 @@ final class ClusterDiscovery {
           "Name another master, or give a snapshot.");
     }
     return withItself(own, members);
+  }
+
+  /** After {@code kubeadm init} in place of a join, only the endpoint leads to the real cluster. */
+  private List<EtcdMember> behindEndpoint(PlatformType platform) {
+    return otherHosts
+        .askAll(
+            endpoints(seed).stream().map(address -> other(address, address)).toList(),
+            host -> Optional.of(told(host, platform).members()))
+        .stream()
+        .flatMap(reply -> reply.answer().stream())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** {@return the addresses of the cluster's endpoint as a master sees it, besides its own} */
+  static List<String> endpoints(RemoteHost host) {
+    List<String> found =
+        SERVER
+            .matcher(runScript(host, "reading the cluster's endpoint", ENDPOINT).text())
+            .results()
+            .map(server -> server.group(1).replaceAll("[\\[\\]]", ""))
+            .distinct()
+            .flatMap(
+                name ->
+                    Master.isIpAddress(name)
+                        ? Stream.of(name)
+                        : NameLookup.findOrNote(host, name, LOOKUP_LIMIT).stream())
+            .filter(ClusterDiscovery::isOfOneHost)
+            .distinct()
+            .toList();
+    List<String> own = found.isEmpty() ? List.of() : node(host);
+    return found.stream().filter(address -> !own.contains(address)).toList();
   }
 
   /**
@@ -506,16 +549,25 @@ final class ClusterDiscovery {
   }
 
   private Optional<String> address(EtcdMember member) {
+    return address(member, this::address);
+  }
+
+  /** {@return an address in a member's URLs, or else that of a name in them} */
+  static Optional<String> address(EtcdMember member, Function<URI, Optional<String>> resolver) {
     List<URI> urls =
         Stream.concat(member.clientUrls().stream(), member.peerUrls().stream()).toList();
     return urls.stream()
         .flatMap(url -> literal(url).stream())
         .findFirst()
-        .or(() -> urls.stream().flatMap(url -> address(url).stream()).findFirst());
+        .or(() -> urls.stream().flatMap(url -> resolver.apply(url).stream()).findFirst());
+  }
+
+  private Optional<String> address(URI url) {
+    return address(url, seed);
   }
 
   /** Members reach each other by the resolver of their hosts. */
-  private Optional<String> address(URI url) {
+  static Optional<String> address(URI url, RemoteHost seed) {
     return literal(url)
         .or(
             () ->

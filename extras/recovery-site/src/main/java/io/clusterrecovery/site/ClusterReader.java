@@ -210,10 +210,31 @@ public final class ClusterReader {
   public String siteFile(String host) {
     HostAccess access = access();
     try (RemoteHost seed = access.open(host, false)) {
-      return new ClusterDiscovery(host, seed, access, platforms(), Optional.ofNullable(snapshot))
-          .text(/* lasting= */ true);
+      return corrected(
+          new ClusterDiscovery(host, seed, access, platforms(), Optional.ofNullable(snapshot))
+              .text(/* lasting= */ true),
+          host,
+          seed);
     } finally {
       access.closeIdle();
+    }
+  }
+
+  /** A host that has left its cluster still has the old list. The other hosts have today's. */
+  private String corrected(String text, String target, RemoteHost seed) {
+    String alias = target.substring(target.lastIndexOf('@') + 1);
+    Function<String, @Nullable RemoteHost> others = hosts;
+    Path name = Path.of("site.yaml");
+    try (ClusterDescription cluster =
+        described(
+            SiteDocument.parse(text, name, name, platforms(), Master::isIpAddress),
+            target,
+            access(each -> each.equals(alias) ? seed : others.apply(each)),
+            Map.of())) {
+      return cluster.withPresentMasters().text();
+    } catch (InvalidSiteException incomplete) {
+      // Its comments say what a person has to fill in.
+      return text;
     }
   }
 

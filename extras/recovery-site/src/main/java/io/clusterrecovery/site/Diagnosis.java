@@ -182,7 +182,13 @@ public final class Diagnosis {
   private String text(UnaryOperator<String> words, Function<Advice, List<String>> commands) {
     ClusterDescription cluster = remedies.cluster();
     // The reader of the site file has shown its warnings.
-    List<String> news = notes.stream().filter(note -> !cluster.warnings().contains(note)).toList();
+    List<String> news =
+        notes.stream()
+            .filter(
+                note ->
+                    !cluster.warnings().contains(note)
+                        || cluster.outdatedWarning().equals(Optional.of(note)))
+            .toList();
     return new DiagnosisText(
             headline(),
             found,

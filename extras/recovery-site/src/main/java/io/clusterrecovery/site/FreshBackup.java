@@ -116,10 +116,7 @@ record FreshBackup(RecoverySite site, SiteSettings settings) {
                         .connections()
                         .described(master)
                         .orElseGet(() -> newHost(cluster, master))));
-    return new ClusterDescription(
-        cluster.site().withHosts(List.copyOf(hosts.values())),
-        cluster.source(),
-        cluster.connections());
+    return cluster.withHosts(List.copyOf(hosts.values()));
   }
 
   private ClusterHost newHost(ClusterDescription cluster, Master master) {

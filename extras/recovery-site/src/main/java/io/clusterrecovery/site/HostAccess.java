@@ -27,6 +27,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -183,26 +184,65 @@ record HostAccess(
         || !configured(name).containsKey("controlpath")) {
       return false;
     }
-    List<String> words = command(name);
-    words.addAll(1, List.of("-O", "check"));
+    return askSsh(name, "-O", "check").isPresent();
+  }
+
+  /**
+   * {@return what the system's ssh prints with options that open no connection; empty if it fails}
+   */
+  private Optional<String> askSsh(String target, String... options) {
+    List<String> words = command(target);
+    words.addAll(1, List.of(options));
     try {
-      Process ssh =
-          new ProcessBuilder(words)
-              .redirectErrorStream(true)
-              .redirectOutput(Redirect.DISCARD)
-              .start();
+      Process ssh = new ProcessBuilder(words).redirectError(Redirect.DISCARD).start();
       try {
         return Concurrently.join(
-            ssh.onExit()
-                .thenApply(ended -> ended.exitValue() == 0)
-                .completeOnTimeout(false, BRIEF_LIMIT.toSeconds(), TimeUnit.SECONDS));
+            Concurrently.start(
+                    () ->
+                        ssh.inputReader(StandardCharsets.UTF_8)
+                            .lines()
+                            .collect(Collectors.joining("\n")))
+                .thenCombine(
+                    ssh.onExit(),
+                    (out, ended) -> Optional.of(out).filter(any -> ended.exitValue() == 0))
+                .completeOnTimeout(Optional.empty(), BRIEF_LIMIT.toSeconds(), TimeUnit.SECONDS));
       } finally {
         ssh.destroy();
       }
     } catch (IOException e) {
       // The login names a missing ssh.
+      return Optional.empty();
+    }
+  }
+
+  /** {@return whether a name leads nowhere on this machine, as the alias of a colleague does} */
+  boolean lacksAlias(String alias, String address) {
+    if (!alias.matches(ALIAS)
+        || Master.isIpAddress(alias)
+        || !Master.isIpAddress(address)
+        || !hostName(alias).equals(alias)
+        || proxyOf(alias).isPresent()
+        || !resolve(alias).isEmpty()) {
       return false;
     }
+    // The system's ssh reads more files and keywords than the SDK does.
+    return !has(SshChoice.SYSTEM_SSH)
+        || askSsh(alias, "-G")
+            .filter(
+                all ->
+                    all.lines().anyMatch(("hostname " + alias)::equalsIgnoreCase)
+                        && all.lines().noneMatch(line -> line.matches("proxy(jump|command) .*")))
+            .isPresent();
+  }
+
+  /** {@return the address to which this machine's SSH configuration and resolver lead a name} */
+  Optional<String> findAddress(String name) {
+    return name.matches(ALIAS)
+        ? resolveBriefly(hostName(name)).stream()
+            .map(InetAddress::getHostAddress)
+            .filter(address -> !IpAddresses.isOfEveryHost(address))
+            .findFirst()
+        : Optional.empty();
   }
 
   /**
@@ -254,11 +294,13 @@ record HostAccess(
   }
 
   static boolean resolvesTo(String name, String address) {
-    List<InetAddress> found =
-        Concurrently.join(
-            Concurrently.start(() -> resolve(name))
-                .completeOnTimeout(List.of(), RESOLVING_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
-    return IpAddresses.parse(address).filter(found::contains).isPresent();
+    return IpAddresses.parse(address).filter(resolveBriefly(name)::contains).isPresent();
+  }
+
+  private static List<InetAddress> resolveBriefly(String name) {
+    return Concurrently.join(
+        Concurrently.start(() -> resolve(name))
+            .completeOnTimeout(List.of(), RESOLVING_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
   }
 
   private static List<InetAddress> resolve(String name) {

@@ -6,6 +6,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
+import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.MemberHealth;
 import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -40,6 +41,16 @@ final class NewestBackup {
                 finder
                     .newest(cluster)
                     .map(found -> new Newest(found, finder.members(cluster, found))));
+  }
+
+  /**
+   * Begins to ask for the newest backup's members. There are none after a failure, which {@link
+   * #await} tells.
+   */
+  static CompletableFuture<List<EtcdMember>> locateMembers(ClusterDescription cluster) {
+    return ask(finder -> finder.newest(cluster).map(found -> finder.locateMembers(cluster, found)))
+        .exceptionally(told -> Optional.empty())
+        .thenApply(members -> members.orElse(List.of()));
   }
 
   private static <T> CompletableFuture<Optional<T>> ask(
@@ -132,10 +143,22 @@ final class NewestBackup {
         found.snapshot());
   }
 
+  /** {@return the names of its members that the description lacks} */
+  List<String> awaitUndescribed() {
+    List<String> described = cluster.etcdHosts().stream().map(cluster::memberOf).toList();
+    return awaitMembers().values().stream()
+        .filter(name -> !name.isEmpty() && !described.contains(name))
+        .sorted()
+        .toList();
+  }
+
   /**
    * {@return the diagnosis with the advice to recover on empty hosts, if no host has a member left}
+   *
+   * @param others the members that only the backup lists
    */
-  static EtcdDiagnosis advised(EtcdDiagnosis found, Optional<BackupFinder.Found> backup) {
+  static EtcdDiagnosis advised(
+      EtcdDiagnosis found, Optional<BackupFinder.Found> backup, List<String> others) {
     boolean noneLeft =
         found.members().stream()
             .allMatch(
@@ -153,11 +176,15 @@ final class NewestBackup {
     Advice onEmptyHosts =
         new Advice(
             Advice.Action.RESTORE_SNAPSHOT,
-            "If all masters are gone for good, make sure that they stay off. Then restore the backup on empty hosts. This loses all changes after the backup.",
+            "If all masters are gone for good, make sure that they stay off. Then restore the backup on empty hosts. This loses all changes after the backup."
+                + (others.isEmpty()
+                    ? ""
+                    : " The backup also lists %s, which the SDK has not found running, and which must be off too."
+                        .formatted(String.join(", ", others))),
             List.of(),
             found.members().stream().map(MemberHealth::name).toList(),
             List.of(),
-            List.of(),
+            others,
             List.of(),
             Advice.Need.HOST);
     return new EtcdDiagnosis(

@@ -5,12 +5,17 @@ import io.clusterrecovery.Master;
 import io.clusterrecovery.internal.shared.DnsName;
 import io.clusterrecovery.internal.shared.ShortList;
 import io.clusterrecovery.site.ClusterHost.Role;
+import io.clusterrecovery.site.internal.sitefile.NewSiteFile;
 import io.clusterrecovery.site.internal.sitefile.SiteValue;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -266,6 +271,53 @@ record SiteDocument(
 
   SiteDocument withHosts(List<ClusterHost> others) {
     return new SiteDocument(text, top, platform, others, rolesGiven);
+  }
+
+  /**
+   * {@return this file with other masters, also in its text} Other keys keep their line numbers in
+   * messages.
+   */
+  SiteDocument rewritten(List<ClusterHost> present) {
+    String now = top.replaceIn(text, "masters", present.stream().map(this::entry).toList());
+    SiteSection changed = top.withKeyOf(now, "masters");
+    SiteSection masters = changed.section("masters");
+    return new SiteDocument(
+        now,
+        changed,
+        platform,
+        masters.keys().stream().map(name -> host(masters, name, address -> true)).toList(),
+        rolesGiven);
+  }
+
+  private String entry(ClusterHost host) {
+    SiteSection masters = top.section("masters");
+    Optional<SiteSection> old =
+        Optional.of(host.name())
+            .filter(
+                name ->
+                    SiteAssembly.masters(hosts).contains(host.master()) && masters.isSection(name))
+            .map(masters::section);
+    String address = host.master().address();
+    List<String> values = new ArrayList<>(List.of("address: " + NewSiteFile.quoted(address)));
+    BiConsumer<String, Optional<String>> add =
+        (key, value) -> value.ifPresent(given -> values.add(key + ": " + NewSiteFile.plain(given)));
+    old.map(section -> section.texts("alsoAt"))
+        .filter(more -> !more.isEmpty())
+        .ifPresent(
+            more -> values.add("alsoAt: " + more.stream().map(NewSiteFile::quoted).toList()));
+    add.accept("member", Optional.of(host.member()).filter(member -> !member.equals(host.name())));
+    if (rolesGiven) {
+      values.add("roles: " + host.roles().toString().toLowerCase(Locale.ROOT));
+    }
+    add.accept(
+        "ssh",
+        host.ssh().equals(address)
+            ? old.flatMap(section -> section.optional("ssh"))
+            : Optional.of(host.ssh()));
+    add.accept("peerUrl", host.peerUrl().map(URI::toString));
+    add.accept("dns", host.dns());
+    add.accept("instance", old.flatMap(section -> section.optional("instance")));
+    return "%s: {%s}".formatted(NewSiteFile.plain(host.name()), String.join(", ", values));
   }
 
   SiteSection platformSettings() {

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * The task to correct a site file whose masters have changed. A remedy that has discovered its
- * cluster leaves the task too, because the nightly backup has a site file.
+ * cluster leaves the task too, because the nightly backup has a site file. An old file works only
+ * while it or the newest backup leads to a present master.
  */
 final class SiteFileTask {
 

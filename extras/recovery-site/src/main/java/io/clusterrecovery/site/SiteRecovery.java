@@ -81,8 +81,9 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
               "delete the leases of controllers that have ended, and suspend webhooks whose service is down")
           .describe(
               RecoveryPart.API.title(),
-              "wait until it works on %s, with its controllers".formatted(apiHosts().get(0).name()))
-          .api(found -> api(at(found)))
+              "wait until it works on %s, with its controllers".formatted(apiHosts().get(0).name())
+                  + (settings.joinsByKubeadm() ? RestoredNodes.INTENT : ""))
+          .api(found -> new RestoredNodes(site, settings, found.restored()).addTo(api(at(found))))
           .cleaning(found -> cleaner(afterRestore(at(found), found.masters()), LOCKS))
           .describe(RecoveryPart.CLEANING.title(), cleaningIntent());
     } else {
@@ -341,6 +342,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
               .formatted(names(settings.remaining())));
     }
     probeTunnels(rejoining, plan);
+    layout().description().flatMap(ClusterDescription::outdatedWarning).ifPresent(plan::warn);
     masterNames().addTo(plan);
     if (layout().stacked()) {
       layout().retired().forEach(master -> plan.remains(retirementTask(master)));

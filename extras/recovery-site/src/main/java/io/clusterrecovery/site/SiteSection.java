@@ -10,10 +10,13 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -82,6 +85,52 @@ public final class SiteSection {
       throw new InvalidSiteException(
           "%s is not valid YAML: %s.".formatted(file, FailureText.of(e)));
     }
+  }
+
+  /**
+   * {@return the file's text with these entries in the map of a key} The rest keeps its comments.
+   */
+  String replaceIn(String text, String key, List<String> lines) {
+    NodeTuple entry = Objects.requireNonNull(entries.get(key));
+    MappingNode map = (MappingNode) entry.getValueNode();
+    int start = text.offsetByCodePoints(0, map.getStartMark().getIndex());
+    int end = text.offsetByCodePoints(0, map.getEndMark().getIndex());
+    if (text.substring(start, end).matches("(?s)(.*\\s)?&\\S.*")) {
+      // Another key may use an anchor of this map, so all are written anew.
+      return keys().stream()
+          .map(
+              each ->
+                  each
+                      + ":\n"
+                      + (each.equals(key) ? String.join("\n", lines) : yaml(each)).indent(2))
+          .collect(Collectors.joining());
+    }
+    if (map.getFlowStyle() == DumperOptions.FlowStyle.FLOW) {
+      return text.substring(0, start) + "{" + String.join(", ", lines) + "}" + text.substring(end);
+    }
+    // A block ends at the next key, so it includes the comments above that key.
+    for (int last = text.lastIndexOf('\n', end - 1);
+        last > start && text.substring(last, end).matches("(?s)\\s*(#.*)?");
+        last = text.lastIndexOf('\n', end - 1)) {
+      end = last;
+    }
+    String indent = "\n" + " ".repeat(entry.getKeyNode().getStartMark().getColumn() + 2);
+    return text.substring(0, start).stripTrailing()
+        + indent
+        + String.join(indent, lines)
+        + text.substring(end);
+  }
+
+  /** {@return this top of a file, with one key as another text has it} */
+  SiteSection withKeyOf(String text, String key) {
+    SiteSection changed = parse(text, file, origin);
+    entries.forEach(
+        (other, entry) -> {
+          if (!other.equals(key)) {
+            changed.entries.put(other, entry);
+          }
+        });
+    return changed;
   }
 
   private static Yaml yaml() {

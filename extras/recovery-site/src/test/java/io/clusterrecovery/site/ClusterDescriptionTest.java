@@ -12,12 +12,14 @@ import io.clusterrecovery.site.ClusterHost.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterDescriptionTest {
   @TempDir Path folder;
@@ -175,5 +177,38 @@ class ClusterDescriptionTest {
 
   private ClusterDescription read(String text) throws IOException {
     return ClusterDescription.read(Files.writeString(folder.resolve("site.yaml"), text));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', ops@127.0.0.1",
+    "Host m.invalid;HostName 127.0.0.2, ops@m.invalid",
+    "ProxyCommand false, ops@m.invalid"
+  })
+  void target_aliasOfAColleague_isTheAddressUnlessItMayLeadSomewhere(String config, String target)
+      throws IOException {
+    Files.writeString(folder.resolve("config"), config.replace(';', '\n'));
+    try (ClusterDescription cluster =
+        read(
+            "platform: kubeadm\nssh: {config: config}\nmasters: {m: {address: 127.0.0.1, ssh: ops@m.invalid}}")) {
+      assertThat(cluster.connections().target(cluster.host("m").master())).isEqualTo(target);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "masters: {a: {address: 10.0.0.1, instance: i-0a}, b: 10.0.0.2}\n# kept\nplatform: kubeadm",
+        "# 😀\r\nmasters: # kept\r\n    a:\r\n      address: 10.0.0.1\r\n      instance: i-0a\r\n    b: 10.0.0.2 # old\r\nplatform: kubeadm",
+        "masters:\n  a: {address: 10.0.0.1, instance: i-0a}\n  b: 10.0.0.2\n\n# kept\nplatform: kubeadm\n",
+        "# kept\nplatform: kubeadm\nmasters:\n  a: {address: 10.0.0.1, instance: i-0a}\n  b: 10.0.0.2",
+        "# kept\nplatform: kubeadm\nmasters:\n  a: {address: 10.0.0.1, instance: i-0a, ssh: &x m}\n  b: 10.0.0.2\nssh: {user: *x}"
+      })
+  void rewritten_anyStyle_changesOnlyTheMasters(String text) throws IOException {
+    try (ClusterDescription old = read(text);
+        ClusterDescription now = read(old.site().rewritten(List.of(old.host("a"))).text())) {
+      assertThat(now.hosts()).containsExactly(old.host("a"));
+      assertThat(now.text()).contains("instance: i-0a", text.contains("&") ? "user:" : "# kept");
+    }
   }
 }

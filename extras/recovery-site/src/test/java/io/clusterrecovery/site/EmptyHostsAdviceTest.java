@@ -30,6 +30,7 @@ class EmptyHostsAdviceTest {
             Situation.UNKNOWN, "", List.of(member), List.of(), List.of(), Optional.empty());
     BackupFinder.Found backup = new BackupFinder.Found("newest", Instant.EPOCH, 1, "", true);
 
-    assertThat(NewestBackup.advised(found, Optional.of(backup)).advice()).hasSize(offers);
+    assertThat(NewestBackup.advised(found, Optional.of(backup), List.of()).advice())
+        .hasSize(offers);
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class OpenTasks {
   /** The task after the masters have changed. */
   public static final String CORRECT_SITE_FILE =
-      "Correct 'masters' in your site file, if you keep one: backups need that list. 'recover init HOST' reads it from a working master.";
+      "Correct 'masters' in your site file, if you keep one: the search for the cluster starts there. 'recover init SITE.yaml' prints it with today's masters.";
 
   private OpenTasks() {}
 

@@ -133,12 +133,15 @@ class CheckInMemoryTest {
   }
 
   @Test
-  void check_siteLacksAMember_namesBothLists() {
+  void check_siteLacksAMember_checksItAndWarns() {
     InMemoryCluster cluster = start("a", "b", "c");
 
-    assertThat(check(cluster, cluster.saveSnapshot(), "a", "b").findings(Answer.NOT_READY))
-        .extracting(Finding::found)
-        .contains("etcd has the members a, b, c, but the site describes a, b.");
+    RecoveryReadiness found = check(cluster, cluster.saveSnapshot(), "a", "b");
+
+    assertThat(found.findings(Answer.NOT_READY))
+        .extracting(Finding::code)
+        .doesNotContain(Code.MEMBER_UNKNOWN);
+    assertThat(found.warnings()).anyMatch(warning -> warning.contains("also uses c"));
   }
 
   @Test

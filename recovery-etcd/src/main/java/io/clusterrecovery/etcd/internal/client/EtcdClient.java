@@ -81,7 +81,7 @@ public interface EtcdClient extends AutoCloseable {
   boolean deleteUnchanged(String key, long revision);
 
   /** Adds a member and gives its id; etcd before 3.4 has no learners and adds a voter always. */
-  String add(URI peerUrl, EtcdMember.Role role);
+  String add(URI peerUrl, EtcdMember.Role role, URI... furtherUrls);
 
   /** Makes a learner a voter. */
   void promote(String memberId);

@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -278,10 +279,11 @@ public final class JetcdClient implements EtcdClient {
   }
 
   @Override
-  public String add(URI peerUrl, EtcdMember.Role role) {
+  public String add(URI peerUrl, EtcdMember.Role role, URI... furtherUrls) {
     MemberAddRequest request =
         MemberAddRequest.newBuilder()
             .addPeerURLs(peerUrl.toString())
+            .addAllPeerURLs(Stream.of(furtherUrls).map(URI::toString).toList())
             .setIsLearner(role == EtcdMember.Role.LEARNER)
             .build();
     return Long.toHexString(

@@ -75,7 +75,7 @@ record CureRules(ClusterLook seen, Roster roster) {
               Kind.UNDESCRIBED_MEMBER,
               serving,
               "etcd has a member that the description lacks: %s.".formatted(entry.phrase()),
-              "Correct 'masters' in the site file: 'recover init %s' prints today's masters. Or diagnose %<s without a site file."
+              "Run 'recover diagnose %s', which finds the members from there. If the member's address is unknown there too, add it to 'masters' in a site file."
                   .formatted(serving),
               List.of()));
     }

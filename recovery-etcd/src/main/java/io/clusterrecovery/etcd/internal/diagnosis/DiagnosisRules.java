@@ -124,7 +124,7 @@ public final class DiagnosisRules {
   }
 
   private List<Advice> withQuorumOnThisPlatform() {
-    List<Advice> usual = withQuorum();
+    List<Advice> usual = new BareHosts(roster).adapt(withQuorum());
     return seen.operator()
         .map(operator -> new OperatorRules(seen, roster, operator).adapt(usual))
         .orElse(usual);
@@ -399,6 +399,7 @@ public final class DiagnosisRules {
     boolean onlyLack =
         seen.operator().isEmpty()
             && unstarted.size() == 1
+            && !unstarted.get(0).service().bare()
             && roster.votes(unstarted.get(0))
             && !roster.soundVoters().isEmpty()
             && roster

@@ -202,7 +202,8 @@ record MemberObserver(RestoreMethod method, EtcdService service, List<ClusterIde
                         cause.cure(),
                         on(name, cause.commands())))
             .toList(),
-        state.arbiter());
+        state.arbiter(),
+        state.bare());
   }
 
   private static List<HostCommand> on(String name, List<HostCommand> commands) {

@@ -384,8 +384,10 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
   private Advice restore(
       Action action, MemberLook on, String sentence, List<String> former, Need needs) {
     List<MemberLook> silent = roster.those(look -> look.host() == Host.SILENT);
+    List<MemberLook> bare = roster.those(look -> look.service().bare());
     List<MemberLook> joining =
-        roster.those(look -> look.host() == Host.ANSWERS && !look.equals(on));
+        roster.those(
+            look -> look.host() == Host.ANSWERS && !look.equals(on) && !bare.contains(look));
     String text =
         silent.isEmpty()
             ? sentence.substring(0, 1).toUpperCase(Locale.ROOT) + sentence.substring(1)
@@ -399,12 +401,15 @@ record RestoreAdviceRules(ClusterLook seen, Roster roster, boolean vouched, bool
         text
             + (action == Action.RESTORE_SNAPSHOT ? tellUnusableCopy() : "")
             + rejoining(joining)
+            + (bare.isEmpty()
+                ? ""
+                : " This leaves out %s, where etcd is not installed.".formatted(words(bare)))
             + (isFenced(on)
                 ? " An earlier run has fenced %s: the plan says how to lift the fence."
                     .formatted(on.name())
                 : ""),
         List.of(on.name()),
-        Roster.names(silent),
+        Roster.names(Stream.concat(silent.stream(), bare.stream()).toList()),
         Advices.reinstalled(joining),
         former,
         List.of(),

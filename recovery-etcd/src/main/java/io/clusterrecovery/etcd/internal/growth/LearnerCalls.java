@@ -68,7 +68,12 @@ final class LearnerCalls {
                     client -> {
                       Optional<EtcdMember> listed = listed(client);
                       return Poll.done(
-                          listed.isPresent() ? listed.get().id() : client.add(peerUrl(), role));
+                          listed.isPresent()
+                              ? listed.get().id()
+                              : client.add(
+                                  peerUrl(),
+                                  role,
+                                  growth.start().furtherPeerUrls().toArray(URI[]::new)));
                     }));
   }
 

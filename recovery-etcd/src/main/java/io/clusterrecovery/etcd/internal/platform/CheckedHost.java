@@ -11,7 +11,9 @@ import io.clusterrecovery.etcd.internal.host.PeerNameRules;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
+import io.clusterrecovery.etcd.internal.status.LocalClient;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 
 /** A host on which a run will start etcd, after the checks that each start needs. */
@@ -37,6 +39,22 @@ record CheckedHost(RemoteHost host, EtcdRuntime etcd, HostFacts facts, RestorePa
         .forEach(plan::refuse);
     RestorePaths paths = RestorePaths.of(dataDir.get(), runFolder, facts.runFolderOnSameDevice());
     return Optional.of(new CheckedHost(host, etcd, facts, paths));
+  }
+
+  /**
+   * {@return the other peer URLs in etcd's settings} Settings without the given one are outdated,
+   * or another host's.
+   */
+  List<URI> peerUrlsBesides(URI given) {
+    List<URI> all =
+        LocalClient.parse(
+            etcd.settings()
+                .flatMap(settings -> settings.value("initial-advertise-peer-urls"))
+                .orElse(""));
+    return all.stream()
+        .filter(url -> all.contains(given) && !url.equals(given))
+        .distinct()
+        .toList();
   }
 
   DataSwap swap() {

@@ -22,6 +22,7 @@ import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Join;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.TakenPort;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ record StandardJoin(
     CheckedHost checked,
     Join join,
     Optional<Change> clearing,
+    List<URI> furtherPeerUrls,
     RunContext run)
     implements Start {
 
@@ -84,7 +86,13 @@ record StandardJoin(
           "Once %s votes, the SDK enables these units there if they run: %s."
               .formatted(member.name(), String.join(", ", join.bootUnits())));
     }
-    return new StandardJoin(reader, checked.get(), join, clearing, run);
+    return new StandardJoin(
+        reader,
+        checked.get(),
+        join,
+        clearing,
+        checked.get().peerUrlsBesides(member.peerUrl()),
+        run);
   }
 
   /** Checks the certificate that etcd would show. etcd itself reports one that cannot be read. */

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param controls how a person starts and stops etcd there
  * @param causes what the platform itself knows to be wrong there
  * @param arbiter whether the host only votes, so that the platform restores nothing there
+ * @param bare whether a person has to install etcd before the host can join
  */
 public record ServiceState(
     Supervision supervision,
@@ -23,7 +24,20 @@ public record ServiceState(
     EtcdLog log,
     Controls controls,
     List<Cause> causes,
-    boolean arbiter) {
+    boolean arbiter,
+    boolean bare) {
+
+  /** The state of a host on a platform that sets etcd up by itself. */
+  public ServiceState(
+      Supervision supervision,
+      String version,
+      int restarts,
+      EtcdLog log,
+      Controls controls,
+      List<Cause> causes,
+      boolean arbiter) {
+    this(supervision, version, restarts, log, controls, causes, arbiter, false);
+  }
 
   /** The state of a host that is no arbiter. */
   public ServiceState(

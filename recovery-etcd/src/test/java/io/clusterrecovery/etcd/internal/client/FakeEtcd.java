@@ -254,7 +254,7 @@ public final class FakeEtcd {
     }
 
     @Override
-    public String add(URI peerUrl, EtcdMember.Role role) {
+    public String add(URI peerUrl, EtcdMember.Role role, URI... furtherUrls) {
       atEachCall.run();
       events.add("add");
       String id = String.valueOf(++added);

@@ -100,6 +100,44 @@ class DiagnosisRulesTest {
         .isEqualTo(Optional.ofNullable(action).map(expected -> expected + " " + hosts));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "serves, serves, CURE [c] []",
+    "serves, damaged, REPLACE [b] [c]",
+    "stopped, damaged, RESTORE_OWN_DATA [a] [c]"
+  })
+  void decide_hostNeedsAnInstallation_doesNotLetItJoin(String a, String b, String expected) {
+    MemberLook like = answering("c", ProcessState.NOT_INSTALLED, Data.UNKNOWN, Optional.empty());
+    ServiceState service =
+        new ServiceState(
+            ServiceState.Supervision.NOT_INSTALLED,
+            "",
+            0,
+            EtcdLog.EMPTY,
+            ServiceState.Controls.NONE,
+            List.of(),
+            false,
+            true);
+    MemberLook bare =
+        new MemberLook(
+            "c",
+            "c",
+            peerUrl("c"),
+            like.status(),
+            like.history(),
+            like.progress(),
+            like.hash(),
+            service,
+            List.of(),
+            List.of(),
+            List.of());
+
+    Advice first = decide(look("a", a), look("b", b), bare).advice().get(0);
+
+    assertThat(first.action() + " " + first.hosts() + " " + first.lost()).isEqualTo(expected);
+    assertThat(first.reinstalled()).isEmpty();
+  }
+
   /** All advice, in order. "unlisted" is a host that etcd does not list, and whose pod waits. */
   @ParameterizedTest
   @CsvSource(

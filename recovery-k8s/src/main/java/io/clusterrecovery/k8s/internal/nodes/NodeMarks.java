@@ -1,11 +1,13 @@
 package io.clusterrecovery.k8s.internal.nodes;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.clusterrecovery.Master;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.k8s.internal.api.JsonDocument;
 import io.clusterrecovery.k8s.internal.api.KubeApi;
 import io.clusterrecovery.k8s.internal.api.Pages;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,40 @@ public final class NodeMarks {
     Concurrently.map(others, master -> api.find("/api/v1/nodes/" + master.name()))
         .forEach(found -> found.ifPresent(reply -> add(reply.body(), marks)));
     return marks;
+  }
+
+  /** Adds marks, as {@link #read} writes them, and tells whether there is such a Node. */
+  public static boolean write(KubeApi api, String name, Collection<String> marks) {
+    String path = "/api/v1/nodes/" + name;
+    return api.find(path).map(reply -> api.put(path, marked(reply.body(), marks))).isPresent();
+  }
+
+  static JsonObject marked(JsonObject node, Collection<String> marks) {
+    JsonObject changed = node.deepCopy();
+    JsonArray taints = new JsonArray();
+    JsonDocument.objects(node, "spec", "taints").forEach(taints::add);
+    for (String mark : marks) {
+      String[] parts = mark.split("[=:]", 2);
+      if (mark.endsWith("=")) {
+        child(child(changed, "metadata"), "labels").addProperty(parts[0], "");
+      } else {
+        JsonObject taint = new JsonObject();
+        taint.addProperty("key", parts[0]);
+        taint.addProperty("effect", parts[1]);
+        if (!taints.contains(taint)) {
+          taints.add(taint);
+        }
+      }
+    }
+    child(changed, "spec").add("taints", taints);
+    return changed;
+  }
+
+  private static JsonObject child(JsonObject parent, String key) {
+    if (!parent.has(key)) {
+      parent.add(key, new JsonObject());
+    }
+    return parent.getAsJsonObject(key);
   }
 
   private static void add(JsonObject node, Map<Master, Set<String>> marks) {

@@ -3,6 +3,7 @@ package io.clusterrecovery.backup.internal.archive;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.clusterrecovery.etcd.EtcdMember;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +29,9 @@ import java.util.stream.Stream;
  *     recorded
  * @param membersSignature of all lines before it. Earlier releases skip both lines, and check only
  *     the first signature
+ * @param urls the members' URLs as {@code ID=PEERS=CLIENTS}, URL-encoded and with commas; empty if
+ *     they were not recorded
+ * @param urlsSignature of all lines before it
  */
 public record SignatureFile(
     String cluster,
@@ -39,7 +44,9 @@ public record SignatureFile(
     String signer,
     String signature,
     String members,
-    String membersSignature) {
+    String membersSignature,
+    String urls,
+    String urlsSignature) {
   private static final String FORMAT = "cluster-recovery-backup";
 
   /** {@return the file for a backup, signed} */
@@ -57,6 +64,8 @@ public record SignatureFile(
                 key.signer(),
                 signature,
                 "",
+                "",
+                "",
                 "");
     return with.apply(key.sign(with.apply("").signedText().getBytes(UTF_8)));
   }
@@ -67,14 +76,59 @@ public record SignatureFile(
         listed.stream()
             .map(member -> member.id() + "=" + URLEncoder.encode(member.name(), UTF_8))
             .collect(Collectors.joining(" "));
-    Function<String, SignatureFile> with =
-        second ->
+    String places =
+        listed.stream()
+            .map(
+                member ->
+                    String.join(
+                        "=", member.id(), encode(member.peerUrls()), encode(member.clientUrls())))
+            .collect(Collectors.joining(" "));
+    BiFunction<String, String, SignatureFile> with =
+        (second, third) ->
             new SignatureFile(
                 cluster, time, revision, stale, gaps, length, sha256, signer, signature, line,
-                second);
+                second, places, third);
+    String ofMembers = key.sign(with.apply("", "").textWithMembers().getBytes(UTF_8));
     return listed.isEmpty()
         ? this
-        : with.apply(key.sign(with.apply("").textWithMembers().getBytes(UTF_8)));
+        : with.apply(ofMembers, key.sign(with.apply(ofMembers, "").textWithUrls().getBytes(UTF_8)));
+  }
+
+  private static String encode(List<URI> all) {
+    return all.stream()
+        .map(url -> URLEncoder.encode(url.toString(), UTF_8))
+        .collect(Collectors.joining(","));
+  }
+
+  private static List<URI> decode(String all) {
+    return Stream.of(all.split(",", -1))
+        .filter(url -> !url.isEmpty())
+        .map(url -> URI.create(URLDecoder.decode(url, UTF_8)))
+        .toList();
+  }
+
+  /**
+   * {@return the signed members, with their URLs if those are signed too} Their roles are not
+   * recorded.
+   */
+  public List<EtcdMember> locatedMembers() {
+    Map<String, String> names = signedMembers();
+    boolean located =
+        !urls.isEmpty()
+            && SigningKey.verifies(signer, textWithUrls().getBytes(UTF_8), urlsSignature);
+    return (located
+            ? Stream.of(urls.split(" ", -1))
+            : names.keySet().stream().sorted().map(id -> id + "=="))
+        .map(member -> member.split("=", 3))
+        .map(
+            parts ->
+                new EtcdMember(
+                    parts[0],
+                    names.getOrDefault(parts[0], ""),
+                    decode(parts[1]),
+                    decode(parts[2]),
+                    EtcdMember.Role.VOTER))
+        .toList();
   }
 
   /** {@return the members' names by their ids; none unless the backup's signer has signed them} */
@@ -121,7 +175,9 @@ public record SignatureFile(
           value.apply("signer"),
           value.apply("signature"),
           values.getOrDefault("members", ""),
-          values.getOrDefault("members-signature", ""));
+          values.getOrDefault("members-signature", ""),
+          values.getOrDefault("urls", ""),
+          values.getOrDefault("urls-signature", ""));
     } catch (DateTimeParseException | NumberFormatException e) {
       throw new IllegalArgumentException("its time or one of its numbers is not valid", e);
     }
@@ -148,6 +204,16 @@ public record SignatureFile(
 
   /** {@return the file's content} */
   public String text() {
+    return urls.isEmpty()
+        ? textBeforeUrls()
+        : textWithUrls() + "urls-signature: " + urlsSignature + "\n";
+  }
+
+  private String textWithUrls() {
+    return textBeforeUrls() + "urls: " + urls + "\n";
+  }
+
+  private String textBeforeUrls() {
     return members.isEmpty()
         ? textWithSignature()
         : textWithMembers() + "members-signature: " + membersSignature + "\n";

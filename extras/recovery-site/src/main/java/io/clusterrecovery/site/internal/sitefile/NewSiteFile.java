@@ -153,13 +153,13 @@ public final class NewSiteFile {
   }
 
   /** A host's words stay text. */
-  private static String plain(String text) {
+  public static String plain(String text) {
     return text.matches("[A-Za-z0-9/][A-Za-z0-9/._-]*") && !text.equalsIgnoreCase("null")
         ? text
         : quoted(text);
   }
 
-  private static String quoted(String text) {
+  public static String quoted(String text) {
     return "'" + Printable.line(text).replace("'", "''") + "'";
   }
 

@@ -80,8 +80,9 @@ public record SystemdService(String unit) implements EtcdService {
     HostAnswers answers = Concurrently.join(asked);
     EtcdLog log = EtcdLog.parse(answers.all("log"));
     String restarts = answers.text("NRestarts");
+    Supervision supervision = supervision(host, seen, log);
     return new ServiceState(
-        supervision(host, seen, log),
+        supervision,
         version,
         restarts.matches("\\d{1,9}") ? Integer.parseInt(restarts) : 0,
         log,
@@ -93,7 +94,9 @@ public record SystemdService(String unit) implements EtcdService {
             List.of(systemctl(host, "stop", unit)),
             "with 'journalctl -u %s'".formatted(unit),
             answers.text("etcdctl").isEmpty() ? "etcdctl" : answers.text("etcdctl")),
-        leftovers(host, seen));
+        leftovers(host, seen),
+        false,
+        supervision == Supervision.NOT_INSTALLED);
   }
 
   /** A unit that was killed has failed too, and a start is all that it needs. */

@@ -192,7 +192,7 @@ final class ModelClient implements EtcdClient {
   }
 
   @Override
-  public String add(URI peerUrl, EtcdMember.Role role) {
+  public String add(URI peerUrl, EtcdMember.Role role, URI... furtherUrls) {
     String id = world.etcd().newId();
     change(
         "member add",

@@ -1,0 +1,69 @@
+package io.clusterrecovery.etcd.internal.history;
+
+import io.clusterrecovery.etcd.EtcdMember;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Who belongs to a cluster today: pure functions of the data on its present and former hosts. */
+public record PresentMembers(List<MemberHistory> all) {
+
+  /** {@return the newest list; empty if there is none, or the hosts have several histories} */
+  public List<EtcdMember> listed() {
+    return newest().map(MemberHistory::members).orElse(List.of());
+  }
+
+  /** {@return the members that were removed and fenced, and not by a restore} */
+  public List<String> retired() {
+    return newest().stream()
+        .flatMap(
+            cluster ->
+                all.stream()
+                    .filter(
+                        one ->
+                            one.isFenced()
+                                && !cluster.lists(one)
+                                && one.clusterId().equals(cluster.clusterId())))
+        .filter(
+            one ->
+                all.stream()
+                    .flatMap(any -> any.restores().stream())
+                    .noneMatch(restore -> restore.supersedes(one)))
+        .map(MemberHistory::name)
+        .toList();
+  }
+
+  private Optional<MemberHistory> newest() {
+    return Histories.sides(all).size() > 1
+        ? Optional.empty()
+        : all.stream()
+            .filter(one -> !one.isFenced() && one.entry().isPresent())
+            .max(
+                Comparator.comparing(MemberHistory::serves)
+                    .thenComparing(one -> all.stream().noneMatch(other -> other.hasRemoved(one)))
+                    .thenComparingLong(MemberHistory::revision)
+                    .thenComparingInt(one -> one.removed().map(Set::size).orElse(0))
+                    .thenComparingInt(one -> one.members().size()));
+  }
+
+  /**
+   * {@return whether data has this UID or, without one, has ever had one of these members}
+   *
+   * @param removed reads the ids that its database has as removed
+   */
+  public static boolean descends(
+      MemberHistory data, String uid, Set<String> ids, Supplier<Set<String>> removed) {
+    return data.identity()
+        .map(own -> own.uid().equals(uid))
+        .orElseGet(
+            () ->
+                data.members().stream().map(EtcdMember::id).anyMatch(ids::contains)
+                    || data.restores().stream()
+                        .flatMap(restore -> restore.superseded().stream())
+                        .anyMatch(ids::contains)
+                    || !Collections.disjoint(removed.get(), ids));
+  }
+}
