@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ final class ChangeRecorder {
           Code.VERIFICATION_FAILED,
           Code.UNEXPECTED);
 
-  private final RunSettings settings;
+  private final Supplier<RunSettings> settings;
   private final String step;
   private final @Nullable ChangeRecorder outer;
   private final StepTasks tasks;
@@ -46,11 +47,12 @@ final class ChangeRecorder {
   /** The lists of unknown results that failures from before an undo still carry. */
   private final Set<String> outdated = new HashSet<>();
 
-  ChangeRecorder(RunSettings settings, String step, @Nullable ChangeRecorder outer) {
+  ChangeRecorder(Supplier<RunSettings> settings, String step, @Nullable ChangeRecorder outer) {
     this.settings = settings;
     this.step = step;
     this.outer = outer;
-    this.tasks = new StepTasks(settings.tasks(), step, outer == null ? null : outer.tasks);
+    this.tasks =
+        new StepTasks(() -> settings.get().tasks(), step, outer == null ? null : outer.tasks);
   }
 
   StepTasks tasks() {
@@ -66,10 +68,10 @@ final class ChangeRecorder {
       requireConfirmed(change);
     }
     tasks.beforeChange();
-    settings.memory().record(JournalEntry.Kind.INTENT, key(change), change.what());
+    settings.get().memory().record(JournalEntry.Kind.INTENT, key(change), change.what());
     begun(change);
-    settings.tell(new Event.ChangeStarted(settings.clock().now(), step, change));
-    Duration start = settings.clock().elapsed();
+    settings.get().tell(new Event.ChangeStarted(settings.get().clock().now(), step, change));
+    Duration start = settings.get().clock().elapsed();
     try {
       proveLocks(change);
       act.run();
@@ -82,18 +84,20 @@ final class ChangeRecorder {
     hasFailed = false;
     done(change);
     finished(change, Outcome.DONE, start);
-    settings.memory().record(JournalEntry.Kind.DONE, key(change), ChangeText.of(change));
+    settings.get().memory().record(JournalEntry.Kind.DONE, key(change), ChangeText.of(change));
   }
 
   /** Last before the change, because a question, the journal and a listener can all take long. */
   private void proveLocks(Change change) {
     try {
       settings
+          .get()
           .locks()
           .prove(
               change,
               hasFailed,
-              line -> settings.tell(new Event.Line(settings.clock().now(), step, line)));
+              line ->
+                  settings.get().tell(new Event.Line(settings.get().clock().now(), step, line)));
     } catch (RecoveryException e) {
       markUndone(change);
       throw e;
@@ -122,16 +126,16 @@ final class ChangeRecorder {
   }
 
   private void requireConfirmed(Change change) {
-    if (!settings.confirmation().asksAbout(step, change)) {
+    if (!settings.get().confirmation().asksAbout(step, change)) {
       return;
     }
-    if (!settings.confirmation().confirms(step, change)) {
+    if (!settings.get().confirmation().confirms(step, change)) {
       String found = "This change was not confirmed: " + change + ".";
       throw failure(
           Code.NOT_CONFIRMED, found, "Resume the run when you want to allow this change.", null);
     }
-    if (settings.confirmation() != Confirmation.ALL) {
-      settings.decided(step, Decision.Kind.CONFIRMED, change.toString());
+    if (settings.get().confirmation() != Confirmation.ALL) {
+      settings.get().decided(step, Decision.Kind.CONFIRMED, change.toString());
     }
   }
 
@@ -225,15 +229,20 @@ final class ChangeRecorder {
 
   private void recordFailure(Change change, RuntimeException failure) {
     try {
-      settings.memory().record(JournalEntry.Kind.FAILED, key(change), FailureText.of(failure));
+      settings
+          .get()
+          .memory()
+          .record(JournalEntry.Kind.FAILED, key(change), FailureText.of(failure));
     } catch (RecoveryException unwritten) {
       failure.addSuppressed(unwritten);
     }
   }
 
   private void finished(Change change, Outcome outcome, Duration start) {
-    Duration took = settings.clock().elapsed().minus(start);
-    settings.tell(new Event.ChangeFinished(settings.clock().now(), step, change, outcome, took));
+    Duration took = settings.get().clock().elapsed().minus(start);
+    settings
+        .get()
+        .tell(new Event.ChangeFinished(settings.get().clock().now(), step, change, outcome, took));
   }
 
   private String key(Change change) {

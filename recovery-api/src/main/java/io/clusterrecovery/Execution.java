@@ -39,6 +39,7 @@ final class Execution {
   private final AcceptedPlan accepted;
   private final ReportCollector collector;
   private final Results results = new Results();
+  private @Nullable KeptStep<?> kept;
 
   Execution(
       String name, List<RunbookStep<?>> steps, RunbookSettings settings, AcceptedPlan accepted) {
@@ -47,6 +48,12 @@ final class Execution {
     this.settings = settings;
     this.accepted = accepted;
     this.collector = new ReportCollector(StepOrders.names(steps));
+  }
+
+  /** Lets the first step use the preparation of the plan. */
+  Execution keeping(@Nullable KeptStep<?> first) {
+    kept = first;
+    return this;
   }
 
   /**
@@ -226,7 +233,10 @@ final class Execution {
       run.memory().record(JournalEntry.Kind.STEP, stepName, "");
       Optional.ofNullable(step.continues())
           .ifPresent(earlier -> run.memory().share(stepName, earlier));
-      outcome = step.run(RunContext.of(run).forStep(stepName), results, accepted);
+      outcome =
+          kept != null && kept.is(step)
+              ? kept.run(run, results, accepted)
+              : step.run(RunContext.of(run).forStep(stepName), results, accepted);
     } catch (RecoveryException e) {
       failure = e;
       outcome = Outcome.of(e);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,7 +35,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe; a step uses it from one thread.
  */
 public final class RunContext {
-  private final RunSettings settings;
+  /** Shared with the contexts that are derived from this one. See {@link #continueAs}. */
+  private final AtomicReference<RunSettings> settings;
+
   private final String step;
   private final ChangeRecorder changes;
   private final String system;
@@ -49,11 +52,25 @@ public final class RunContext {
   }
 
   private RunContext(RunSettings settings, String step, @Nullable ChangeRecorder outer) {
-    this(settings, step, new ChangeRecorder(settings, step, outer), "", new Scope());
+    this(new AtomicReference<>(settings), step, outer);
   }
 
   private RunContext(
-      RunSettings settings, String step, ChangeRecorder changes, String system, Scope scope) {
+      AtomicReference<RunSettings> settings, String step, @Nullable ChangeRecorder outer) {
+    this(
+        settings,
+        step,
+        new ChangeRecorder(() -> requireNonNull(settings.get()), step, outer),
+        "",
+        new Scope());
+  }
+
+  private RunContext(
+      AtomicReference<RunSettings> settings,
+      String step,
+      ChangeRecorder changes,
+      String system,
+      Scope scope) {
     this.settings = settings;
     this.step = step;
     this.changes = changes;
@@ -73,12 +90,12 @@ public final class RunContext {
 
   /** {@return the run's id} */
   public RunId runId() {
-    return settings.runId();
+    return settings().runId();
   }
 
   /** {@return the run's clock} */
   public Clock clock() {
-    return settings.clock();
+    return settings().clock();
   }
 
   /** {@return the step's name in events and in the journal} */
@@ -88,7 +105,7 @@ public final class RunContext {
 
   /** {@return the given limit, or the time until the run's deadline if that is shorter} */
   public Duration within(Duration limit) {
-    return settings.deadline().within(limit);
+    return settings().deadline().within(limit);
   }
 
   /**
@@ -96,13 +113,13 @@ public final class RunContext {
    * Confirmation} than {@link Confirmation#ALL}.
    */
   public boolean asksBeforeChanges() {
-    return settings.confirmation() != Confirmation.ALL;
+    return settings().confirmation() != Confirmation.ALL;
   }
 
   /** {@return the step's plan; if the current state cannot be read, the plan contains a refusal} */
   public Plan plan(RecoveryStep<?> step) {
     Plan plan = named(step).releasing(own -> own.prepare(step).plan());
-    return this.step.isEmpty() ? PlanMaker.named(plan, settings.decisions().by()) : plan;
+    return this.step.isEmpty() ? PlanMaker.named(plan, settings().decisions().by()) : plan;
   }
 
   /**
@@ -135,7 +152,7 @@ public final class RunContext {
 
   private void accepted(Plan plan) {
     String what = "the plan '%s' for %s".formatted(plan.operation(), plan.target());
-    String person = settings.decisions().by();
+    String person = settings().decisions().by();
     decided(Decision.Kind.ACCEPTED, PlanMaker.accepted(what, PlanMaker.of(plan), person));
   }
 
@@ -145,7 +162,7 @@ public final class RunContext {
       return own.releasing(act);
     }
     try {
-      return own.settings.locks().during(() -> own.releasing(act), own::line);
+      return own.settings().locks().during(() -> own.releasing(act), own::line);
     } catch (RecoveryException e) {
       // There is neither a result nor a report that could list them.
       own.remaining().forEach(task -> own.line(Plan.REMAINS + ": " + task));
@@ -159,12 +176,12 @@ public final class RunContext {
    */
   public void change(Change change, Runnable act) {
     stopIfInterrupted();
-    settings.locks().requireNoneLost();
+    settings().locks().requireNoneLost();
     Duration start = clock().elapsed();
     try {
       changes.perform(change, act);
     } finally {
-      settings.times().add(system, start, clock().elapsed());
+      settings().times().add(system, start, clock().elapsed());
     }
   }
 
@@ -192,10 +209,10 @@ public final class RunContext {
    *     Poll.Never}
    */
   public <T> T await(Wait wait, Supplier<Poll<T>> probe) {
-    return new Waiting<T>(settings, step, wait, changes, system)
+    return new Waiting<T>(settings(), step, wait, changes, system)
         .until(
             () -> {
-              settings.locks().requireNoneLost();
+              settings().locks().requireNoneLost();
               return probe.get();
             });
   }
@@ -232,7 +249,7 @@ public final class RunContext {
    * @throws RecoveryException at an interrupt during a pause, with the last failure as its cause
    */
   public <T> T retrying(String call, Retries retries, Supplier<T> attempt) {
-    RetryPause pause = new RetryPause(settings, step, changes, call);
+    RetryPause pause = new RetryPause(settings(), step, changes, call);
     return new TransientRetry<T>(call, retries).retry(attempt, pause::before);
   }
 
@@ -241,12 +258,12 @@ public final class RunContext {
    * this for random tokens and time stamps.
    */
   public String once(String key, Supplier<String> first) {
-    return settings.memory().once(settings.memory().keyOf(step, key), first);
+    return settings().memory().once(settings().memory().keyOf(step, key), first);
   }
 
   /** {@return the stored value for this key, if there is one} */
   public Optional<String> remembered(String key) {
-    return settings.memory().get(settings.memory().keyOf(step, key));
+    return settings().memory().get(settings().memory().keyOf(step, key));
   }
 
   /**
@@ -281,7 +298,7 @@ public final class RunContext {
    *     "released the controllers"
    */
   public void decided(Decision.Kind kind, String what) {
-    settings.decided(step, kind, what);
+    settings().decided(step, kind, what);
   }
 
   /**
@@ -354,7 +371,8 @@ public final class RunContext {
   }
 
   RunContext forStep(String name) {
-    return new RunContext(settings, name, new ChangeRecorder(settings, name, changes), "", scope);
+    return new RunContext(
+        settings, name, new ChangeRecorder(this::settings, name, changes), "", scope);
   }
 
   /** Plans or carries out one step, and then runs what the step gave to {@link #atEnd}. */
@@ -363,21 +381,47 @@ public final class RunContext {
     try {
       return work.apply(own);
     } finally {
-      own.scope.releases().forEach(Runnable::run);
+      own.release();
     }
+  }
+
+  /** Runs what was given to {@link #atEnd}, once. */
+  void release() {
+    for (Runnable next = scope.releases().poll(); next != null; next = scope.releases().poll()) {
+      next.run();
+    }
+  }
+
+  /**
+   * Makes the context of a plan that of its run. A prepared step may have kept this context, and
+   * must then reach the run's journal, locks, listener and deadline through it.
+   */
+  void continueAs(RunSettings run) {
+    RunSettings planning = settings();
+    settings.set(run);
+    planning.memory().copyTo(run.memory());
+    run.locks().lockAlso(planning.locks().hosts());
+  }
+
+  private RunSettings settings() {
+    return requireNonNull(settings.get());
   }
 
   /** An operation by itself is known by its own name. */
   private RunContext named(RecoveryStep<?> operation) {
     return step.isEmpty()
-        ? new RunContext(settings.lockingByItself(), operation.operation(), changes)
+        ? new RunContext(settings().lockingByItself(), operation.operation(), changes)
         : this;
   }
 
   <R> Prepared<R> prepare(RecoveryStep<R> step) {
-    Prepared<R> looked = PlanOrRefusal.of(step, this);
+    return withLocks(PlanOrRefusal.of(step, this), step);
+  }
+
+  /** {@return the preparation, whose plan has the present state of the locks} */
+  <R> Prepared<R> withLocks(Prepared<R> looked, RecoveryStep<R> step) {
     Plan plan =
-        settings
+        settings()
             .locks()
             .shownIn(
                 looked.plan(),
@@ -388,19 +432,19 @@ public final class RunContext {
   <R> R perform(Prepared<R> prepared) {
     Plan plan = prepared.plan();
     tell(new Event.Planned(now(), step, plan));
-    settings.decided(step, plan.vouched(), plan.forced());
+    settings().decided(step, plan.vouched(), plan.forced());
     if (!plan.refusals().isEmpty()) {
       Throwable cause = prepared.act() instanceof PlanOrRefusal.Failed<R> f ? f.cause() : null;
       throw cause instanceof RefusedException r ? r : new RefusedException(plan.refusals(), cause);
     }
-    settings.locks().take(plan, this::line);
+    settings().locks().take(plan, this::line);
     RunContext own = forStep(step);
     own.changes.tasks().plan(OpenTasks.of(plan));
     try {
       R result =
           LibraryConflicts.refusing(
               () ->
-                  settings
+                  settings()
                       .locks()
                       .proving(
                           () -> UnreadNotes.collect(own::line, () -> prepared.act().apply(own))));
@@ -418,7 +462,7 @@ public final class RunContext {
   }
 
   private void tell(Event event) {
-    settings.tell(event);
+    settings().tell(event);
   }
 
   private Instant now() {

@@ -28,22 +28,28 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
    */
   Report run(@Nullable RunbookPlan plan) {
 
-    List<RunbookStep<?>> steps = plan == null ? orders.current() : orders.of(plan);
-    if (plan != null) {
-      AcceptedPlan.requireUnchanged(plan, Replanning.run(plan.plans(), () -> plan(steps)));
+    if (plan == null) {
+      return begin(orders.current(), null, settings.newRunId(), null);
     }
-    return begin(steps, plan);
+    try (PreparedRun now =
+        Replanning.run(plan.plans(), () -> new PreparedRun(this, orders.of(plan)))) {
+      AcceptedPlan.requireUnchanged(plan, now.plan());
+      return now.begin(plan);
+    }
   }
 
   /** Runs from the beginning, under a plan that is too young to be made again. */
   Report runJustPlanned(RunbookPlan plan) {
     List<RunbookStep<?>> steps = orders.of(plan);
     AcceptedPlan.requireRunnable(plan, plan.differencesInSteps(name, StepOrders.names(steps)));
-    return begin(steps, plan);
+    return begin(steps, plan, settings.newRunId(), null);
   }
 
-  private Report begin(List<RunbookStep<?>> steps, @Nullable RunbookPlan plan) {
-    RunId id = settings.runId == null ? RunId.startingAt(settings.clock.now()) : settings.runId;
+  Report begin(
+      List<RunbookStep<?>> steps,
+      @Nullable RunbookPlan plan,
+      RunId id,
+      @Nullable KeptStep<?> kept) {
     try (Journal journal = settings.openJournal()) {
       if (journal != null) {
         if (!journal.entries().isEmpty()) {
@@ -60,7 +66,7 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
                 journal,
                 decided(Decision.Kind.STARTED, "the run without an accepted plan"));
       }
-      return runAccepted(plan, id, null, journal, run -> {});
+      return runAccepted(plan, id, null, journal, kept, run -> {});
     }
   }
 
@@ -97,12 +103,12 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
       if (now.continues()) {
         journal.append(JournalEntry.Kind.RESUMED, name, last.value());
         return runAccepted(
-            accepted, last, null, journal, decided(Decision.Kind.RESUMED, "the run"));
+            accepted, last, null, journal, null, decided(Decision.Kind.RESUMED, "the run"));
       }
       RunId id = RunId.startingAt(settings.clock.now());
       journal.append(JournalEntry.Kind.NEXT_RUN, name, id.value());
       orders.record(orders.current(), journal);
-      return runAccepted(accepted, id, last, journal, run -> {});
+      return runAccepted(accepted, id, last, journal, null, run -> {});
     }
   }
 
@@ -139,6 +145,7 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
       RunId id,
       @Nullable RunId follows,
       @Nullable Journal journal,
+      @Nullable KeptStep<?> kept,
       Consumer<RunSettings> before) {
     if (journal != null) {
       journal.append(JournalEntry.Kind.VALUE, Attempts.ACCEPTED, plan.toJson());
@@ -148,6 +155,7 @@ record RunStart(String name, StepOrders orders, RunbookSettings settings) {
             journal == null ? orders.of(plan) : orders.of(journal),
             settings,
             AcceptedPlan.of(plan))
+        .keeping(kept)
         .run(id, follows, journal, before.andThen(run -> recordAcceptance(run, plan)));
   }
 

@@ -53,6 +53,14 @@ public final class Runbook {
   }
 
   /**
+   * {@return the same plan, with the means to run it at once} Changes nothing; the caller closes
+   * it.
+   */
+  public PreparedRun prepare() {
+    return new PreparedRun(starting(settings), orders.current());
+  }
+
+  /**
    * Runs all steps. Returns the report even if a step fails. Only an {@link Error} is thrown: like
    * after a crash, you can continue the run with {@link #resume()}.
    *
@@ -67,7 +75,8 @@ public final class Runbook {
    * Runs all steps as {@link #run()} does, but makes only the changes of an accepted plan.
    *
    * <ol>
-   *   <li>Before the first step, a new plan is made. It must be the same as the accepted plan.
+   *   <li>Before the first step, a new plan is made. It must be the same as the accepted plan. The
+   *       first step carries out that very preparation.
    *   <li>A step with a plan may leave out changes that earlier steps have made unnecessary. It may
    *       not make any other change. A resumed run follows the same rule for steps that have
    *       changed nothing yet.
@@ -92,7 +101,8 @@ public final class Runbook {
    * has accepted. Each step still reads the current state, and is held to its planned changes.
    *
    * <p>Do not use it for a plan that was stored or has waited for a person: the run would not
-   * notice that a fact, such as the loss, has changed meanwhile.
+   * notice that a fact, such as the loss, has changed meanwhile. {@link #prepare()} is faster, and
+   * cannot be misused in that way.
    *
    * @return the report
    * @throws RefusedException if the plan has refusals or other steps, or as {@link #run()} does.

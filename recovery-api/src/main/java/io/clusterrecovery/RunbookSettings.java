@@ -61,6 +61,10 @@ final class RunbookSettings {
     return copy;
   }
 
+  RunId newRunId() {
+    return runId == null ? RunId.startingAt(clock.now()) : runId;
+  }
+
   /**
    * Plans each step as far as that is possible now. No listener hears of it.
    *
@@ -73,25 +77,39 @@ final class RunbookSettings {
       RunId id,
       @Nullable Journal inMemory,
       @Nullable RunId follows) {
-    RunContext run =
-        RunContext.of(
-            new RunSettings(
-                id,
-                clock,
-                EventListener.NONE,
-                confirmation,
-                Deadline.none(),
-                new RunMemory(inMemory),
-                locks(id, follows, steps),
-                new DecisionLog(null, person()),
-                new TaskLog(inMemory),
-                new TimeLedger()));
+    return plan(name, steps, planning(steps, id, inMemory, follows), null);
+  }
+
+  RunSettings planning(
+      List<RunbookStep<?>> steps, RunId id, @Nullable Journal inMemory, @Nullable RunId follows) {
+    return new RunSettings(
+        id,
+        clock,
+        EventListener.NONE,
+        confirmation,
+        Deadline.none(),
+        new RunMemory(inMemory),
+        locks(id, follows, steps),
+        new DecisionLog(null, person()),
+        new TaskLog(inMemory),
+        new TimeLedger());
+  }
+
+  /** Likewise; {@code kept} plans its own step. */
+  RunbookPlan plan(
+      String name, List<RunbookStep<?>> steps, RunSettings planning, @Nullable KeptStep<?> kept) {
+    RunContext run = RunContext.of(planning);
     String person = person();
     List<RunbookStep<?>> started = new ArrayList<>(steps);
     started.replaceAll(
         step -> independent.contains(step.ref().name()) ? step.startPlanning(run) : step);
     List<RunbookPlan.Ahead> ahead = new ArrayList<>();
-    started.forEach(step -> ahead.add(step.planAhead(run, person, intentOf(step), ahead)));
+    started.forEach(
+        step ->
+            ahead.add(
+                kept != null && kept.is(step)
+                    ? kept.planAhead(person)
+                    : step.planAhead(run, person, intentOf(step), ahead)));
     return new RunbookPlan(name, StepIntents.noted(ahead, intents));
   }
 

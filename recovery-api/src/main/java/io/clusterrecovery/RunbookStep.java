@@ -98,7 +98,14 @@ record RunbookStep<R>(
   }
 
   private Outcome carryOut(RunContext run, Results results, AcceptedPlan accepted) {
-    Prepared<R> prepared = Replanning.run(accepted.justRead(), () -> run.prepare(built(results)));
+    return perform(
+        Replanning.run(accepted.justRead(), () -> run.prepare(built(results))),
+        run,
+        results,
+        accepted);
+  }
+
+  Outcome perform(Prepared<R> prepared, RunContext run, Results results, AcceptedPlan accepted) {
     accepted.require(ref.name(), prepared.plan());
     requireWithinScope(prepared.plan());
     Outcome outcome = prepared.plan().satisfied() ? Outcome.UNCHANGED : Outcome.DONE;

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,17 +18,17 @@ import org.jspecify.annotations.Nullable;
  * change begins, or when the step succeeds without one; so a step that refuses leaves none.
  */
 final class StepTasks {
-  private final TaskLog log;
+  private final Supplier<TaskLog> log;
   private final String step;
   private final @Nullable StepTasks outer;
   private final Set<String> named;
   private final List<Task> planned = new ArrayList<>();
 
-  StepTasks(TaskLog log, String step, @Nullable StepTasks outer) {
+  StepTasks(Supplier<TaskLog> log, String step, @Nullable StepTasks outer) {
     this.log = log;
     this.step = step;
     this.outer = outer;
-    this.named = new LinkedHashSet<>(log.openOf(step));
+    this.named = new LinkedHashSet<>(log.get().openOf(step));
   }
 
   synchronized void plan(List<Task> tasks) {
@@ -48,12 +49,12 @@ final class StepTasks {
   }
 
   void add(Task task) {
-    log.add(step, task);
+    log.get().add(step, task);
     withOuter().forEach(tasks -> tasks.name(task.text()));
   }
 
   void replace(String subject, List<String> found) {
-    Map<String, String> shortened = log.replace(step, subject, found);
+    Map<String, String> shortened = log.get().replace(step, subject, found);
     withOuter().forEach(tasks -> tasks.replaced(subject, found, shortened));
   }
 
@@ -66,12 +67,12 @@ final class StepTasks {
 
   void resolve(String task) {
     withOuter().forEach(tasks -> tasks.unplan(task));
-    log.resolve(task);
+    log.get().resolve(task);
   }
 
   synchronized List<String> remaining() {
     List<String> open =
-        Stream.concat(log.open().stream(), planned.stream().map(Task::text)).toList();
+        Stream.concat(log.get().open().stream(), planned.stream().map(Task::text)).toList();
     return named.stream().filter(open::contains).toList();
   }
 

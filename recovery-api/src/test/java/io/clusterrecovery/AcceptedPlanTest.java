@@ -80,7 +80,7 @@ class AcceptedPlanTest {
     book.step("second", world.setting("b"));
     world.values.put("b", "b-wanted");
     RunbookPlan accepted = book.build().plan();
-    world.crashAfter(5);
+    world.crashAfter(3);
     assertThatThrownBy(() -> book.build().run(accepted)).isInstanceOf(World.Crash.class);
     world.recover();
     world.values.remove("b");

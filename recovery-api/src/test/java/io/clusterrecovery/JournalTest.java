@@ -232,7 +232,7 @@ class JournalTest {
             new DecisionLog(journal, "alice on laptop"),
             new TaskLog(null),
             new TimeLedger());
-    return new ChangeRecorder(settings, "step", null);
+    return new ChangeRecorder(() -> settings, "step", null);
   }
 
   private void breaks() {

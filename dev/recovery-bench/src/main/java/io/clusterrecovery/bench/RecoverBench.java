@@ -20,6 +20,8 @@ final class RecoverBench implements Benchmark {
   private static final String API =
       "from the start of the command until the API serves, against release "
           + RecoverVersion.RELEASE;
+  private static final String OUTAGE =
+      "from the start of the command until the API serves, against the script";
   private static final Duration USUAL_TTL = Duration.ofSeconds(60);
 
   @Override
@@ -43,7 +45,7 @@ final class RecoverBench implements Benchmark {
     List<Measurement> results = new ArrayList<>();
     Duration roundTrip = options.roundTrip();
     if (options.wants(WHOLE)) {
-      Goal far = roundTrip.toMillis() == 100 ? Goal.share(1.7) : Goal.none();
+      Goal far = roundTrip.toMillis() == 100 ? Goal.share(2) : Goal.none();
       results.add(
           new Sides(USUAL_TTL, roundTrip)
               .measure(
@@ -52,15 +54,18 @@ final class RecoverBench implements Benchmark {
                   tell));
     }
     Sides sides = new Sides(Duration.ZERO, roundTrip);
-    if (options.wants(WITHOUT_TTL)) {
+    if (options.wants(WITHOUT_TTL) || options.wants(OUTAGE)) {
 
       results.add(
           sides.measure(
               new Figure(WITHOUT_TTL, "s", Goal.share(3.5)).at(roundTrip), options.rounds(), tell));
+      results.add(
+          new Duel(new Figure(OUTAGE, "s", Goal.none()).at(roundTrip), options.rounds(), tell)
+              .between(sides.untilApi.iterator()::next, sides.scriptUntilApi.iterator()::next));
     }
     if (options.wants(API)) {
       Duel duel =
-          new Duel(new Figure(API, "s", Goal.share(0.5)).at(roundTrip), options.rounds(), tell);
+          new Duel(new Figure(API, "s", Goal.share(0.65)).at(roundTrip), options.rounds(), tell);
       Timed ours =
           sides.untilApi.isEmpty()
               ? () -> measureUntilApi(RecoverVersion.current(), roundTrip)
@@ -84,6 +89,7 @@ final class RecoverBench implements Benchmark {
     private final PhaseTable ourPhases = new PhaseTable("the SDK");
     private final PhaseTable theirPhases = new PhaseTable("the script");
     private final List<Double> untilApi = new ArrayList<>();
+    private final List<Double> scriptUntilApi = new ArrayList<>();
     private List<String> traffic = List.of();
 
     Sides(Duration ttl, Duration roundTrip) {
@@ -115,6 +121,7 @@ final class RecoverBench implements Benchmark {
     private double byHand() throws Exception {
       try (RecoverStage stage = RecoverStage.open(ttl, roundTrip)) {
         RecoverStage.Ran ran = stage.recoveredBy(List.of("bash", script().toString()));
+        scriptUntilApi.add(ran.untilApi());
         theirPhases.addRound(Phase.ofScript(ran.printed(), ran.start()));
         return ran.seconds();
       }

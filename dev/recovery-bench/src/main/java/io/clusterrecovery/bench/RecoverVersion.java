@@ -3,14 +3,17 @@ package io.clusterrecovery.bench;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterrecovery.drill.Tool;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The command {@code recover} of this checkout, or of an earlier release. */
 record RecoverVersion(List<String> start) {
-  static final String RELEASE = "cc16eef2";
+  static final String RELEASE = "cf75667a";
   static final Path ROOT = Path.of(System.getProperty("bench.root", "."));
   static final Path PROGRAM =
       ROOT.resolve("extras/recovery-cli/target/cluster-recovery/bin/recover");
@@ -19,17 +22,29 @@ record RecoverVersion(List<String> start) {
     return new RecoverVersion(List.of(PROGRAM.toString()));
   }
 
-  /** The options are those of that release's start script. */
-  static RecoverVersion released() {
-    String jars = new Tool(ROOT.resolve("bin/released-jars"), Map.of()).run(RELEASE).strip();
-    return new RecoverVersion(
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin/java").toString(),
-            "-XX:+UseSerialGC",
-            "-XX:-UsePerfData",
-            "-cp",
-            jars + "/*",
-            "io.clusterrecovery.cli.Recover"));
+  /**
+   * That release starts as this one does, so it gets today's start script, and a class archive of
+   * its own.
+   */
+  static RecoverVersion released() throws IOException {
+    Path jars = Path.of(new Tool(ROOT.resolve("bin/released-jars"), Map.of()).run(RELEASE).strip());
+    Path home = ROOT.resolve("dev/recovery-bench/target/recover-" + RELEASE);
+    Files.createDirectories(home.resolve("bin"));
+    Files.createDirectories(home.resolve("lib"));
+    for (String file : List.of("bin/recover", "lib/start.sh", "lib/compiler.options")) {
+      Files.copy(
+          PROGRAM.resolveSibling("../" + file),
+          home.resolve(file),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
+    try (Stream<Path> all = Files.list(jars)) {
+      for (Path jar : all.toList()) {
+        Path link = home.resolve("lib").resolve(jar.getFileName());
+        Files.deleteIfExists(link);
+        Files.createSymbolicLink(link, jar);
+      }
+    }
+    return new RecoverVersion(List.of(home.resolve("bin/recover").toString()));
   }
 
   /** Runs {@code recover plan}, and returns the {@code recover run} that accepts this plan. */

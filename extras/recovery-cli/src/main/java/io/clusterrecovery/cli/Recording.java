@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 
 /** Runs a runbook in front of a person, and keeps its report. */
@@ -138,14 +139,22 @@ final class Recording {
   /** Runs a runbook, and keeps its report. */
   Report record(StoredRun run, Part part, Runbook.Builder book, Function<Runbook, Report> action)
       throws IOException {
-    asking(book).listener(progress);
+    return record(run, part, () -> action.apply(build(book)));
+  }
+
+  /** {@return the runbook, with this screen and its questions} */
+  Runbook build(Runbook.Builder book) {
+    return asking(book).listener(progress).build();
+  }
+
+  /** Runs a runbook from {@link #build}, and keeps its report. */
+  Report record(StoredRun run, Part part, Supplier<Report> action) throws IOException {
     String more =
         detail.showsWholeRun()
             ? "Its files: " + run.folder()
             : "'recover report' has its details afterwards.";
     screen().println("Run %s. %s".formatted(run.name(), more));
-    Report report =
-        Interruption.telling(() -> tellInterrupted(run, part), () -> action.apply(book.build()));
+    Report report = Interruption.telling(() -> tellInterrupted(run, part), action);
     run.keep(part, report);
     return report;
   }

@@ -1,6 +1,9 @@
 package io.clusterrecovery.cli;
 
+import io.clusterrecovery.PreparedRun;
+import io.clusterrecovery.Report;
 import io.clusterrecovery.RunId;
+import io.clusterrecovery.Runbook;
 import io.clusterrecovery.RunbookPlan;
 import io.clusterrecovery.cli.StoredRun.Asked;
 import io.clusterrecovery.site.ClusterDescription;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -90,27 +94,35 @@ abstract class RemedyCommand implements Callable<Integer> {
       Remedy remedy = remedy(cluster);
       Recording recording =
           new Recording(output, detail, !planOnly && acceptance.interactive(), holdsControllers());
-      RunbookPlan plan =
-          output.await(() -> recording.asking(run.applyTo(remedy.runbook())).build().plan());
-      return planOnly
-          ? detail.show(plan, output)
-          : recording.decide(plan, acceptance, () -> carryOut(cluster, remedy, recording, plan));
+      StoredRun stored = StoredRun.startingAt(StoredRun.home(), Instant.now());
+      Runbook book =
+          recording.build(
+              run.applyTo(remedy.runbook(stored.journal())).runId(new RunId(stored.name())));
+      if (planOnly) {
+        return detail.show(output.await(book::plan), output);
+      }
+      if (acceptance.interactive()) {
+        RunbookPlan plan = output.await(book::plan);
+        return recording.decide(
+            plan, acceptance, () -> carryOut(cluster, stored, recording, () -> book.run(plan)));
+      }
+      try (PreparedRun prepared = output.await(book::prepare)) {
+        return recording.decide(
+            prepared.plan(), acceptance, () -> carryOut(cluster, stored, recording, prepared::run));
+      }
     }
   }
 
   private int carryOut(
-      ClusterDescription cluster, Remedy remedy, Recording recording, RunbookPlan plan)
+      ClusterDescription cluster, StoredRun stored, Recording recording, Supplier<Report> action)
       throws IOException {
     List<String> arguments =
         new ArrayList<>(output.command.commandLine().getParseResult().originalArgs());
     arguments.addAll(
         arguments.contains("--") ? arguments.indexOf("--") : arguments.size(), chosenOptions());
     Asked asked = new Asked(arguments, Path.of("").toAbsolutePath(), site.path());
-    StoredRun stored = StoredRun.create(StoredRun.home(), asked, cluster.text(), Instant.now());
-    return recording.of(
-        stored,
-        Recording.Part.RECOVERY,
-        run.applyTo(remedy.runbook(stored.journal())).runId(new RunId(stored.name())),
-        book -> acceptance.interactive() ? book.run(plan) : book.runJustPlanned(plan));
+    stored.create(asked, cluster.text());
+    return recording.show(
+        stored, Recording.Part.RECOVERY, recording.record(stored, Recording.Part.RECOVERY, action));
   }
 }

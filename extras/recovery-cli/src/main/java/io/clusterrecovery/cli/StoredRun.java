@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -59,16 +60,21 @@ record StoredRun(Path folder) {
     return base.resolve("cluster-recovery").resolve("runs");
   }
 
+  /** {@return a new run, whose folder is not made yet} Its name is to be the run's id. */
+  static StoredRun startingAt(Path runs, Instant now) {
+    return new StoredRun(runs.resolve(RunId.startingAt(now).value()));
+  }
+
   /**
-   * Makes a new one, whose name is to be the run's id. It keeps the text of the site file, so that
-   * a later change does not touch this run.
+   * Makes the folder. It keeps the text of the site file, so that a later change does not touch
+   * this run.
    */
-  static StoredRun create(Path runs, Asked asked, String site, Instant now) throws IOException {
+  void create(Asked asked, String site) throws IOException {
+    Path runs = Objects.requireNonNull(folder.getParent());
     Files.createDirectories(runs, OwnerOnly.folder(runs));
-    Path folder = runs.resolve(RunId.startingAt(now).value());
+
     Files.createDirectory(folder, OwnerOnly.folder(folder));
-    StoredRun run = new StoredRun(folder);
-    Files.writeString(run.site(), site);
+    Files.writeString(site(), site);
     Properties properties = new Properties();
     properties.setProperty(REJOIN, "yes");
     properties.setProperty(SITE, asked.site().toAbsolutePath().toString());
@@ -79,7 +85,6 @@ record StoredRun(Path folder) {
     try (Writer out = Files.newBufferedWriter(folder.resolve(ASKED))) {
       properties.store(out, "What 'recover' was asked for");
     }
-    return run;
   }
 
   /**

@@ -55,6 +55,11 @@ public final class RunMemory {
     return value;
   }
 
+  /** Gives a run the values that its plan has settled. */
+  public synchronized void copyTo(RunMemory run) {
+    values.forEach((key, value) -> run.once(key, () -> value));
+  }
+
   public synchronized Optional<String> get(String key) {
     return Optional.ofNullable(values.get(key));
   }

@@ -131,6 +131,11 @@ public final class HostLocks {
     return this;
   }
 
+  /** {@return the hosts that plans have named so far} */
+  public synchronized List<RemoteHost> hosts() {
+    return List.copyOf(wanted.values());
+  }
+
   /** {@return the plan, with what the locks of those hosts have to say} */
   public synchronized Plan shownIn(Plan plan, List<RemoteHost> hosts) {
     lockAlso(hosts);

@@ -1,0 +1,86 @@
+package io.clusterrecovery;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A plan that can be run at once, without a second look at the cluster. It is for a program that
+ * decides by itself, such as by a fingerprint. Not thread-safe.
+ *
+ * <pre>{@code
+ * try (PreparedRun prepared = runbook.prepare()) {
+ *   if (prepared.plan().fingerprint().equals(accepted)) {
+ *     prepared.run().orThrow();
+ *   }
+ * }
+ * }</pre>
+ */
+public final class PreparedRun implements AutoCloseable {
+  private final RunStart start;
+  private final List<RunbookStep<?>> steps;
+  private final RunId id;
+  private final @Nullable KeptStep<?> first;
+  private final RunbookPlan plan;
+  private boolean closed;
+
+  PreparedRun(RunStart start, List<RunbookStep<?>> steps) {
+    this.start = start;
+    this.steps = steps;
+    this.id = start.settings().newRunId();
+    RunSettings planning = start.settings().planning(steps, id, null, null);
+    this.first = KeptStep.canKeep(steps.get(0)) ? new KeptStep<>(steps.get(0), planning) : null;
+    try {
+      this.plan = start.settings().plan(start.name(), steps, planning, first);
+    } catch (RuntimeException | Error e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** {@return the plan, as {@link Runbook#plan()} gives it} */
+  public RunbookPlan plan() {
+    return plan;
+  }
+
+  /**
+   * Runs the plan. If its first step has read the cluster more than 10 seconds ago, this plans
+   * again, as {@link Runbook#run(RunbookPlan)} does.
+   *
+   * @return the report
+   * @throws RefusedException as that method does
+   * @throws IllegalStateException if this has run, or was closed
+   */
+  public Report run() {
+    if (closed) {
+      throw new IllegalStateException("this preparation has ended: call prepare() again");
+    }
+    if (first == null || !first.isFresh()) {
+      close();
+      return start.run(plan);
+    }
+    try {
+      AcceptedPlan.requireRunnable(plan, List.of());
+      return begin(plan);
+    } finally {
+      close();
+    }
+  }
+
+  Report begin(RunbookPlan accepted) {
+    return start.begin(steps, accepted, id, first);
+  }
+
+  /** Releases what the plan has needed, such as a decrypted snapshot. */
+  @Override
+  public void close() {
+    closed = true;
+    if (first != null) {
+      first.close();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return plan.toString();
+  }
+}

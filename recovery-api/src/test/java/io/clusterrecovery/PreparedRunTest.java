@@ -1,0 +1,86 @@
+package io.clusterrecovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PreparedRunTest {
+  private static final Change CHANGE = Change.of("c", "change it", "thing", "old", "new");
+
+  @TempDir Path folder;
+  private final ManualClock clock = new ManualClock();
+  private final List<String> calls = new ArrayList<>();
+  private final List<Event> events = new ArrayList<>();
+  private String state = "old";
+
+  /** It acts through the context of its preparation, as the built-in starters do. */
+  private final RecoveryStep<Boolean> step =
+      new RecoveryStep<>() {
+        @Override
+        public String operation() {
+          return "work";
+        }
+
+        @Override
+        public Prepared<Boolean> prepare(RunContext run) {
+          calls.add("prepare");
+          run.once("token", () -> "settled-in-plan");
+          run.atEnd(() -> calls.add("release"));
+          return new Prepared<>(
+              Plan.of("work", "thing").fact("state", state).change(CHANGE).build(),
+              acting -> {
+                assertThat(acting.runId()).isEqualTo(run.runId());
+                run.change(CHANGE, () -> calls.add("change"));
+                run.remains("Tidy up.");
+                return true;
+              });
+        }
+      };
+
+  @Test
+  void run_atOnce_carriesOutThePlansPreparation() {
+    try (PreparedRun prepared = book().prepare()) {
+      assertThat(prepared.run().orThrow().remaining()).containsExactly("Tidy up.");
+      assertThatThrownBy(prepared::run).isInstanceOf(IllegalStateException.class);
+    }
+
+    assertThat(calls).containsExactly("prepare", "change", "release");
+    assertThat(folder.resolve("journal")).content().contains("settled-in-plan", "work/c");
+    assertThat(events).hasAtLeastOneElementOfType(Event.ChangeFinished.class);
+  }
+
+  @Test
+  void run_acceptedPlan_preparesOnceMore() {
+    book().run(book().plan()).orThrow();
+
+    assertThat(calls).containsExactly("prepare", "release", "prepare", "change", "release");
+  }
+
+  @Test
+  void run_late_comparesANewPlan() {
+    try (PreparedRun prepared = book().prepare()) {
+      clock.advance(KeptStep.FRESH.plusSeconds(1));
+      state = "other";
+
+      assertThat(catchThrowableOfType(RefusedException.class, prepared::run).code())
+          .isEqualTo(Code.PLAN_DRIFTED);
+    }
+
+    assertThat(calls).containsExactly("prepare", "release", "prepare", "release");
+    assertThat(folder).isEmptyDirectory();
+    assertThat(events).isEmpty();
+  }
+
+  private Runbook book() {
+    Runbook.Builder book =
+        Runbook.named("book").clock(clock).listener(events::add).journal(folder.resolve("journal"));
+    book.step("work", step);
+    return book.build();
+  }
+}
