@@ -41,6 +41,7 @@ final class MasterSearch {
   /** After this time, another host tries the SSH port. */
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(1);
 
+  /** An etcd that has started without quorum never answers. Its files are read after this time. */
   private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
 
   /** Ends the search among hosts that keep naming further ones. */
@@ -165,12 +166,20 @@ final class MasterSearch {
 
   private Visit read(Master master, RemoteHost host) {
     EtcdSetup setup = connections.readSetup(master);
-    List<EtcdMember> live = attempt(() -> EtcdMember.listedBy(etcd(master)), List.of());
+    List<EtcdMember> live =
+        attempt(
+            () -> EtcdMember.listedBy(connections.etcd(master).callLimit(CALL_LIMIT).build()),
+            List.of());
     List<EtcdMember> listed =
         live.isEmpty()
             ? ClusterDiscovery.withoutReplaced(
                 ClusterDiscovery.listed(() -> EtcdMember.listedOn(host, method)))
             : live;
+    if (listed.isEmpty() && setup.member().isPresent()) {
+      // A busy etcd answers late, and its database changes while it is read.
+      live = attempt(() -> EtcdMember.listedBy(etcd(master)), List.of());
+      listed = live;
+    }
     Visit visit =
         new Visit(
             master,
@@ -298,7 +307,7 @@ final class MasterSearch {
   }
 
   private EtcdCluster etcd(Master master) {
-    return connections.etcd(master).callLimit(CALL_LIMIT).build();
+    return connections.etcd(master).build();
   }
 
   /** The diagnosis or plan that follows asks again, and tells the failure. */
