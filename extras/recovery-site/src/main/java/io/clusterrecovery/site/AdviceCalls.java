@@ -1,5 +1,6 @@
 package io.clusterrecovery.site;
 
+import io.clusterrecovery.Master;
 import io.clusterrecovery.Printable;
 import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
@@ -135,7 +136,10 @@ record AdviceCalls(AdviceRemedies remedies, EtcdDiagnosis found) {
   }
 
   private String master(String name) {
-    return "%s.host(%s).master()".formatted(cluster(), quote(name));
+    Master master = remedies.master(name);
+    return remedies.undescribed().contains(master)
+        ? "new Master(%s, %s)".formatted(quote(name), quote(master.address()))
+        : "%s.host(%s).master()".formatted(cluster(), quote(name));
   }
 
   private static String quote(List<String> texts) {

@@ -31,12 +31,14 @@ import java.util.stream.Stream;
  *
  * @param lost the hosts that the caller has called lost
  * @param backup the newest one in the site's store
+ * @param undescribed the masters that only Kubernetes knows
  */
 record AdviceRemedies(
     ClusterDescription cluster,
     Optional<Path> snapshot,
     List<String> lost,
-    Optional<BackupFinder.Found> backup) {
+    Optional<BackupFinder.Found> backup,
+    List<Master> undescribed) {
   private static final Duration USUAL_AGE = Duration.ofHours(23);
   private static final String KEPT_SITE = "all-masters.yaml";
 
@@ -81,6 +83,13 @@ record AdviceRemedies(
         .findFirst();
   }
 
+  Master master(String name) {
+    return undescribed.stream()
+        .filter(master -> master.name().equals(name))
+        .findFirst()
+        .orElseGet(() -> cluster.host(name).master());
+  }
+
   /** {@return the run of an advice to abandon one} */
   static String runOf(Advice advice) {
     return advice.commands().get(0).words().get(2);
@@ -105,8 +114,7 @@ record AdviceRemedies(
     advice.lost().forEach(change::remove);
     for (String name : advice.hosts()) {
       Optional<Master> fresh =
-          Optional.of(cluster.host(name).master())
-              .filter(any -> advice.reinstalled().contains(name));
+          Optional.of(master(name)).filter(any -> advice.reinstalled().contains(name));
       switch (advice.action()) {
         case ADD -> fresh.ifPresentOrElse(change::add, () -> change.add(name));
         case REPLACE ->
@@ -122,10 +130,7 @@ record AdviceRemedies(
     return ClusterRestore.of(cluster)
         .survivor(advice.hosts().get(0))
         .lost(gone(advice).toArray(String[]::new))
-        .masters(
-            advice.reinstalled().stream()
-                .map(name -> cluster.host(name).master())
-                .toArray(Master[]::new))
+        .masters(advice.reinstalled().stream().map(name -> master(name)).toArray(Master[]::new))
         .restoring(source)
         .restoring(restorer -> restorer.lost(advice.former().toArray(String[]::new)))
         .build();
@@ -266,7 +271,7 @@ record AdviceRemedies(
 
   private List<String> fresh(Advice advice) {
     return advice.reinstalled().stream()
-        .flatMap(name -> Stream.of("--new", name + "=" + cluster.host(name).master().address()))
+        .flatMap(name -> Stream.of("--new", name + "=" + master(name).address()))
         .toList();
   }
 

@@ -1,13 +1,11 @@
 package io.clusterrecovery.site;
 
-import io.clusterrecovery.Command;
 import io.clusterrecovery.FailureText;
 import io.clusterrecovery.Link;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;
-import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.ToolFolders;
 import io.clusterrecovery.internal.shared.UnreadNotes;
 import io.clusterrecovery.k8s.ApiProofs;
@@ -137,17 +135,13 @@ final class ApiServerLook {
     return List.of(Link.of(host, Link.Part.API_SERVER, Link.State.UNKNOWN, why));
   }
 
-  /** A master that has lost its API server's unit still has the administrator's kubeconfig. */
   private boolean hasApiServer(ClusterHost host) {
     if (cluster.isArbiter(host)) {
       return false;
     }
     return SiteAssembly.isStacked(cluster, host)
         || (!cluster.site().rolesGiven()
-            && HostCommands.holds(
-                cluster.connect(host.name()),
-                "looking for the kubeconfig",
-                Command.of("test", "-e", kubeconfigOnMaster()).asRoot()));
+            && ClusterDiscovery.isMaster(cluster.connect(host.name()), kubeconfigOnMaster()));
   }
 
   private String kubeconfig() {

@@ -153,6 +153,7 @@ public final class ClusterDiagnoser {
         .forEach(
             member ->
                 connections.unusedSettings(cluster.host(member.name())).ifPresent(notes::add));
+    List<Master> undescribed = new ArrayList<>();
     // Only then are the described hosts known to be all members.
     if (found.situation() == Situation.HEALTHY) {
       boolean differ =
@@ -179,7 +180,8 @@ public final class ClusterDiagnoser {
           LaterCauses.add(
               waiting.isPresent() ? waiting.get().addTo(found) : found,
               Stream.concat(differences.get().stream(), others.causes().stream()).toList());
-      found = whole.addTo(found, masters.get(), notes::add);
+      undescribed.addAll(nodes.withoutMember());
+      found = WholeLook.offerJoin(whole.addTo(found, masters.get(), notes::add), undescribed);
     }
     found = LaterCauses.add(found, servers.findReportedFaults(links));
     unproven.addAll(new Chain(links).unproven());
@@ -190,7 +192,7 @@ public final class ClusterDiagnoser {
       found = newest.compare(found, backup.get(), notes);
     }
     return new Diagnosis(
-        new AdviceRemedies(cluster, snapshot, lost, backup),
+        new AdviceRemedies(cluster, snapshot, lost, backup, undescribed),
         NewestBackup.advised(found, backup, newest.awaitUndescribed()),
         new Chain(List.copyOf(links)),
         List.copyOf(notes),

@@ -13,6 +13,7 @@ import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.EtcdSetup;
 import io.clusterrecovery.etcd.Snapshot;
 import io.clusterrecovery.internal.shared.Arbiters;
+import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import io.clusterrecovery.internal.shared.NameLookup;
@@ -103,7 +104,7 @@ final class ClusterDiscovery {
     boolean stacked =
         own.setup().apiServer().isPresent()
             || !own.platform().allowsExternalEtcd()
-            || HostTest.holds(seed, "[ -e /etc/kubernetes/admin.conf ]");
+            || isMaster(seed, "/etc/kubernetes/admin.conf");
     List<ClusterHost> hosts =
         hosts(own, members(own), stacked ? EnumSet.allOf(Role.class) : EnumSet.of(Role.ETCD), true);
     MasterLook look = MasterLook.at(seed, own.platform(), own.setup());
@@ -541,6 +542,17 @@ final class ClusterDiscovery {
                     && member.peerUrls().stream()
                         .allMatch(url -> "localhost".equals(url.getHost())))
         .or(() -> member.peerUrls().stream().findFirst());
+  }
+
+  /** {@return whether a host without an API server is a master all the same} */
+  static boolean isMaster(RemoteHost host, String kubeconfig) {
+    String script =
+        "node() {\n"
+            + HostScripts.text(ClusterDiscovery.class, "node-name.sh")
+            + "}\n"
+            + HostScripts.load(HostTest.class, "was-master.sh");
+    return HostCommands.holds(
+        host, "finding out whether it is a master", HostScripts.sh(script, kubeconfig).asRoot());
   }
 
   /** {@return the host's name as a node, then its addresses} */

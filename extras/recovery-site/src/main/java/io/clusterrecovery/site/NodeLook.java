@@ -29,6 +29,7 @@ final class NodeLook {
   private final ApiServerLook servers;
   private final Consumer<String> unproven;
   private boolean manyReadyWorkers;
+  private List<Master> withoutMember = List.of();
 
   NodeLook(ClusterDescription cluster, ApiServerLook servers, Consumer<String> unproven) {
     this.cluster = cluster;
@@ -49,13 +50,21 @@ final class NodeLook {
               try {
                 Map<Master, Boolean> masters = first.getValue().findOtherMasters(known);
                 Map<Master, Boolean> workers = first.getValue().findWorkers(known);
+                withoutMember =
+                    masters.keySet().stream()
+                        .filter(
+                            master ->
+                                stacked
+                                    && cluster.traits().joinsByKubeadm()
+                                    && Master.isIpAddress(master.address()))
+                        .toList();
                 manyReadyWorkers = workers.size() >= MANY_WORKERS && !workers.containsValue(false);
                 return OtherNodes.judge(
                     first.getKey(),
                     masters,
                     workers,
                     stacked,
-                    cluster.source(),
+                    Optional.of(cluster.source()).filter(any -> withoutMember.isEmpty()),
                     stacked
                         ? findSeparate(cluster.host(first.getKey()), masters.keySet())
                         : Set.of());
@@ -63,6 +72,14 @@ final class NodeLook {
                 return OtherNodes.unknown(first.getKey(), e);
               }
             });
+  }
+
+  /**
+   * {@return the masters from {@link #findOtherNodes} that etcd lacks, and that kubeadm can join
+   * anew}
+   */
+  List<Master> withoutMember() {
+    return withoutMember;
   }
 
   /** Asks through a described host, so that a master that is off costs no login. */

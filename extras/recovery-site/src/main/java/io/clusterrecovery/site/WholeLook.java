@@ -6,7 +6,9 @@ import io.clusterrecovery.etcd.Advice;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.EtcdDiagnosis;
 import io.clusterrecovery.etcd.HostCommand;
+import io.clusterrecovery.etcd.Situation;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.ShortList;
 import io.clusterrecovery.site.internal.check.LaterCauses;
 import io.clusterrecovery.site.internal.remedy.MasterNodes;
 import io.clusterrecovery.site.internal.remedy.WholeMaster;
@@ -100,15 +102,40 @@ record WholeLook(ClusterDescription cluster, List<Link> links) {
                 Advice.Need.NOTHING));
       }
     }
-    return LaterCauses.add(
-        new EtcdDiagnosis(
-            found.situation(),
-            found.summary(),
-            found.members(),
-            found.causes(),
-            Stream.concat(found.advice().stream(), joins.stream()).toList(),
-            found.snapshot()),
-        causes);
+    return LaterCauses.add(withAdvice(found, joins), causes);
+  }
+
+  /**
+   * {@return the diagnosis with the join of masters that only Kubernetes knows} Its plan looks at
+   * their hosts.
+   */
+  static EtcdDiagnosis offerJoin(EtcdDiagnosis found, List<Master> masters) {
+    List<String> names = masters.stream().map(Master::name).toList();
+    return names.isEmpty() || found.situation() != Situation.HEALTHY
+        ? found
+        : withAdvice(
+            found,
+            List.of(
+                new Advice(
+                    Advice.Action.ADD,
+                    "Or let %s join anew, as after a reset or a failed join. The plan refuses another cluster's data."
+                        .formatted(ShortList.all(names)),
+                    names,
+                    List.of(),
+                    names,
+                    List.of(),
+                    List.of(),
+                    Advice.Need.REPAIR)));
+  }
+
+  private static EtcdDiagnosis withAdvice(EtcdDiagnosis found, List<Advice> more) {
+    return new EtcdDiagnosis(
+        found.situation(),
+        found.summary(),
+        found.members(),
+        found.causes(),
+        Stream.concat(found.advice().stream(), more.stream()).toList(),
+        found.snapshot());
   }
 
   private boolean needsJoin(WholeMaster one) {

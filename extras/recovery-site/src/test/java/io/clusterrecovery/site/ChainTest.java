@@ -85,7 +85,8 @@ class ChainTest {
         LaterCauses.add(
             new EtcdDiagnosis(
                 Situation.HEALTHY, "", List.of(), List.of(), List.of(), Optional.empty()),
-            OtherNodes.judge("a", Map.of(other, false), Map.of(), true, "a", Set.of(other))
+            OtherNodes.judge(
+                    "a", Map.of(other, false), Map.of(), true, Optional.of("a"), Set.of(other))
                 .causes());
 
     assertThat(found.situation()).isEqualTo(Situation.TWO_CLUSTERS);
@@ -105,7 +106,8 @@ class ChainTest {
         LaterCauses.add(
             new EtcdDiagnosis(
                 Situation.HEALTHY, "", List.of(), List.of(), List.of(), Optional.empty()),
-            OtherNodes.judge("a", others, Map.of(), true, "a", Set.of(separate)).causes());
+            OtherNodes.judge("a", others, Map.of(), true, Optional.of("a"), Set.of(separate))
+                .causes());
     Path config = Files.createFile(folder.resolve("my $1"));
     Path site =
         Files.writeString(
@@ -120,7 +122,7 @@ class ChainTest {
     try (ClusterDescription cluster =
         ClusterDescription.reader().sshConfig(config).withoutForwarding().read(site)) {
       AdviceRemedies remedies =
-          new AdviceRemedies(cluster, Optional.empty(), List.of(), Optional.empty());
+          new AdviceRemedies(cluster, Optional.empty(), List.of(), Optional.empty(), List.of());
       Diagnosis diagnosis =
           new Diagnosis(remedies, found, new Chain(List.of()), List.of(), List.of());
 
@@ -151,7 +153,7 @@ class ChainTest {
             .boxed()
             .collect(Collectors.toMap(i -> new Master("w" + i, ""), i -> i >= dead));
 
-    OtherNodes found = OtherNodes.judge("a", Map.of(), workers, true, "a", Set.of());
+    OtherNodes found = OtherNodes.judge("a", Map.of(), workers, true, Optional.of("a"), Set.of());
 
     assertThat(found.notes()).hasSize(notes);
     assertThat(found.causes()).hasSize(causes);
@@ -163,7 +165,12 @@ class ChainTest {
       boolean ready, boolean stacked, String part) {
     OtherNodes found =
         OtherNodes.judge(
-            "a", Map.of(new Master("m2", "10.0.0.2"), ready), Map.of(), stacked, "a", Set.of());
+            "a",
+            Map.of(new Master("m2", "10.0.0.2"), ready),
+            Map.of(),
+            stacked,
+            Optional.of("a"),
+            Set.of());
 
     assertThat(found.links().stream().map(link -> link.part().name()).collect(Collectors.joining()))
         .isEqualTo(part);

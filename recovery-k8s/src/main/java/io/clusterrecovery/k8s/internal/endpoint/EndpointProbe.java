@@ -8,6 +8,7 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Tunnel;
 import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.ForbiddenTunnels;
 import io.clusterrecovery.k8s.internal.access.NamedTlsSockets;
 import io.clusterrecovery.k8s.internal.api.ApiFailure;
@@ -87,7 +88,9 @@ public record EndpointProbe(OkHttpClient own) {
       boolean tried = ForbiddenTunnels.find(tunnel).isEmpty();
       return new Answer(
           tried,
-          problem.map(seen -> where + why.orElse(seen.text())).orElse(""),
+          problem
+              .map(seen -> "from " + FailedLook.about(labelOf(host), why.orElse(seen.text())))
+              .orElse(""),
           problem.map(Problem::kind).orElse(Failure.OTHER));
     } catch (RecoveryException e) {
       if (e.code() == Code.INTERRUPTED) {

@@ -10,6 +10,7 @@ import io.clusterrecovery.internal.shared.Quoting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The verdict on the Nodes that are no described hosts: further masters, and workers. */
@@ -24,7 +25,7 @@ public record OtherNodes(
    *
    * @param asked the host whose API server has listed them
    * @param stacked whether each master of this platform has a member
-   * @param site the first argument of {@code recover}
+   * @param site the first argument of {@code recover}; empty if the join is an advice of its own
    * @param separate the masters whose etcd has answered as a member of another cluster
    */
   public static OtherNodes judge(
@@ -32,7 +33,7 @@ public record OtherNodes(
       Map<Master, Boolean> masters,
       Map<Master, Boolean> workers,
       boolean stacked,
-      String site,
+      Optional<String> site,
       Set<Master> separate) {
     OtherNodes found =
         new OtherNodes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -92,7 +93,8 @@ public record OtherNodes(
             List.of()));
   }
 
-  private void addMaster(String asked, Master master, boolean ready, boolean stacked, String site) {
+  private void addMaster(
+      String asked, Master master, boolean ready, boolean stacked, Optional<String> site) {
     String name = master.name();
     if (ready && !stacked) {
       unproven.add("the master %s works (the description lacks it)".formatted(name));
@@ -114,13 +116,13 @@ public record OtherNodes(
             : Link.of(name, Part.NODE, State.NOT_READY, evidence));
     String way =
         stacked && !ready
-            ? "Look with 'recover diagnose %s' whether it runs a cluster of its own. If %s was reset or installed again, let it join with 'recover add %s --new %s=%s'."
-                .formatted(
-                    Quoting.ifNeeded(master.address()),
-                    name,
-                    Quoting.ifNeeded(site),
-                    name,
-                    master.address())
+            ? "Look with 'recover diagnose %s' whether it runs a cluster of its own."
+                    .formatted(Quoting.ifNeeded(master.address()))
+                + site.map(
+                        source ->
+                            " If %s was reset or installed again, let it join with 'recover add %s --new %s=%s'."
+                                .formatted(name, Quoting.ifNeeded(source), name, master.address()))
+                    .orElse("")
             : "Add %s to a site file, so that the diagnosis looks at it.".formatted(name);
     causes.add(
         cause(

@@ -15,6 +15,7 @@ final class SystemAnswers {
   static void addTo(ModelShell shell) {
     shell.print("true", call -> "");
     shell.answer("test", SystemAnswers::testPath);
+    shell.answer("was-master.sh", call -> new CommandResult(1, "", "", Duration.ZERO));
     shell.print("missing-programs.sh", call -> "");
     shell.print("api-servers.sh", call -> "");
     shell.print("old-addresses.sh", call -> "");
