@@ -195,6 +195,15 @@ final class CheckFindings {
     return covered(Answer.NOT_READY).containsAll(scenarios);
   }
 
+  /** {@return a finding with one of these codes that counts for all these cells} */
+  synchronized Optional<Refusal> find(Set<Scenario> scenarios, Answer answer, Code... codes) {
+    return found.entrySet().stream()
+        .filter(one -> one.getKey().answer() == answer && one.getValue().containsAll(scenarios))
+        .map(one -> one.getKey().words())
+        .filter(words -> List.of(codes).contains(words.code()))
+        .min(Comparator.comparing(Refusal::found));
+  }
+
   synchronized boolean has(Code code) {
     return found.keySet().stream().anyMatch(key -> key.words().code() == code);
   }

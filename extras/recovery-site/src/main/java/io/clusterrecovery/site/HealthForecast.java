@@ -251,12 +251,19 @@ record HealthForecast(
         Scenario.surviving(host.runs(ClusterHost.Role.ETCD) ? List.of(host) : cluster.etcdHosts());
     for (Link link : links) {
       if (link.state().isBroken() && link.part() == Link.Part.ETCD) {
-        findings.explain(host, describe(link), alone);
+        // etcd reads its certificates for each connection, so a bad one also spoils a running
+        // member.
+        Optional<Refusal> file =
+            findings
+                .find(alone, Answer.NOT_READY, Code.FILE_UNREADABLE, Code.CERTIFICATE_EXPIRED)
+                .filter(any -> link.state() == Link.State.NOT_READY);
+        findings.explain(host, file.orElseGet(() -> describe(link)), alone);
       } else if (link.state().isBroken()) {
         findings.refuse(describe(link), alone);
       }
     }
-    if (!findings.hasObstacle(alone)) {
+    if (!findings.hasObstacle(alone)
+        && findings.find(alone, Answer.NOT_PROVEN, Code.WAIT_TIMED_OUT).isEmpty()) {
       links.stream()
           .filter(link -> !link.isProven())
           .findFirst()

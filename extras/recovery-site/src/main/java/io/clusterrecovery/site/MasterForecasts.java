@@ -54,20 +54,28 @@ record MasterForecasts(
             .filter(host -> !tellArbiter(host))
             .toList();
     Map<ClusterHost, RecoverySite> sites = new ConcurrentHashMap<>();
-    Concurrently.map(
-        masters,
-        host ->
-            findings
-                .attempt(Scenario.needing(host, cluster), () -> connect(host, source))
-                .map(site -> sites.put(host, site)));
-    List<ClusterHost> usable = masters.stream().filter(sites::containsKey).toList();
-    masters.stream().filter(host -> !usable.contains(host)).forEach(this::tellUnplanned);
+    List<ClusterHost> usable =
+        Concurrently.map(
+                masters,
+                host ->
+                    findings.attempt(
+                        Scenario.needing(host, cluster),
+                        () -> {
+                          connect(host, source, site -> sites.put(host, site));
+                          return host;
+                        }))
+            .stream()
+            .flatMap(Optional::stream)
+            .toList();
+    masters.stream().filter(host -> !sites.containsKey(host)).forEach(this::tellUnplanned);
     boolean replaces = tellMissingRemedies();
     List<Runnable> looks = new ArrayList<>();
+    // A restore can be planned also where etcd does not answer.
+    sites.forEach((host, site) -> looks.add(() -> checkRestore(host, site)));
     for (ClusterHost host : usable) {
       RecoverySite site = requireNonNull(sites.get(host));
       List<ClusterHost> replaced = Scenario.replacedThrough(host, usable);
-      looks.add(() -> checkRestore(host, site));
+
       looks.add(() -> checkKubernetes(host, site, replaced));
       replaced.stream()
           .filter(any -> replaces)
@@ -122,7 +130,7 @@ record MasterForecasts(
     return arbiter;
   }
 
-  /** The planners need a master's programs and its etcd. */
+  /** The planners need a master's programs and etcd's client certificate. */
   private void tellUnplanned(ClusterHost host) {
     findings.add(
         Answer.NOT_PROVEN,
@@ -166,7 +174,9 @@ record MasterForecasts(
         Set.of());
   }
 
-  private RecoverySite connect(ClusterHost host, Consumer<QuorumRestorerBuilder> source) {
+  /** Hands over the site with this survivor, and then asks its etcd. */
+  private void connect(
+      ClusterHost host, Consumer<QuorumRestorerBuilder> source, Consumer<RecoverySite> described) {
     RemoteHost remote = cluster.connect(host.name());
     HostPrograms.refusal(remote)
         .ifPresent(
@@ -174,7 +184,9 @@ record MasterForecasts(
               throw new RefusedException(why, null);
             });
     try {
-      return describe(host, source);
+      RecoverySite site = ClusterRestore.of(cluster).survivor(host.name()).restoring(source).site();
+      described.accept(site);
+      compareMembers(site);
     } catch (RecoveryException | InvalidSiteException e) {
       // A file of etcd that is gone also breaks the SDK's connection, whose advice would mislead.
       List<Refusal> cause = findRestartObstacles(host);
@@ -187,12 +199,8 @@ record MasterForecasts(
         cluster.connect(host.name()), cluster.platform().method(cluster.site().platformSettings()));
   }
 
-  /**
-   * {@return the site with this survivor} Compares its masters with the members that this one
-   * lists.
-   */
-  private RecoverySite describe(ClusterHost host, Consumer<QuorumRestorerBuilder> source) {
-    RecoverySite site = ClusterRestore.of(cluster).survivor(host.name()).restoring(source).site();
+  /** Compares the described masters with the members that the site's survivor lists. */
+  private void compareMembers(RecoverySite site) {
     List<String> described =
         cluster.etcdHosts().stream()
             .map(each -> site.parts().settings().memberName(each.master()))
@@ -213,7 +221,6 @@ record MasterForecasts(
               "Correct 'masters' in the site file. 'recover init HOST' shows today's masters."),
           Scenario.about(cluster.etcdHosts()));
     }
-    return site;
   }
 
   /** {@return whether a single master can be replaced} */

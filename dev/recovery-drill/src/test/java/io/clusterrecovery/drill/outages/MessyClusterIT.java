@@ -6,7 +6,6 @@ import io.clusterrecovery.testkit.internal.release.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +19,10 @@ class MessyClusterIT {
   private static final int ROUNDS = 10;
   private static final int DEPLOYMENTS = 300;
   private static final String MASTER = "master-0";
+
+  /** Each command is more load for the other. */
+  private static final String BOTH =
+      "{ recover diagnose %1$s; echo diagnose ends with $?; } & recover check %1$s --snapshot %2$s; echo check ends with $?; wait";
 
   private static final String DEPLOYMENT =
       """
@@ -71,31 +74,40 @@ class MessyClusterIT {
     System.setProperty("launch.root", Checkout.file("").toString());
     try (OutageLab lab = new OutageLab(KubeadmOutages.ONE_MASTER, reports, System.out)) {
       makeMess(lab);
+      lab.await(
+          "the quota's rejection",
+          () ->
+              lab.kubectl(
+                  MASTER,
+                  "wait",
+                  "deployment/over-quota",
+                  "-n",
+                  "full",
+                  "--for=condition=ReplicaFailure"));
+      assertMess(lab);
       String snapshot = lab.saveSnapshot();
       Process busy = new ProcessBuilder("sha256sum", "/dev/zero").start();
       try {
         for (int round = 0; round < ROUNDS; round++) {
-          for (String command : List.of("diagnose", "check --snapshot " + snapshot)) {
-            OutageLab.Typed typed =
-                lab.type(
-                    "recover %s %s --ssh-config %s"
-                        .formatted(command, MASTER, lab.lab().sshConfig()));
-            assertThat(typed.status()).as(typed.screen()).isZero();
-          }
+          OutageLab.Typed typed =
+              lab.type(BOTH.formatted(MASTER + " --ssh-config " + lab.lab().sshConfig(), snapshot));
+          assertThat(typed.screen()).contains("diagnose ends with 0", "check ends with 0");
         }
       } finally {
         busy.destroy();
       }
-
-      assertThat(read(lab, "pods", ".items[*].status.phase"))
-          .isEqualTo("Pending Pending Pending Pending");
-      assertThat(read(lab, "namespace/stuck", ".status.phase")).isEqualTo("Terminating");
-      assertThat(read(lab, "deployment/app-0", ".status.observedGeneration")).isEqualTo("1");
-      assertThat(read(lab, "apiservice/v1beta1.metrics.k8s.io", ".status.conditions[0].status"))
-          .isEqualTo("False");
-      assertThat(lab.kubectl(MASTER, "get", "replicasets", "-n", "full", "-o", "yaml"))
-          .contains("exceeded quota");
     }
+  }
+
+  private static void assertMess(OutageLab lab) {
+    assertThat(read(lab, "pods", ".items[*].status.phase"))
+        .isEqualTo("Pending Pending Pending Pending");
+    assertThat(read(lab, "namespace/stuck", ".status.phase")).isEqualTo("Terminating");
+    assertThat(read(lab, "deployment/app-0", ".status.observedGeneration")).isEqualTo("1");
+    assertThat(read(lab, "apiservice/v1beta1.metrics.k8s.io", ".status.conditions[0].status"))
+        .isEqualTo("False");
+    assertThat(lab.kubectl(MASTER, "get", "replicasets", "-n", "full", "-o", "yaml"))
+        .contains("exceeded quota");
   }
 
   private static void makeMess(OutageLab lab) throws IOException {
