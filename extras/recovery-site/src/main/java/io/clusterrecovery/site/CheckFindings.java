@@ -50,6 +50,7 @@ final class CheckFindings {
           Code.WAIT_TIMED_OUT,
           Code.HOST_UNREACHABLE,
           Code.ETCD_UNREACHABLE,
+          Code.ETCD_ACCESS_DENIED,
           Code.MEMBERSHIP_UNHEALTHY);
 
   private final Map<Key, Set<Scenario>> found = new HashMap<>();

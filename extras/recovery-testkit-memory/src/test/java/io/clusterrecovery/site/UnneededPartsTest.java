@@ -49,6 +49,20 @@ class UnneededPartsTest {
     cluster.lose("m2");
   }
 
+  @Test
+  void run_storeWithoutASigningKey_leavesTheBackupAsATask() throws IOException {
+    Report report =
+        restore(site("backup: {store: ., signingKey: elsewhere}"))
+            .build()
+            .runbook()
+            .clock(cluster.clock())
+            .build()
+            .run();
+
+    report.orThrow();
+    assertThat(report.remaining()).anyMatch(task -> task.contains("'recover backup take'"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {NO_PROFILE, "aws: {zone: my zone}", "aws: {zone: Z1, endpoint: nowhere}"})
   void run_unusableSettingsOfAws_restoresAndLeavesATask(String aws) throws IOException {
