@@ -120,7 +120,8 @@ final class CheckFindings {
           timeOuts.watch(
               () -> UnreadNotes.collectWithInner(own::warn, () -> own.catching(scenarios, look)));
       result.ifPresent(seen -> judge.accept(seen, own));
-      return new Try<>(result, own, timeOuts.wereSeen() && own.hasObstacle());
+      return new Try<>(
+          result, own, (timeOuts.wereSeen() || own.has(Code.WAIT_TIMED_OUT)) && own.hasObstacle());
     }
   }
 
@@ -167,7 +168,7 @@ final class CheckFindings {
     try {
       return Optional.of(LibraryConflicts.refusing(look));
     } catch (TimedOutException e) {
-      TimeOuts.report();
+
       refuse(
           new Refusal(
               e.code(),

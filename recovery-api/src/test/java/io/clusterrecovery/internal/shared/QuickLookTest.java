@@ -3,12 +3,7 @@ package io.clusterrecovery.internal.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.clusterrecovery.EventListener;
-import io.clusterrecovery.Poll;
-import io.clusterrecovery.RunContext;
 import io.clusterrecovery.TimedOutException;
-import io.clusterrecovery.Wait;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,12 +31,8 @@ class QuickLookTest {
                 QuickLook.LIMIT,
                 limit -> {
                   commands++;
-                  return RunContext.builder()
-                      .listener(EventListener.NONE)
-                      .build()
-                      .await(
-                          Wait.named("the command", Duration.ofMillis(1)),
-                          () -> Poll.notYet("it hangs"));
+                  throw new TimedOutException(
+                      "the command", limit, "it hangs", List.of(), "Look.", null);
                 }));
   }
 }
