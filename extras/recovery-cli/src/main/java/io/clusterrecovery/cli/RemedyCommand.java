@@ -90,7 +90,8 @@ abstract class RemedyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ClusterReader reader = run.applyTo(ssh.reader());
-    try (ClusterDescription cluster = output.await(() -> site.open(reader, snapshot()))) {
+    try (ClusterDescription cluster =
+        output.await(() -> site.open(reader, snapshot(), output.command))) {
       Remedy remedy = remedy(cluster);
       Recording recording =
           new Recording(output, detail, !planOnly && acceptance.interactive(), holdsControllers());
