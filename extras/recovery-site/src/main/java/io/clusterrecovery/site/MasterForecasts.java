@@ -366,7 +366,8 @@ record MasterForecasts(
 
   private void refuseEndpoint(ClusterHost survivor, String endpoint, List<Master> behind) {
     Set<Scenario> scenarios = new HashSet<>(Scenario.surviving(List.of(survivor)));
-    if (behind.size() == 1) {
+    // kubeadm joins that master again through another one.
+if (behind.size() == 1 && !cluster.traits().joinsByKubeadm()) {
       scenarios.add(new Scenario(Disaster.MASTER_LOST, behind.get(0).name()));
     }
     findings.refuse(

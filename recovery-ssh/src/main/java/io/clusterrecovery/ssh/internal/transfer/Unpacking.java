@@ -59,7 +59,7 @@ final class Unpacking extends OutputStream {
         in.transferTo(to);
       } catch (IOException e) {
         LOG.debug("unpacking ended early", e);
-        // Nobody shall wait for room.
+        // The writer would block on a full pipe, so the rest is read and dropped.
         packed.transferTo(OutputStream.nullOutputStream());
       }
     } catch (IOException e) {
