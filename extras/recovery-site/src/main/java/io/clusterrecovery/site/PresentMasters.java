@@ -287,8 +287,9 @@ record PresentMasters(
   private boolean hasOwnNames(Collection<String> named) {
     List<ClusterHost> described = cluster.etcdHosts();
     boolean same =
-        reference().stream()
-            .allMatch(member -> described.stream().anyMatch(host -> isAt(member, host)));
+        !reference().isEmpty()
+            && reference().stream()
+                .allMatch(member -> described.stream().anyMatch(host -> isAt(member, host)));
     return described.stream().map(cluster::memberOf).noneMatch(names(reference())::contains)
         && described.stream()
             .anyMatch(

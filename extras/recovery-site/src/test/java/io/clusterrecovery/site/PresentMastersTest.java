@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class PresentMastersTest {
   @TempDir Path folder;
+  private List<String> named = List.of();
 
   @Test
   void decide_addressHasAnotherMember_takesItsListWithoutQuorum() throws IOException {
@@ -40,6 +41,8 @@ class PresentMastersTest {
   @Test
   void decide_successorHasLostItsDataAndTheBackupIsOld_keepsAllThatMayBeMasters()
       throws IOException {
+    named = List.of("b", "c", "y");
+
     assertThat(decide("", "a1 b2 c3", seen("x1", "", "b2 x1 y5"))).isEqualTo("b2 c3 x1 y5");
   }
 
@@ -85,7 +88,7 @@ class PresentMastersTest {
                 "platform: kubeadm\nssh: {config: config}\nmasters: {a: 192.0.2.1, b: 192.0.2.2, c: 192.0.2.3}"))) {
       return new PresentMasters(
               cluster, List.of(visits), addresses, members(listed), false, Set.of(), members(saved))
-          .decide(List.of(), List.of()).stream()
+          .decide(named, List.of()).stream()
               .map(host -> host.name() + host.master().address().substring(8))
               .collect(Collectors.joining(" "));
     }
