@@ -72,7 +72,7 @@ class MessyClusterIT {
   @Test
   void diagnoseAndCheck_messyHealthyCluster_alwaysEndWithZero() throws IOException {
     System.setProperty("launch.root", Checkout.file("").toString());
-    try (OutageLab lab = new OutageLab(KubeadmOutages.ONE_MASTER, reports, System.out)) {
+    try (OutageLab lab = boot()) {
       makeMess(lab);
       lab.await(
           "the quota's rejection",
@@ -97,6 +97,10 @@ class MessyClusterIT {
         busy.destroy();
       }
     }
+  }
+
+  private OutageLab boot() throws IOException {
+    return new OutageLab(KubeadmOutages.ONE_MASTER, reports, System.out);
   }
 
   private static void assertMess(OutageLab lab) {
