@@ -238,11 +238,9 @@ class StoredRunCommandsTest {
             """);
     List<String> arguments =
         List.of("run", "site.yaml", "--lost=b", "--own-data", "--new=d=" + address);
-    return StoredRun.create(
-        folder.resolve("runs"),
-        new Asked(arguments, folder, site),
-        Files.readString(site),
-        Instant.EPOCH);
+    StoredRun run = StoredRun.startingAt(folder.resolve("runs"), Instant.EPOCH);
+    run.create(new Asked(arguments, folder, site), Files.readString(site));
+    return run;
   }
 
   @Test

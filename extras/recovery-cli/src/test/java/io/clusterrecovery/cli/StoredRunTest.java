@@ -29,7 +29,8 @@ class StoredRunTest {
     Asked asked = new Asked(List.of("run", "site.yaml", "--decided-by=Ada\nK. = :"), folder, site);
     Path runs = folder.resolve("runs");
 
-    StoredRun run = StoredRun.create(runs, asked, Files.readString(site), NOW);
+    StoredRun run = StoredRun.startingAt(runs, NOW);
+    run.create(asked, Files.readString(site));
     Files.writeString(site, "changed");
 
     assertThat(run.name()).matches("20261123-010203-[0-9a-f]{6}");

@@ -43,7 +43,7 @@ record JoinPreparation(
     }
     KubeadmTraces peer = KubeadmTraces.read(cluster.connect(working.name()));
     MasterNodes nodes =
-        MasterNodes.read(
+        NodeLook.readMarks(
             () -> cluster.connections().kubernetes(working.master()),
             SiteAssembly.masters(masters));
     return masters.stream()

@@ -201,11 +201,18 @@ record MasterForecasts(
 
   /** Compares the described masters with the members that the site's survivor lists. */
   private void compareMembers(RecoverySite site) {
+    List<EtcdMember> members = EtcdMember.listedBy(site.etcd());
+    // A learner that has never started has no name.
     List<String> described =
         cluster.etcdHosts().stream()
+            .filter(
+                each ->
+                    members.stream()
+                        .noneMatch(
+                            one ->
+                                !one.votes() && !one.started() && PresentMasters.isAt(one, each)))
             .map(each -> site.parts().settings().memberName(each.master()))
             .toList();
-    List<EtcdMember> members = EtcdMember.listedBy(site.etcd());
     List<String> listed =
         members.stream()
             .filter(one -> one.votes() || described.contains(one.name()))
@@ -367,7 +374,7 @@ record MasterForecasts(
   private void refuseEndpoint(ClusterHost survivor, String endpoint, List<Master> behind) {
     Set<Scenario> scenarios = new HashSet<>(Scenario.surviving(List.of(survivor)));
     // kubeadm joins that master again through another one.
-if (behind.size() == 1 && !cluster.traits().joinsByKubeadm()) {
+    if (behind.size() == 1 && !cluster.traits().joinsByKubeadm()) {
       scenarios.add(new Scenario(Disaster.MASTER_LOST, behind.get(0).name()));
     }
     findings.refuse(

@@ -5,10 +5,14 @@ import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.Reading;
 import io.clusterrecovery.k8s.ApiProofs;
+import io.clusterrecovery.k8s.ControlPlane;
 import io.clusterrecovery.k8s.NodeSurvey;
 import io.clusterrecovery.site.internal.check.OtherNodes;
 import io.clusterrecovery.site.internal.check.WaitingNodes;
+import io.clusterrecovery.site.internal.remedy.MasterNodes;
+import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Asks a ready API server for the Nodes, at the end of one diagnosis. Not thread-safe. */
@@ -133,5 +138,15 @@ final class NodeLook {
       unproven.accept("no kubelet waits for a certificate (the SDK could not ask)");
       return Optional.empty();
     }
+  }
+
+  /**
+   * {@return the masters' Nodes} After a failed read, which becomes a note, no master lacks a mark.
+   */
+  static MasterNodes readMarks(Supplier<ApiClient> client, List<Master> masters) {
+    return new MasterNodes(
+        Reading.of(() -> ControlPlane.readMarks(client.get(), masters))
+            .orNote("whether the masters' Nodes have their roles")
+            .orElse(Map.of()));
   }
 }

@@ -64,7 +64,7 @@ record RestoredNodes(RecoverySite site, SiteSettings settings, RestoreResult res
                     Stream.of(settings.survivor()),
                     site.deadHosts().leaveOutOf(settings.layout().rejoining()).stream())
                 .toList();
-    MasterNodes nodes = MasterNodes.read(settings::kubernetes, present);
+    MasterNodes nodes = NodeLook.readMarks(settings::kubernetes, present);
     List<String> known =
         Stream.of(
                 List.of(settings.survivor()),

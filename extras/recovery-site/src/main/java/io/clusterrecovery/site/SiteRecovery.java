@@ -37,7 +37,6 @@ import io.clusterrecovery.k8s.Machines;
 import io.clusterrecovery.k8s.ReleaseCheck;
 import io.clusterrecovery.site.internal.discovery.ClusterApi;
 import io.clusterrecovery.site.internal.remedy.LivingTargets;
-import io.clusterrecovery.site.internal.remedy.MasterNodes;
 import io.clusterrecovery.site.internal.remedy.PatientStep;
 import io.clusterrecovery.site.internal.remedy.PlanCheck;
 import io.clusterrecovery.site.internal.remedy.SiteLayout;
@@ -164,7 +163,7 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
     if (!settings.joinsByKubeadm() || fresh.isEmpty()) {
       return List.of();
     }
-    Set<Master> nodes = MasterNodes.read(settings::kubernetes, fresh).marks().keySet();
+    Set<Master> nodes = NodeLook.readMarks(settings::kubernetes, fresh).marks().keySet();
     return fresh.stream()
         .filter(
             master ->
@@ -350,8 +349,8 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
   }
 
   /**
-   * In a change of masters, {@link Takeover} decides whether a host that kubeadm has set up may
-   * join.
+   * In a change of masters, {@link JoinPreparation} decides whether a host that kubeadm has set up
+   * may join.
    */
   private boolean isForTakeover(Refusal refusal) {
     return refusal.code() == Code.MEMBER_ALREADY_THERE && settings.joinsByKubeadm();

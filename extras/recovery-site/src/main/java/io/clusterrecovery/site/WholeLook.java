@@ -30,7 +30,7 @@ record WholeLook(ClusterDescription cluster, List<Link> links) {
     Supplier<MasterNodes> nodes =
         Concurrently.supply(
             () ->
-                MasterNodes.read(
+                NodeLook.readMarks(
                     () -> cluster.connections().kubernetes(cluster.host(through).master()), hosts));
     return Concurrently.map(
             hosts,

@@ -92,7 +92,7 @@ record WholeProof(RecoverySite site, SiteSettings settings, List<Master> fresh) 
             .distinct()
             .toList();
     Supplier<MasterNodes> nodes =
-        Concurrently.supply(() -> MasterNodes.read(settings::kubernetes, masters));
+        Concurrently.supply(() -> NodeLook.readMarks(settings::kubernetes, masters));
     Supplier<Optional<List<EtcdMember>>> members =
         Concurrently.supply(
             () ->

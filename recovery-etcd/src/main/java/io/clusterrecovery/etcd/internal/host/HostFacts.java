@@ -4,6 +4,7 @@ import static io.clusterrecovery.internal.shared.IpAddresses.isLoopback;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.ToolFolders;
 import java.util.List;
 import java.util.Set;
 

@@ -2,25 +2,14 @@ package io.clusterrecovery.site.internal.remedy;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.internal.shared.MasterIdentity;
-import io.clusterrecovery.internal.shared.Reading;
-import io.clusterrecovery.k8s.ControlPlane;
-import io.kubernetes.client.openapi.ApiClient;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
-/** The Nodes of the masters, with the marks that {@link ControlPlane#readMarks} gives. */
+/** The Nodes of the masters, with the marks that {@code ControlPlane.readMarks} gives. */
 public record MasterNodes(Map<Master, Set<String>> marks) {
-  /** Reads them. After a failed read, which becomes a note, no master lacks a mark. */
-  public static MasterNodes read(Supplier<ApiClient> client, List<Master> masters) {
-    return new MasterNodes(
-        Reading.of(() -> ControlPlane.readMarks(client.get(), masters))
-            .orNote("whether the masters' Nodes have their roles")
-            .orElse(Map.of()));
-  }
 
   /** {@return the Node with the master's name, or else with its address} */
   public Optional<Master> find(Master master) {

@@ -29,7 +29,7 @@ public record Takeover(
 
   /**
    * {@return why the host may be in use for something else} Another cluster's etcd data is for
-   * {@link HistoryCheck} to judge.
+   * {@code HistoryCheck} to judge.
    */
   public Optional<Refusal> refusal() {
     boolean foreign = traces.isForeignTo(peer);

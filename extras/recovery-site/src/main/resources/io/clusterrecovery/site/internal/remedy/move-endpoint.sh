@@ -12,5 +12,8 @@ for file in /etc/kubernetes/*.conf; do
 done
 [ ! -e "$3/kubelet.conf" ] || systemctl try-restart kubelet
 for name in controller-manager scheduler; do
-  [ ! -e "$3/$name.conf" ] || pkill -f "^kube-$name " || true
+  [ -e "$3/$name.conf" ] || continue
+  for process in $(ps -eo pid=,args= | awk -v program="kube-$name" '$2 == program { print $1 }'); do
+    kill "$process" || true
+  done
 done
