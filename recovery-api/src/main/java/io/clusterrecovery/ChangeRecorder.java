@@ -4,7 +4,6 @@ import static io.clusterrecovery.internal.shared.Refusals.refused;
 
 import io.clusterrecovery.internal.journal.ChangeText;
 import io.clusterrecovery.internal.journal.JournalEntry;
-import io.clusterrecovery.internal.text.Durations;
 import io.clusterrecovery.internal.text.UnknownEffect;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -148,9 +147,9 @@ final class ChangeRecorder {
 
   RecoveryException timeout(Wait wait, Duration limit, String seen, String next) {
     if (untouched()) {
-      String found =
-          "Waited %s for: %s. Last seen: %s.".formatted(Durations.words(limit), wait.name(), seen);
-      return refused(Code.WAIT_TIMED_OUT, found, next);
+      String found = FailureLines.waited(wait.name(), limit, seen);
+      return refused(
+          Code.WAIT_TIMED_OUT, Character.toUpperCase(found.charAt(0)) + found.substring(1), next);
     }
     return new TimedOutException(wait.name(), limit, seen, completed(), unknown(), next, null);
   }

@@ -191,6 +191,9 @@ public final class ConsoleProgress implements EventListener {
       betweenChanges(e);
       if (e.outcome() != Outcome.DONE) {
         failed(e, e.change().phrase(), e.outcome());
+      } else {
+        // The output of a tool that has succeeded explains no later failure.
+        said.clear();
       }
     } else if (event instanceof Event.WaitStarted e) {
       show(e, "waiting for: %s%s".formatted(e.awaited(), atMost(e.limit())));

@@ -15,7 +15,6 @@ import io.clusterrecovery.internal.report.ReportCollector;
 import io.clusterrecovery.internal.report.TimeLedger;
 import io.clusterrecovery.internal.shared.LockProof;
 import io.clusterrecovery.internal.shared.TaskSubject;
-import io.clusterrecovery.internal.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -216,8 +215,7 @@ final class Execution {
 
   private static String told(RecoveryException failure) {
     return failure instanceof TimedOutException late
-        ? "It waited %s for: %s. Last seen: %s."
-            .formatted(Durations.words(late.limit()), late.waitingFor(), late.found())
+        ? "It " + FailureLines.waited(late.waitingFor(), late.limit(), late.found())
         : failure.found();
   }
 

@@ -48,7 +48,14 @@ final class FailureLines {
   }
 
   static String waited(String waitingFor, Duration limit, String lastSeen) {
-    return "waited %s for: %s. Last seen: %s."
-        .formatted(Durations.words(limit), waitingFor, lastSeen);
+    // A limit that earlier waits have used up is zero, or the least that a Wait accepts.
+    String how =
+        limit.toMillis() <= 1 ? "had no time left to wait" : "waited " + Durations.words(limit);
+    return "%s for: %s. Last seen: %s".formatted(how, waitingFor, sentence(lastSeen));
+  }
+
+  /** {@return the text with one full stop} */
+  static String sentence(String text) {
+    return text.endsWith(".") ? text : text + ".";
   }
 }

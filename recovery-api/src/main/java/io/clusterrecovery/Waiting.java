@@ -1,6 +1,8 @@
 package io.clusterrecovery;
 
+import io.clusterrecovery.internal.shared.WaitWatch;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +11,12 @@ final class Waiting<T> {
   /** A state that has stood for so long is told once more, since it is why the wait is long. */
   static final Duration LASTING = Duration.ofSeconds(20);
 
+  /** A usual start takes less, and so costs no look at its host. */
+  private static final Duration WATCH_PACE = Duration.ofSeconds(10);
+
+  private static final String CONTINUES = "The step continues from the current state.";
+
+  private final Optional<WaitWatch> watch = WaitWatch.current();
   private final RunSettings settings;
   private final String step;
   private final Wait wait;
@@ -18,6 +26,7 @@ final class Waiting<T> {
   private final Duration limit;
   private String seen = "nothing yet";
   private @Nullable Duration againAt;
+  private Duration watchAt = WATCH_PACE;
   private Outcome outcome = Outcome.FAILED;
 
   Waiting(RunSettings settings, String step, Wait wait, ChangeRecorder changes, String system) {
@@ -59,14 +68,40 @@ final class Waiting<T> {
       tellIfNew(((Poll.NotYet<T>) look).seen());
       Duration left = limit.minus(elapsed());
       if (left.isZero() || left.isNegative()) {
-        String next =
-            "Find out why this takes so long, then run the step again. The step continues from the"
-                + " current state.";
         outcome = Outcome.TIMED_OUT;
-        throw changes.timeout(wait, limit, seen, next);
+        throw timedOut();
+      }
+      if (elapsed().compareTo(watchAt) >= 0) {
+        requireHope();
+        watchAt = elapsed().plus(WATCH_PACE);
       }
       pause(left.compareTo(wait.every()) < 0 ? left : wait.every());
     }
+  }
+
+  private void requireHope() {
+    watch
+        .flatMap(WaitWatch::findFailure)
+        .ifPresent(
+            why -> {
+              throw changes.failure(why.code(), why.found(), why.next(), null);
+            });
+  }
+
+  private RecoveryException timedOut() {
+    Optional<Refusal> why = watch.flatMap(WaitWatch::explain);
+    String next =
+        limit.compareTo(wait.limit()) < 0
+            ? why.map(known -> known.next() + " ").orElse("")
+                + "The run's deadline has ended this wait, so allow more time. "
+                + CONTINUES
+            : why.map(Refusal::next)
+                .orElse("Find out why this takes so long, then run the step again. " + CONTINUES);
+    return changes.timeout(
+        wait,
+        limit,
+        why.map(known -> FailureLines.sentence(seen) + " " + known.found()).orElse(seen),
+        next);
   }
 
   private void tellIfNew(String look) {

@@ -5,9 +5,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Link;
+import io.clusterrecovery.Prepared;
+import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.diagnosis.ChainObserver;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterLook;
 import io.clusterrecovery.etcd.internal.diagnosis.ClusterObserver;
@@ -17,6 +20,7 @@ import io.clusterrecovery.etcd.internal.diagnosis.Remarks;
 import io.clusterrecovery.etcd.internal.snapshot.InspectedSnapshot;
 import io.clusterrecovery.etcd.internal.snapshot.SnapshotInspection;
 import io.clusterrecovery.etcd.internal.status.EtcdService;
+import io.clusterrecovery.internal.shared.ForwardingStep;
 import io.clusterrecovery.internal.shared.QuickLook;
 import io.clusterrecovery.internal.shared.SetOnce;
 import java.net.URI;
@@ -73,6 +77,27 @@ public final class EtcdDiagnoser {
    */
   public static Builder on(RestoreMethod method) {
     return new Builder(requireNonNull(method, "method"));
+  }
+
+  /**
+   * {@return the step, whose waits also look at these parts} A wait then ends early if a part keeps
+   * crashing, and tells at its limit what a diagnosis would. One host on which the parts work is
+   * enough, except for the kubelet and its Node.
+   */
+  public static <R> RecoveryStep<R> watching(
+      RecoveryStep<R> step, List<RemoteHost> hosts, Link.Part... parts) {
+    requireNonNull(step, "step");
+    List<RemoteHost> watched = List.copyOf(hosts);
+    Link.Part[] needed = parts.clone();
+    return new ForwardingStep<>(
+        step,
+        run -> {
+          Prepared<R> prepared = step.prepare(run);
+          return new Prepared<>(
+              prepared.plan(),
+              acting ->
+                  ComponentWatch.of(watched, needed).during(() -> prepared.act().apply(acting)));
+        });
   }
 
   /**

@@ -4,6 +4,7 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.host.SystemdRestart;
 import java.util.List;
 import java.util.function.Consumer;
@@ -42,7 +43,13 @@ public final class CacheRestart {
     if (holder.isPod()) {
       endPod(holder, before);
     } else {
-      new SystemdRestart(host).restart(holder.keeper().name(), run);
+      String unit = holder.keeper().name();
+      ComponentWatch.ofPrograms(host, unit)
+          .during(
+              () -> {
+                new SystemdRestart(host).restart(unit, run);
+                return true;
+              });
     }
   }
 

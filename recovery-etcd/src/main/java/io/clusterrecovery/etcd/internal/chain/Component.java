@@ -7,6 +7,7 @@ import io.clusterrecovery.etcd.internal.setup.Invocation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The programs of a control plane. Ports are the defaults in their references. */
 enum Component {
@@ -45,6 +46,13 @@ enum Component {
       case API_SERVER -> Optional.of(ETCD);
       case KUBELET, CONTROLLER_MANAGER, SCHEDULER -> Optional.of(API_SERVER);
     };
+  }
+
+  /** {@return the program behind a part; the kubelet for a Node} */
+  static Optional<Component> of(Part part) {
+    return Stream.of(values())
+        .filter(one -> one.part == (part == Part.NODE ? Part.KUBELET : part))
+        .findFirst();
   }
 
   boolean canBePod() {

@@ -34,6 +34,10 @@ sealed interface Definition {
       return properties.text("ActiveState").equals("failed");
     }
 
+    boolean hasJob() {
+      return properties.text("Job").matches("[1-9].*");
+    }
+
     boolean isStopped() {
       return properties.text("ActiveState").equals("inactive");
     }

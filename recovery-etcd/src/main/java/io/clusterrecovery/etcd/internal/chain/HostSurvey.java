@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.chain;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.etcd.internal.host.FileContent;
 import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds each component's definition and process in one inventory of a host. */
 public final class HostSurvey {
@@ -27,20 +29,26 @@ public final class HostSurvey {
   private final RemoteHost host;
   private final HostInventory inventory;
   private final Optional<String> etcdUnit;
-  private final List<Definition.Pod> pods;
+  private @Nullable List<Definition.Pod> pods;
   private final Map<Component, Installation> found = new EnumMap<>(Component.class);
 
   private HostSurvey(RemoteHost host, HostInventory inventory, Optional<String> etcdUnit) {
     this.host = host;
     this.inventory = inventory;
-    this.etcdUnit = etcdUnit.map(name -> name.replaceFirst("\\.service$", ""));
-    this.pods =
-        inventory.manifests().stream()
-            .flatMap(
-                file ->
-                    PodManifest.ofEachContainer(file.text()).stream()
-                        .map(pod -> new Definition.Pod(file.path(), pod)))
-            .toList();
+    this.etcdUnit = etcdUnit.map(HostSurvey::withoutSuffix);
+  }
+
+  private synchronized List<Definition.Pod> pods() {
+    if (pods == null) {
+      pods =
+          inventory.manifests().stream()
+              .flatMap(
+                  file ->
+                      PodManifest.ofEachContainer(file.text()).stream()
+                          .map(pod -> new Definition.Pod(file.path(), pod)))
+              .toList();
+    }
+    return pods;
   }
 
   /**
@@ -50,7 +58,11 @@ public final class HostSurvey {
    */
   public static HostSurvey read(RemoteHost host, Optional<String> etcdUnit) {
     List<String> names =
-        Stream.of(Component.values()).flatMap(one -> one.names().stream()).toList();
+        Stream.concat(
+                Stream.of(Component.values()).flatMap(one -> one.names().stream()),
+                etcdUnit.map(HostSurvey::withoutSuffix).stream())
+            .distinct()
+            .toList();
     return new HostSurvey(
         host,
         HostInventory.read(
@@ -61,6 +73,41 @@ public final class HostSurvey {
             HostInventory.Part.PODS,
             HostInventory.Part.PROCESSES),
         etcdUnit);
+  }
+
+  /** Reads only what concerns the etcd of this unit, or else of a static pod. Changes nothing. */
+  static HostSurvey readEtcd(RemoteHost host, Optional<String> unit) {
+    return new HostSurvey(
+        host,
+        HostInventory.read(
+            host,
+            HostInventory.Part.CLOCK,
+            unit.map(name -> HostInventory.Part.unit(withoutSuffix(name)))
+                .orElse(HostInventory.Part.PODS),
+            HostInventory.Part.PROCESSES),
+        unit);
+  }
+
+  private static String withoutSuffix(String unit) {
+    return unit.replaceFirst("\\.service$", "");
+  }
+
+  /**
+   * {@return this survey, with the host's only unit of etcd if none was named and no pod has etcd}
+   */
+  HostSurvey withAnyEtcd() {
+    List<String> units =
+        inventory.units().stream()
+            .filter(unit -> unit.exists() && Component.ETCD.isRunBy(Invocation.of(inventory, unit)))
+            .map(SystemdUnit::name)
+            .toList();
+    return etcdUnit.isEmpty() && pod(Component.ETCD).isEmpty() && units.size() == 1
+        ? new HostSurvey(host, inventory, Optional.of(units.get(0)))
+        : this;
+  }
+
+  List<String> environmentFiles(String unit) {
+    return inventory.environmentFiles(unit).stream().map(FileContent::path).toList();
   }
 
   /** {@return when the processes were read, by the host's clock} */
@@ -89,6 +136,7 @@ public final class HostSurvey {
     Optional<HostProcess> process =
         inventory.processes().stream()
             .filter(one -> one.inHostNetwork() && component.isRunBy(Invocation.of(one)))
+            .filter(one -> !isOfAnotherEtcd(one, definition))
             .min(Comparator.comparingLong(HostProcess::started));
     Optional<Instant> started =
         process.map(one -> now().minusMillis((inventory.now() - one.started()) * MILLIS_PER_TICK));
@@ -99,6 +147,16 @@ public final class HostSurvey {
             && unit.isActive();
     return new Installation(
         component, definition, process, serves ? Optional.of(Instant.EPOCH) : started);
+  }
+
+  /** A host can have a second unit, such as for Kubernetes' events. */
+  private static boolean isOfAnotherEtcd(HostProcess process, Definition definition) {
+    return definition instanceof Definition.Unit unit
+        && process.groups().stream()
+            .anyMatch(
+                group ->
+                    group.matches(".*/[^/]*etcd[^/]*\\.service")
+                        && !group.endsWith("/" + unit.name() + ".service"));
   }
 
   /**
@@ -130,8 +188,7 @@ public final class HostSurvey {
         component == Component.ETCD
             ? named.isEmpty()
             : component.canBePod() && (hasKubernetesPods() || pod(Component.ETCD).isPresent());
-    return pod(component)
-        .filter(any -> named.isEmpty())
+    return (named.isEmpty() ? pod(component) : Optional.<Definition>empty())
         .or(
             () ->
                 unit(one -> named.isPresent() ? names.contains(one.name()) : component.isRunBy(one))
@@ -150,8 +207,8 @@ public final class HostSurvey {
    * not show the platform.
    */
   private String expectedManifest(Component component) {
-    boolean openShift = pods.stream().anyMatch(pod -> pod.place().endsWith("-pod.yaml"));
-    if (pods.isEmpty() || (openShift && component == Component.ETCD)) {
+    boolean openShift = pods().stream().anyMatch(pod -> pod.place().endsWith("-pod.yaml"));
+    if (pods().isEmpty() || (openShift && component == Component.ETCD)) {
       return "its manifest in " + inventory.manifestFolder();
     }
     return "%s/%s%s.yaml"
@@ -159,7 +216,7 @@ public final class HostSurvey {
   }
 
   private Optional<Definition> pod(Component component) {
-    return pods.stream()
+    return pods().stream()
         .filter(pod -> component.canBePod() && component.isRunBy(Invocation.of(pod.manifest())))
         .max(
             Comparator.comparing(pod -> pod.manifest().containerName().equals(component.program())))

@@ -69,6 +69,23 @@ public final class HostWalk {
     return List.copyOf(verdicts.values());
   }
 
+  /** {@return the verdicts on components that nobody has probed, and on their supervisors} */
+  List<Verdict> explain(List<Component> components) {
+    if (components.stream()
+        .anyMatch(one -> one == Component.KUBELET || survey.of(one).pod().isPresent())) {
+      walkKubelet();
+    }
+    for (Component one : components) {
+      add(
+          judge(
+              one,
+              link(one == Component.KUBELET ? Part.NODE : one.part, State.UNKNOWN),
+              Optional.empty()));
+    }
+    List.copyOf(verdicts.values()).forEach(this::blameRuntime);
+    return List.copyOf(verdicts.values());
+  }
+
   /** The SDK asks etcd with the API server's files, so their faults say nothing about etcd. */
   private boolean hasUnusableEtcdClient() {
     return proof(Part.ETCD).filter(etcd -> etcd.state() == State.UNKNOWN).isPresent()
@@ -282,6 +299,7 @@ public final class HostWalk {
               runs,
               unset,
               List.of(),
+              List.of(),
               Instant.EPOCH,
               survey.now())
           .decide();
@@ -292,15 +310,21 @@ public final class HostWalk {
             : trial.tryOut(component, proof.part() != Part.KUBELET);
     Instant serverStarted =
         component.server().flatMap(server -> survey.of(server).started()).orElse(Instant.EPOCH);
-    return new StageRules(
+    StageRules rules =
+        new StageRules(
             installed,
             proof,
             runs,
             tried.mismatches(),
+            List.of(),
             tried.newerFiles(),
             serverStarted,
-            survey.now())
-        .decide();
+            survey.now());
+    Verdict verdict = rules.decide();
+    return tried.mismatches().isEmpty()
+            && (verdict.link().state().isBroken() || verdict.link().state() == State.UNKNOWN)
+        ? rules.with(trial.findClues(component, verdict.link().evidence())).decide()
+        : verdict;
   }
 
   /**

@@ -43,6 +43,24 @@ record Installation(
     return runs() || pod().isPresent() || unit().filter(Definition.Unit::isUsed).isPresent();
   }
 
+  /** {@return whether its supervisor starts the program itself, without a shell or a wrapper} */
+  boolean startsDirectly() {
+    return definition
+        .start()
+        .filter(start -> start.script().isEmpty())
+        .flatMap(start -> start.command().stream().findFirst())
+        .filter(program -> program.matches("(.*/)?" + component.program()))
+        .isPresent();
+  }
+
+  /** {@return the user that it starts as; empty for the supervisor's default} */
+  String user() {
+    return unit()
+        .map(unit -> unit.properties().text("User"))
+        .or(() -> pod().map(pod -> pod.manifest().security("runAsUser").asText()))
+        .orElse("");
+  }
+
   /** {@return where a person reads its log, as the end of a sentence} */
   String log() {
     return pod()

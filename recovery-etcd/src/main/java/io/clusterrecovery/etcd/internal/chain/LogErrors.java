@@ -29,6 +29,11 @@ final class LogErrors {
   /** client-go's reflector tries again within a minute (tools/cache/reflector.go). */
   private static final Pattern NO_NODES = Pattern.compile("(?i)failed to list \\*v1\\.(Node|Pod):");
 
+  /** The lines of Go's stack traces (runtime/traceback.go). */
+  private static final Pattern STACK =
+      Pattern.compile(
+          "^(goroutine \\d|created by |\\s|\\S+\\(.*\\)$|\\S+\\.(go|s):\\d+|\\w{2,6} +0x)");
+
   private LogErrors() {}
 
   /** {@return whether a component has failed to list Nodes or Pods in the last minute} */
@@ -42,7 +47,9 @@ final class LogErrors {
 
   /** {@return the line that best tells why a run has ended} */
   static Optional<LogLine> lastWords(List<LogLine> lines) {
-    return fatal(lines).or(() -> last(matching(lines, ERROR))).or(() -> last(lines));
+    return fatal(lines)
+        .or(() -> last(matching(lines, ERROR)))
+        .or(() -> last(lines.stream().filter(line -> !STACK.matcher(line.text()).find()).toList()));
   }
 
   /** {@return the newest line of the most repeated error; or of a warning, if that is repeated} */

@@ -21,11 +21,16 @@ import java.util.regex.Pattern;
  * @param asked the arguments of {@code named-things.sh}
  */
 record NamedThings(List<String> asked, HostAnswers printed) {
+  static final String DESCRIBE_PATH = HostScripts.text(NamedThings.class, "describe-path.sh");
   private static final String SCRIPT =
-      HostAddresses.FUNCTION + HostScripts.load(NamedThings.class, "named-things.sh");
+      HostAddresses.FUNCTION
+          + DESCRIBE_PATH
+          + HostScripts.load(NamedThings.class, "named-things.sh");
   private static final Pattern LISTENER =
       Pattern.compile(
           "LISTEN\\s+\\d+\\s+\\d+\\s+\\[?(\\S*?)]?(?:%\\S+)?:(\\d{1,5})\\s.*?\\(\\(\"([^\"]*)\",pid=(\\d{1,9})");
+
+  static final NamedThings NONE = new NamedThings(List.of(), new HostAnswers(""));
 
   /** A TCP port that a process listens on; the kernel cuts its program's name to 15 letters. */
   record Listener(String address, int port, String program, long pid) {
@@ -49,6 +54,17 @@ record NamedThings(List<String> asked, HostAnswers printed) {
 
   boolean exists(String path) {
     return !answer(path).isEmpty();
+  }
+
+  /** {@return the owner and mode of a path, and of the closed folders above it} */
+  Optional<String> rights(String path) {
+    return printed.all("rights" + asked.indexOf(path)).stream()
+        .reduce((own, folder) -> own + "; " + folder);
+  }
+
+  /** {@return the room in a path's file system, as a sentence} */
+  Optional<String> room(String path) {
+    return printed.all("room" + asked.indexOf(path)).stream().findFirst();
   }
 
   boolean isEmptyFile(String path) {

@@ -97,6 +97,19 @@ final class SettingsTrial {
     return found.stream().toList();
   }
 
+  /** {@return what settings and host say about the things that the quoted errors name} */
+  List<Mismatch> findClues(Component component, List<String> evidence) {
+    return settingsOf(component)
+        .map(own -> ErrorSubjects.in(evidence, survey.of(component), own))
+        .map(
+            named ->
+                named.describe(
+                    named.asked().isEmpty()
+                        ? NamedThings.NONE
+                        : NamedThings.read(host, named.asked())))
+        .orElse(List.of());
+  }
+
   private Optional<Mismatch> unreadManifest() {
     return Stream.of(Component.values())
         .map(survey::of)

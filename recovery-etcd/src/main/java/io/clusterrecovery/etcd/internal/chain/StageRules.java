@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * the first stage that fails.
  *
  * @param proof the result of the component's probe
+ * @param clues what the host knows about the things that its errors name; they decide nothing
  * @param newerFiles the credentials that have changed since its process began
  * @param serverStarted when the component that it is a client of began on this host
  */
@@ -27,6 +28,7 @@ record StageRules(
     Link proof,
     RecentRuns runs,
     List<Mismatch> mismatches,
+    List<Mismatch> clues,
     List<String> newerFiles,
     Instant serverStarted,
     Instant now) {
@@ -48,6 +50,22 @@ record StageRules(
   private static final Pattern WRONG_SETTING =
       Pattern.compile(
           "unknown (shorthand )?flag|flag provided but not|invalid (value|argument)|conflicting environment|failed to verify flags|error verifying flags");
+
+  StageRules with(List<Mismatch> found) {
+    return new StageRules(
+        installed, proof, runs, mismatches, found, newerFiles, serverStarted, now);
+  }
+
+  /** {@return whether its last run has ended for a reason of its own} */
+  static boolean hasCrashed(Installation installed, RecentRuns runs) {
+    return runs.end().isPresent()
+        && (installed.component() == Component.ETCD
+            || !SERVER_AWAY.matcher(runs.lastWords()).find());
+  }
+
+  static boolean hasRejectedSetting(RecentRuns runs) {
+    return WRONG_SETTING.matcher(runs.lastWords()).find();
+  }
 
   Verdict decide() {
     if (installed.definition() instanceof Definition.Invalid invalid) {
@@ -108,7 +126,7 @@ record StageRules(
   /** Such a run has not met the server that works now. */
   private boolean hasEndedBeforeItsServer() {
     return runs.end().filter(end -> !end.isKill() && end.at().isBefore(serverStarted)).isPresent()
-        && !WRONG_SETTING.matcher(runs.lastWords()).find();
+        && !hasRejectedSetting(runs);
   }
 
   /** One end, or ends while its server was away, do not make a loop. */
@@ -220,9 +238,7 @@ record StageRules(
     }
     return failed(
         State.CRASHING,
-        WRONG_SETTING.matcher(runs.lastWords()).find()
-            ? Verdict.Basis.SETUP
-            : Verdict.Basis.SYMPTOM,
+        hasRejectedSetting(runs) ? Verdict.Basis.SETUP : Verdict.Basis.SYMPTOM,
         evidence);
   }
 
@@ -264,6 +280,7 @@ record StageRules(
       return starting(evidence);
     }
     if (proof.state() == State.UNKNOWN) {
+      clues.forEach(clue -> evidence.add(clue.found()));
       return new Verdict(link(State.UNKNOWN, evidence), Verdict.Basis.SYMPTOM, "", List.of());
     }
     // An etcd that says "no" has started.
@@ -320,16 +337,17 @@ record StageRules(
         && installed.unit().filter(Definition.Unit::hasFailed).isPresent()) {
       definition += " systemd has given that unit up, so restart it afterwards.";
     }
+    List<Mismatch> known = mismatches.isEmpty() ? clues : mismatches;
     String cure =
-        mismatches.isEmpty()
+        known.isEmpty()
             ? cureFromLogs(state)
-            : mismatches.stream().map(Mismatch::cure).distinct().collect(Collectors.joining(" "));
+            : known.stream().map(Mismatch::cure).distinct().collect(Collectors.joining(" "));
     return new Verdict(
         link(
             state,
             Stream.of(
                     evidence.stream(),
-                    mismatches.stream().map(Mismatch::found),
+                    known.stream().map(Mismatch::found),
                     runs.ignoredSettings().stream())
                 .flatMap(lines -> lines)
                 .toList()),

@@ -73,7 +73,7 @@ final class UnitRuns {
   private static Optional<String> obstacle(
       Definition.Unit unit, List<LogLine> systemd, List<String> blockers) {
     boolean waits =
-        unit.properties().text("Job").matches("[1-9].*")
+        unit.hasJob()
             || skipped(unit, systemd)
                 .filter(line -> line.text().matches(".*[Dd]ependency.*"))
                 .isPresent();

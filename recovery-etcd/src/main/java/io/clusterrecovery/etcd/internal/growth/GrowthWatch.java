@@ -8,6 +8,7 @@ import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.growth.LearnerProgress.Sight;
 import io.clusterrecovery.etcd.internal.members.VoterReport;
@@ -53,8 +54,15 @@ final class GrowthWatch {
 
   /** Returns when the member votes. */
   void untilVote(Duration limit) {
-    run.await(
-        Wait.named("member " + name() + " is in sync and a voter", limit).every(PACE), this::poll);
+    watch()
+        .await(
+            run,
+            Wait.named("member " + name() + " is in sync and a voter", limit).every(PACE),
+            this::poll);
+  }
+
+  private ComponentWatch watch() {
+    return ComponentWatch.ofEtcd(growth.add().host(), Optional.empty()).onlyExplaining();
   }
 
   private Poll<String> poll() {
@@ -188,7 +196,10 @@ final class GrowthWatch {
     return Poll.never(
         Code.LEARNER_STALLED,
         "Member %s has made no progress for %s s: %s."
-            .formatted(name(), stallLimit.toSeconds(), words(why)),
+            .formatted(
+                name(),
+                stallLimit.toSeconds(),
+                words(why) + watch().explainInline().map(". "::concat).orElse("")),
         "Look at etcd's log on %s, and at the network between it and the other members."
             .formatted(host()));
   }

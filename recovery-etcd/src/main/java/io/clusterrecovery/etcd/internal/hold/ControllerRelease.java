@@ -5,6 +5,7 @@ import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Change;
 import io.clusterrecovery.Decision;
+import io.clusterrecovery.Link;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
@@ -15,6 +16,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.host.RunFolder;
 import io.clusterrecovery.internal.shared.OpenTasks;
 import io.clusterrecovery.internal.shared.Plans;
@@ -128,19 +130,21 @@ public record ControllerRelease(RemoteHost host) implements RecoveryStep<Boolean
     start(host, held);
     OpenTasks.close(run, TaskSubject.API_PORT.of(host.name()));
     int wanted = held.units().size() + held.manifests().size();
-    run.await(
-        Wait.named("controllers started on " + labelOf(host), START_LIMIT).every(PACE),
-        () -> {
-          long there =
-              CachingProcesses.on(host).all().stream()
-                  .filter(process -> CacheHolder.of(process).isController())
-                  .map(process -> process.program())
-                  .distinct()
-                  .count();
-          return there >= wanted
-              ? Poll.done(true)
-              : Poll.notYet("%s of %s run".formatted(there, wanted));
-        });
+    ComponentWatch.of(List.of(host), Link.Part.CONTROLLER_MANAGER, Link.Part.SCHEDULER)
+        .await(
+            run,
+            Wait.named("controllers started on " + labelOf(host), START_LIMIT).every(PACE),
+            () -> {
+              long there =
+                  CachingProcesses.on(host).all().stream()
+                      .filter(process -> CacheHolder.of(process).isController())
+                      .map(process -> process.program())
+                      .distinct()
+                      .count();
+              return there >= wanted
+                  ? Poll.done(true)
+                  : Poll.notYet("%s of %s run".formatted(there, wanted));
+            });
   }
 
   @Override

@@ -132,6 +132,12 @@ public record PodManifest(JsonNode pod, int index) {
         .toList();
   }
 
+  /** {@return a field of the container's security context, or else of the pod's} */
+  public JsonNode security(String field) {
+    JsonNode own = container().path("securityContext").path(field);
+    return own.isMissingNode() ? pod.at("/spec/securityContext").path(field) : own;
+  }
+
   public String image() {
     return container().path("image").asText();
   }

@@ -4,7 +4,6 @@ import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Command;
-import io.clusterrecovery.FailureText;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RefusedException;
 import io.clusterrecovery.RemoteHost;
@@ -133,7 +132,7 @@ record RestoreExecution(
   }
 
   private RecoveryException withDataState(RecoveryException e, RunContext run) {
-    String found = FailureText.of(e) + ". " + state();
+    String found = e.found().replaceFirst("\\.?$", ". ") + state();
     String next =
         e.code() == Code.LOST_MEMBER_ALIVE && (gate.isPassed() || restoration.inPlace())
             ? e.next()

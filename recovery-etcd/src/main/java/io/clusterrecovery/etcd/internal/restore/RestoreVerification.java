@@ -7,6 +7,7 @@ import io.clusterrecovery.RunId;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdMember;
 import io.clusterrecovery.etcd.RestoreResult;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdClient.EndpointStatus;
@@ -14,6 +15,7 @@ import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
 import io.clusterrecovery.etcd.internal.history.RestoreRecord;
 import io.clusterrecovery.etcd.internal.host.HostData;
 import io.clusterrecovery.etcd.internal.serving.ServingFailure;
+import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.internal.shared.ChangesWithTasks;
 import io.clusterrecovery.internal.shared.Setting;
 import java.net.URI;
@@ -43,7 +45,7 @@ final class RestoreVerification {
   static VerifiedEtcd verify(RestoreSettings settings, Expected expected, RunContext run) {
     Wait wait =
         Wait.named("restored etcd reads and writes", settings.tuning().healthyLimit()).every(PACE);
-    return run.await(wait, () -> look(settings, expected, run));
+    return watch(settings).await(run, wait, () -> look(settings, expected, run));
   }
 
   /**
@@ -53,7 +55,7 @@ final class RestoreVerification {
   static RestoreResult readBack(RestoreSettings settings, RestoreRecord earlier, RunContext run) {
     Wait wait =
         Wait.named("etcd that was restored before answers", settings.tuning().healthyLimit());
-    return run.await(wait.every(PACE), () -> readAgain(settings, earlier, run));
+    return watch(settings).await(run, wait.every(PACE), () -> readAgain(settings, earlier, run));
   }
 
   private static Poll<RestoreResult> readAgain(
@@ -167,6 +169,11 @@ final class RestoreVerification {
     return members.size() == 1
         && members.get(0).votes()
         && members.get(0).peerUrls().contains(peerUrl);
+  }
+
+  private static ComponentWatch watch(RestoreSettings settings) {
+    return ComponentWatch.ofEtcd(
+        settings.survivor(), settings.service().flatMap(EtcdService::unitName));
   }
 
   private static URI endpoint(RestoreSettings settings) {

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Prints the host's addresses, its listening ports, the sockets of container runtimes, and then for
-# each argument: of a path its size, time of change and type; of a name its addresses.
+# each argument: of a path its description and room; of a name its addresses.
 export LC_ALL=C
 echo "addresses=$(own_addresses)"
 (PATH=$PATH:/usr/sbin:/sbin && ss -Hltnp 2> /dev/null) | sed 's/^/listener=/'
@@ -10,7 +10,10 @@ done
 i=0
 for thing in "$@"; do
   case $thing in
-    /*) stat -L -c "$i=%s %Y %F" -- "$thing" 2> /dev/null ;;
+    /*)
+      describe_path "$i" "$thing"
+      stat -f -c "room$i=Its file system has %a free blocks of %S bytes, and %d free inodes." -- "${near:?}" 2> /dev/null
+      ;;
     *) echo "$i=$(addresses_of ahosts "$thing" 2)" & ;;
   esac
   i=$((i + 1))

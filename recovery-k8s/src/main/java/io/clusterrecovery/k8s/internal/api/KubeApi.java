@@ -330,7 +330,12 @@ public final class KubeApi {
 
   private static ApiFailure refused(String call, Response response, String text) {
     int status = response.code();
-    String said = call + " was answered with " + status + ": " + messageOf(text);
+    String said =
+        call
+            + " was answered with "
+            + status
+            + ": "
+            + Readiness.failingChecks(text).orElseGet(() -> messageOf(text));
     return new ApiFailure(status, said, null).retryAfter(RetryAfter.in(response));
   }
 

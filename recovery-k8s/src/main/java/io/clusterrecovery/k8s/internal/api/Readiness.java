@@ -6,6 +6,7 @@ import io.clusterrecovery.Link.State;
 import io.clusterrecovery.internal.shared.LogQuotes;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Judges the answer of an API server's {@code /readyz}. */
@@ -14,7 +15,6 @@ final class Readiness {
 
   private Readiness() {}
 
-  /** A failed check has a line "[-]NAME failed" (k8s.io/apiserver, pkg/server/healthz). */
   static Link of(String host, String path, int status, String text) {
     if (status == 200) {
       return Link.of(host, Part.API_SERVER, State.PROVEN);
@@ -22,21 +22,26 @@ final class Readiness {
     if (status < 500) {
       return unknown(host, "it answers the SDK's login with " + status);
     }
+
+    return Link.of(
+        host,
+        Part.API_SERVER,
+        State.NOT_READY,
+        "%s answers with %s%s."
+            .formatted(path, status, failingChecks(text).map("; "::concat).orElse("")));
+  }
+
+  /** A failed check has a line "[-]NAME failed" (k8s.io/apiserver, pkg/server/healthz). */
+  static Optional<String> failingChecks(String text) {
     String checks =
         text.lines()
             .filter(line -> line.startsWith("[-]"))
             .limit(MOST_CHECKS)
             .map(line -> line.replaceAll("^\\[-]| .*", ""))
             .collect(Collectors.joining(", "));
-    return Link.of(
-        host,
-        Part.API_SERVER,
-        State.NOT_READY,
-        "%s answers with %s%s."
-            .formatted(
-                path,
-                status,
-                checks.isEmpty() ? "" : "; failing checks: " + LogQuotes.clean(checks)));
+    return checks.isEmpty()
+        ? Optional.empty()
+        : Optional.of("failing checks: " + LogQuotes.clean(checks));
   }
 
   static Link of(String host, Exception failure, Duration limit) {

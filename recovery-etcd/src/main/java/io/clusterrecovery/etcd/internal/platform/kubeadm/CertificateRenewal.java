@@ -16,6 +16,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdEndpoints;
@@ -130,9 +131,12 @@ public record CertificateRenewal(RemoteHost host, Optional<EtcdCluster> etcd, St
             acting.change(restarting(), () -> new StaticPodHost(host, files).restart(acting));
           }
           if (served && !dataless) {
-            acting.await(
-                Wait.named("etcd on " + labelOf(host) + " serves again", RETURN_LIMIT),
-                () -> serves() ? Poll.done(true) : Poll.notYet("no linearizable read succeeds"));
+            ComponentWatch.ofEtcd(host, Optional.empty())
+                .await(
+                    acting,
+                    Wait.named("etcd on " + labelOf(host) + " serves again", RETURN_LIMIT),
+                    () ->
+                        serves() ? Poll.done(true) : Poll.notYet("no linearizable read succeeds"));
           }
           acting.once("restarted", () -> "yes");
           if (rules.hasExpiredForeign()) {

@@ -7,6 +7,7 @@ import io.clusterrecovery.Poll;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.host.ManifestMoves;
 import io.clusterrecovery.etcd.internal.host.UnitState;
 import io.clusterrecovery.etcd.internal.platform.staticpod.PodGroup;
@@ -69,13 +70,16 @@ record OpenShift4Host(RemoteHost host, String runFolder) {
 
   /** Waits until a container runs. */
   void await(String manifest, String container, RunContext run) {
-    run.await(
-        Wait.named("container %s on %s".formatted(container, labelOf(host)), START_LIMIT)
-            .every(PACE),
-        () -> {
-          String id = container(manifest, container);
-          return id.isEmpty() ? Poll.notYet("it does not run") : Poll.done(id);
-        });
+    ComponentWatch.ofPrograms(host, container)
+        .onlyExplaining()
+        .await(
+            run,
+            Wait.named("container %s on %s".formatted(container, labelOf(host)), START_LIMIT)
+                .every(PACE),
+            () -> {
+              String id = container(manifest, container);
+              return id.isEmpty() ? Poll.notYet("it does not run") : Poll.done(id);
+            });
   }
 
   /** {@return the id of a container that runs; empty if none does} */

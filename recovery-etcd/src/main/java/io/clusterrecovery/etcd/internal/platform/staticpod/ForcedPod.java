@@ -11,6 +11,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdCluster;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.client.EtcdCallException;
 import io.clusterrecovery.etcd.internal.client.EtcdClient;
 import io.clusterrecovery.etcd.internal.client.EtcdDenial;
@@ -24,6 +25,7 @@ import io.clusterrecovery.etcd.internal.platform.Actions;
 import io.clusterrecovery.etcd.internal.platform.DataDirectoryScripts;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Forcing;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Makes the data of a static pod a cluster of one in place, after it was copied aside. From the
@@ -81,8 +83,11 @@ record ForcedPod(RemoteHost host, StaticPodFiles files, StaticPodHost pods, Etcd
     }
     pods.place(StaticPodFiles.ETCD, etcd.with(FLAG));
     pods.startKubelet();
-    run.await(
-        Wait.named("a cluster of one on " + labelOf(host), FORCE_LIMIT).every(PACE), this::alone);
+    ComponentWatch.ofEtcd(host, Optional.empty())
+        .await(
+            run,
+            Wait.named("a cluster of one on " + labelOf(host), FORCE_LIMIT).every(PACE),
+            this::alone);
   }
 
   private Poll<Boolean> alone() {

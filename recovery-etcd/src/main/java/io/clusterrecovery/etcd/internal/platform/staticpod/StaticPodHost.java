@@ -9,6 +9,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.host.ManifestMoves;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
@@ -104,12 +105,14 @@ public final class StaticPodHost {
   /** Waits until the container of a manifest runs. After {@link #stop}, that is a new one. */
   void awaitNew(PodManifest manifest, RunContext run) {
     String what = "new container of " + manifest.command().get(0) + " on " + labelOf(host);
-    run.await(
-        Wait.named(what, START_LIMIT).every(PACE),
-        () -> {
-          String id = container(manifest);
-          return id.isEmpty() ? Poll.notYet("no container runs") : Poll.done(id);
-        });
+    ComponentWatch.ofPrograms(host, manifest.command().get(0))
+        .await(
+            run,
+            Wait.named(what, START_LIMIT).every(PACE),
+            () -> {
+              String id = container(manifest);
+              return id.isEmpty() ? Poll.notYet("no container runs") : Poll.done(id);
+            });
   }
 
   /** Puts etcd's own manifest back, and waits until the kubelet has started it. */

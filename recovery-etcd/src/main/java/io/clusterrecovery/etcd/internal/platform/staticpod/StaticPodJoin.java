@@ -8,6 +8,7 @@ import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.hold.ApiServerStop;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Join;
@@ -87,14 +88,12 @@ final class StaticPodJoin implements Join {
     if (kubelet.restarts() < FAILED_STARTS || restartCounts.size() < FAILED_STARTS) {
       return Optional.empty();
     }
-    String why =
-        kubelet
-            .log()
-            .fatal()
-            .map(line -> line.message())
-            .orElse("its log is in /var/log/pods/kube-system_etcd-*");
-    return Optional.of(
-        "etcd's container has ended after %s restarts: %s".formatted(kubelet.restarts(), why));
+    return ComponentWatch.ofEtcd(host, Optional.empty())
+        .explainInline()
+        .or(
+            () ->
+                Optional.of(
+                    "its container has ended after %s restarts".formatted(kubelet.restarts())));
   }
 
   /** The manifest of before the join stays in the folder of the run that moved it. */

@@ -11,6 +11,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.etcd.internal.host.HostFile;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
@@ -21,6 +22,7 @@ import io.clusterrecovery.etcd.internal.setup.ExecStart;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An etcd beside the host's own, which makes a copy of the data a cluster of one. So the host's own
@@ -99,7 +101,12 @@ record ForcedEtcd(RemoteHost host) {
     HostFile.write(host, FILE, Secret.of(text));
     runChecked(host, "reloading systemd", Command.of("systemctl", "daemon-reload").asRoot());
     runChecked(host, "starting " + UNIT, SystemdUnit.start(UNIT));
-    run.await(Wait.named("a cluster of one on " + labelOf(host), LIMIT).every(PACE), this::ready);
+    ComponentWatch.ofEtcd(host, Optional.of(UNIT))
+        .onlyExplaining()
+        .await(
+            run,
+            Wait.named("a cluster of one on " + labelOf(host), LIMIT).every(PACE),
+            this::ready);
     end(run);
   }
 

@@ -91,7 +91,10 @@ class UnitStartBlockIT {
             "printf '[Service]\\nType=exec\\nExecStart=/etc/hostname\\n' > /run/systemd/system/plain.service; systemctl daemon-reload; ! systemctl start plain")
         .orThrow();
 
-    assertThat(UnitFailure.of(ssh, "plain")).get().asString().contains("its program cannot run");
+    assertThat(UnitFailure.of(ssh, "plain"))
+        .get()
+        .asString()
+        .contains("/etc/hostname", "Permission denied");
   }
 
   private void stop() {
