@@ -13,6 +13,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.RunId;
 import io.clusterrecovery.StepFailedException;
 import io.clusterrecovery.TimedOutException;
+import io.clusterrecovery.etcd.internal.chain.RestartTrial;
 import io.clusterrecovery.etcd.internal.hold.ControllerReleases;
 import io.clusterrecovery.etcd.internal.restore.ControllerHoldPolicy;
 import io.clusterrecovery.etcd.internal.restore.OutageForecast;
@@ -188,18 +189,21 @@ public final class QuorumRestorer implements PausableRestore<RestoreResult> {
         "forecast a restore",
         run -> {
           OutageForecast outage = new OutageForecast(settings, settings.service().isPresent(), run);
-          Supplier<List<Refusal>> restart = Concurrently.supply(this::tryRestart);
+          Supplier<RestartTrial> restart = Concurrently.supply(this::tryRestart);
           Supplier<List<Refusal>> own = Concurrently.supply(outage::findForOwnData);
           List<Refusal> snapshot = outage.findForSnapshot();
           return new RestoreForecast(own.get(), snapshot, restart.get());
         });
   }
 
-  private List<Refusal> tryRestart() {
-    return Stream.concat(Stream.of(settings.survivor()), settings.apiHosts().stream())
-        .distinct()
-        .flatMap(host -> RestoreForecast.findRestartObstacles(host, settings.method()).stream())
-        .toList();
+  private RestartTrial tryRestart() {
+    RestartTrial own = RestoreForecast.tryRestart(settings.survivor(), settings.method());
+    Stream<Refusal> elsewhere =
+        settings.apiHosts().stream()
+            .filter(host -> !host.equals(settings.survivor()))
+            .flatMap(
+                host -> RestoreForecast.findRestartObstacles(host, settings.method()).stream());
+    return new RestartTrial(own.etcd(), Stream.concat(own.others().stream(), elsewhere).toList());
   }
 
   /** {@return whether it restores the survivor's own data, and no snapshot} */

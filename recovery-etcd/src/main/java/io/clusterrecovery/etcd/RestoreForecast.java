@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.chain.RestartTrial;
+import io.clusterrecovery.etcd.internal.chain.StartTrial;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,9 +15,28 @@ public final class RestoreForecast {
   private final List<Refusal> fromOwnData;
   private final List<Refusal> fromSnapshot;
 
-  RestoreForecast(List<Refusal> fromOwnData, List<Refusal> fromSnapshot, List<Refusal> ofBoth) {
-    this.fromOwnData = Stream.concat(fromOwnData.stream(), ofBoth.stream()).toList();
-    this.fromSnapshot = Stream.concat(fromSnapshot.stream(), ofBoth.stream()).toList();
+  private final StartTrial start;
+
+  RestoreForecast(List<Refusal> fromOwnData, List<Refusal> fromSnapshot, RestartTrial restart) {
+    this.fromOwnData =
+        Stream.concat(fromOwnData.stream(), restart.obstacles().stream()).distinct().toList();
+    this.fromSnapshot =
+        Stream.concat(fromSnapshot.stream(), restart.obstacles().stream()).distinct().toList();
+    this.start = restart.etcd();
+  }
+
+  /**
+   * {@return those of the obstacles that stop any start of etcd on the host, also as a new member}
+   */
+  public List<Refusal> ofAnyStart() {
+    return start.obstacles();
+  }
+
+  /**
+   * {@return what has changed since the host's etcd started, if only another start can judge it}
+   */
+  public List<Refusal> unproven() {
+    return start.unproven();
   }
 
   /**
@@ -40,9 +60,13 @@ public final class RestoreForecast {
    * these. They need no connection to etcd.
    */
   public static List<Refusal> findRestartObstacles(RemoteHost host, RestoreMethod method) {
+    return tryRestart(host, method).obstacles();
+  }
+
+  static RestartTrial tryRestart(RemoteHost host, RestoreMethod method) {
     return SupervisedEtcd.serviceOf(method)
-        .map(service -> RestartTrial.findObstacles(host, service.unitName()))
-        .orElse(List.of());
+        .map(service -> RestartTrial.of(host, service.unitName()))
+        .orElse(RestartTrial.NONE);
   }
 
   @Override

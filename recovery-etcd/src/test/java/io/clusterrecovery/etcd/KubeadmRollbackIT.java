@@ -215,7 +215,7 @@ class KubeadmRollbackIT {
     QuorumRestorer restorer = ownData ? fromOwnData(broken) : fromSnapshot(broken);
     try {
       assertThatThrownBy(() -> within(Duration.ofSeconds(45)).carryOut(restorer))
-          .isInstanceOf(TimedOutException.class)
+          .isInstanceOfAny(TimedOutException.class, StepFailedException.class)
           .hasMessageContaining("data is in place")
           .hasMessageContaining("etcd-data-1")
           .hasMessageContaining("kubelet is");

@@ -123,7 +123,7 @@ class SystemdFaultsIT {
     RunContext limited = RunContext.builder().deadline(Duration.ofSeconds(25)).build();
     try {
       assertThatThrownBy(() -> limited.carryOut(restorer(killed)))
-          .isInstanceOf(TimedOutException.class)
+          .isInstanceOfAny(TimedOutException.class, StepFailedException.class)
           .hasMessageContaining("The restored data is in place")
           .hasMessageContaining("etcd is ");
     } finally {

@@ -188,7 +188,7 @@ public final class DrillArguments {
       split = ",",
       paramLabel = "N|ID",
       description =
-          "take N things away in turn, or these, and compare 'recover check' with the recovery")
+          "try N faults (KIND:N of one kind), or these, and compare 'recover check' with the recovery")
   List<String> latent = List.of();
 
   @Option(

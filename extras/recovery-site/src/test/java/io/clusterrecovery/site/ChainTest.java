@@ -176,4 +176,17 @@ class ChainTest {
         .isEqualTo(part);
     assertThat(found.links()).noneMatch(link -> link.state() == Link.State.UNDEFINED);
   }
+
+  @Test
+  void whyUnknown_linkWithoutEvidence_namesTheLinkBelow() {
+    Chain chain =
+        new Chain(
+            List.of(
+                Link.of("a", Part.API_SERVER, State.STALLED, "stale"),
+                Link.of("a", Part.SCHEDULER, State.UNKNOWN)));
+
+    assertThat(chain.whyUnknown("a"))
+        .contains("Unknown, because the API server on a has a stale cache: scheduler.");
+    assertThat(chain.whyUnknown("b")).isEmpty();
+  }
 }

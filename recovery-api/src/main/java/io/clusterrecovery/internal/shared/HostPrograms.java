@@ -30,7 +30,7 @@ public final class HostPrograms {
   /** Scripts use these where they are, and work without them. */
   public static final List<String> OPTIONAL =
       words(
-          "busctl chcon cmp ctr curl docker getconf gzip ip ip6tables iptables kubectl nft ps setsid ss systemd-run unshare zstd");
+          "busctl chcon cmp ctr curl docker getconf gzip id ip ip6tables iptables kubectl nft ps setpriv setsid ss systemd-run unshare zstd");
 
   /** Prints what {@link #refusal(String, String)} reads. Its arguments are {@link #ARGUMENTS}. */
   public static final String SCRIPT = HostScripts.load(HostPrograms.class, "missing-programs.sh");

@@ -2,13 +2,10 @@ package io.clusterrecovery.drill.outages;
 
 import io.clusterrecovery.EventListener;
 import io.clusterrecovery.FailureText;
-import io.clusterrecovery.Master;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.RecoveryException;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
-import io.clusterrecovery.backup.AgeKey;
-import io.clusterrecovery.backup.ClusterBackups;
 import io.clusterrecovery.drill.Check;
 import io.clusterrecovery.drill.LabCloud;
 import io.clusterrecovery.internal.shared.Concurrently;
@@ -28,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,8 +33,8 @@ final class CheckedLab {
   static final String SURVIVOR = "master-0";
   private static final List<String> LOST = List.of("master-1", "master-2");
   private static final List<String> NEW = List.of("master-3", "master-4");
-  private static final String OPTIONS = " site.yaml --ssh-config ssh_config --age-key key.txt";
-  private static final String OWN_FILES = "site.yaml ssh_config key.txt backups";
+  private static final String SITE = " site.yaml --ssh-config ssh_config";
+  private static final String OPTIONS = SITE + " --age-key key.txt";
 
   private static final String FILES =
       "find /etc /home /root /opt /var/tmp /var/lib/cluster-recovery /run/systemd/system ! -type d -printf '%p %s %T@\\n' 2> /dev/null | sort";
@@ -71,9 +67,7 @@ final class CheckedLab {
         lab.folder().resolve("ssh_config"), "Include %s\n".formatted(hosts.sshConfig()));
 
     lab.recover("backup take site.yaml");
-    this.backup =
-        BackupSite.typed(
-            lab, "mkdir saved && cp -a %s saved && cd backups && ls *.age".formatted(OWN_FILES));
+    this.backup = BackupSite.typed(lab, "cd backups && ls *.age");
   }
 
   List<LatentFault> deriveFaults(LatentLab platform) throws IOException {
@@ -86,40 +80,12 @@ final class CheckedLab {
    * of the time.
    */
   Optional<RecoveryReadiness> check(PrintStream out) {
-    return ask(cluster -> ClusterChecker.on(cluster).ageKey(key()).build().check(), out);
-  }
 
-  /** {@return whether the recovery's plan has no refusal} */
-  boolean plans(PrintStream out) {
-    Master[] fresh =
-        NEW.stream()
-            .map(name -> new Master(name, lab.lab().host(name).address()))
-            .toArray(Master[]::new);
-    return ask(
-            cluster ->
-                ClusterBackups.of(cluster)
-                    .opener(backup)
-                    .key(AgeKey.read(key()))
-                    .open()
-                    .restore()
-                    .lost(LOST.toArray(String[]::new))
-                    .masters(fresh)
-                    .build()
-                    .runbook()
-                    .build()
-                    .plan()
-                    .refusals(),
-            out)
-        .filter(List::isEmpty)
-        .isPresent();
-  }
-
-  private <T> Optional<T> ask(Function<ClusterDescription, T> question, PrintStream out) {
     try (ClusterDescription cluster =
         ClusterDescription.reader()
             .sshConfig(lab.folder().resolve("ssh_config"))
             .read(lab.folder().resolve("site.yaml"))) {
-      T answer = question.apply(cluster);
+      RecoveryReadiness answer = ClusterChecker.on(cluster).ageKey(key()).build().check();
       out.println(answer);
       return Optional.of(answer);
     } catch (RecoveryException | IllegalArgumentException e) {
@@ -191,7 +157,7 @@ final class CheckedLab {
   }
 
   /** Switches two masters off, and boots their successors. */
-  void loseQuorum() {
+  private void loseQuorum() {
     LOST.stream().map(lab.lab()::host).forEach(LabHost::powerOff);
     NEW.forEach(lab.lab()::create);
     if (kind.hasPods()) {
@@ -210,39 +176,45 @@ final class CheckedLab {
         });
   }
 
-  OutageLab.Typed recover() {
+  OutageLab.Typed strikeAndRecover(LatentDisaster disaster, LatentFault fault) {
+    String limits =
+        kind.hasPods()
+            ? " --limit restore=2m,nodes=2m --deadline 8m"
+            : " --limit restore=1m,sync=1m --deadline 5m";
+    if (disaster == LatentDisaster.MASTER_LOST) {
+      lab.stop(0);
+      // The fault may have hidden one of the two programs.
+      lab.on("rm -r /var/lib/etcd/member || mv /var/lib/etcd/member /root", 0);
+      return lab.type("recover replace%s %s%s".formatted(SITE, SURVIVOR, limits));
+    }
+    loseQuorum();
+    if (fault.place() == LatentFault.Place.NEW_HOST) {
+      lab.lab().host(NEW.get(0)).script(fault.inject()).orThrow();
+    }
     return lab.type(
-        "recover run%s --snapshot %s --lost %s --limit %s %s"
+        "recover run%s --lost %s%s %s"
             .formatted(
-                OPTIONS,
-                backup,
+                disaster == LatentDisaster.OWN_DATA
+                    ? SITE + " --own-data"
+                    : OPTIONS + " --snapshot " + backup,
                 String.join(",", LOST),
-                kind.hasPods()
-                    ? "restore=90s,nodes=2m --deadline 6m"
-                    : "restore=20s,sync=45s --deadline 3m",
+                limits,
                 NEW.stream()
                     .map(name -> "--new %s=%s".formatted(name, lab.lab().host(name).address()))
                     .collect(Collectors.joining(" "))));
   }
 
+  /** A new host does not exist yet, and gets its fault with the disaster. */
   void inject(LatentFault fault) {
-    run(fault.place(), fault.inject());
-  }
-
-  void undo(LatentFault fault) {
-    run(fault.place(), fault.undo());
-    BackupSite.typed(lab, "rm -rf %s && cp -a saved/. .".formatted(OWN_FILES));
-  }
-
-  /** A new host does not exist yet when the check runs. */
-  private void run(LatentFault.Place place, String script) {
-    if (place == LatentFault.Place.OPERATOR) {
-      BackupSite.typed(lab, script);
-      return;
+    if (!fault.before().isEmpty()) {
+      lab.on(fault.before(), 0);
     }
-    String name = place == LatentFault.Place.SURVIVOR ? SURVIVOR : NEW.get(0);
-    lab.lab().hosts().stream()
-        .filter(host -> host.name().equals(name))
-        .forEach(host -> host.script(script).orThrow());
+    // The check takes a change in the first seconds of a process for a part of its start.
+    lab.awaitOn("[ $(ps -o etimes= -C etcd) -ge 6 ]", 0);
+    if (fault.place() == LatentFault.Place.OPERATOR) {
+      BackupSite.typed(lab, fault.inject());
+    } else if (fault.place() == LatentFault.Place.SURVIVOR) {
+      lab.on(fault.inject(), 0);
+    }
   }
 }

@@ -12,30 +12,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tests whether {@code recover check} predicts the recovery. It checks a serving lab with each
- * fault in turn. Then the lab loses quorum, and is recovered with each fault in turn. A refusal
- * leaves the lab for the next fault; any other end needs a new one.
+ * Tests whether {@code recover check} predicts the recovery. Each case has a lab of its own, which
+ * gets the fault, is checked, has the disaster, and is recovered.
  */
 public final class LatentDrill {
   private final LatentLab platform;
   private final List<String> chosen;
   private final long seed;
-  private final Map<String, Optional<RecoveryReadiness>> checks = new LinkedHashMap<>();
+  private final List<String> cases = new ArrayList<>();
   private final List<Check> healthy = new ArrayList<>();
   private final List<LatentVerdict> verdicts = new ArrayList<>();
 
   /**
    * Boots nothing yet.
    *
-   * @param chosen one number of faults to draw, or their ids
+   * @param chosen one number of faults to draw, which may follow a kind and a colon; or the names
+   *     of cases
    */
   public LatentDrill(LatentLab platform, List<String> chosen, long seed) {
     this.platform = platform;
@@ -57,19 +57,22 @@ public final class LatentDrill {
         try (OutageLab booted = new OutageLab(platform.kind(), folder, screens)) {
           CheckedLab lab = new CheckedLab(booted, platform.kind(), platform.siteLines());
           List<LatentFault> catalog = lab.deriveFaults(platform);
-          if (checks.isEmpty()) {
+          if (cases.isEmpty()) {
             Files.write(
                 folder.resolve("catalog.txt"), catalog.stream().map(LatentFault::id).toList());
-            checkEach(lab, catalog, screens);
+            cases.addAll(choose(catalog));
+            cases.forEach(name -> require(name, catalog));
+            healthy.addAll(lab.checkHealthy());
             healthy.forEach(
                 one ->
                     out.printf(
                         "%-9s  healthy    %s: %s%n",
                         one.ok() ? "held" : "FAILED", one.id(), one.found()));
           }
-          recoverEach(lab, catalog, screens, out);
+          String name = cases.get(verdicts.size());
+          play(lab, name, require(name, catalog), screens, out);
         }
-      } while (verdicts.size() < checks.size());
+      } while (verdicts.size() < cases.size());
     } catch (IOException | RuntimeException e) {
       out.printf("drill: %s%nfiles: %s%n", FailureText.of(e), folder);
       return false;
@@ -83,49 +86,38 @@ public final class LatentDrill {
     return healthy.stream().allMatch(Check::ok) && LatentVerdict.meetsGoal(verdicts);
   }
 
-  private void checkEach(CheckedLab lab, List<LatentFault> catalog, PrintStream screens) {
-    boolean drawn = chosen.size() == 1 && chosen.get(0).matches("\\d{1,4}");
-    List<LatentFault> faults =
-        (drawn ? LatentFaults.draw(catalog, Integer.parseInt(chosen.get(0)), seed) : chosen)
-            .stream().map(id -> require(id, catalog)).toList();
-    healthy.addAll(lab.checkHealthy());
-    for (LatentFault fault : faults) {
-      screens.println("== check with " + fault.id());
-      lab.inject(fault);
-      checks.put(fault.id(), lab.check(screens));
-      lab.undo(fault);
+  private List<String> choose(List<LatentFault> catalog) {
+    Matcher drawn = Pattern.compile("([\\w-]+:|)(\\d{1,4})").matcher(String.join(",", chosen));
+    if (!drawn.matches()) {
+      return chosen;
     }
-    // A fault that was not undone would have made each later check "not ready".
-    if (lab.check(screens).filter(RecoveryReadiness::isReady).isEmpty()) {
-      throw new IllegalStateException("the lab is not ready after the last fault");
-    }
+    List<LatentFault> ofKind =
+        catalog.stream().filter(fault -> fault.id().startsWith(drawn.group(1))).toList();
+    return ofKind.isEmpty()
+        ? chosen
+        : LatentFaults.draw(ofKind, Integer.parseInt(drawn.group(2)), seed);
   }
 
-  private void recoverEach(
-      CheckedLab lab, List<LatentFault> catalog, PrintStream screens, PrintStream out) {
-    lab.loseQuorum();
-    for (Map.Entry<String, Optional<RecoveryReadiness>> check :
-        checks.entrySet().stream().skip(verdicts.size()).toList()) {
-      LatentFault fault = require(check.getKey(), catalog);
-      screens.println("== recovery with " + fault.id());
-      lab.inject(fault);
-      int status = lab.plans(screens) ? lab.recover().status() : Exit.REFUSED.status();
-      LatentVerdict verdict = LatentVerdict.of(fault, check.getValue(), status == 0);
-      verdicts.add(verdict);
-      boolean refused = status == Exit.REFUSED.status();
-      out.printf(
-          "%-9s  %-9s  %s%n",
-          verdict, status == 0 ? "recovered" : refused ? "refused" : "failed", fault.id());
-      if (!refused) {
-        return;
-      }
-      lab.undo(fault);
-    }
+  private void play(
+      CheckedLab lab, String name, LatentFault fault, PrintStream screens, PrintStream out) {
+    LatentDisaster disaster = LatentDisaster.of(name);
+    screens.println("== check with " + name);
+    lab.inject(fault);
+    Optional<RecoveryReadiness> check = lab.check(screens);
+    screens.println("== recovery with " + name);
+    int status = lab.strikeAndRecover(disaster, fault).status();
+    LatentVerdict verdict = LatentVerdict.of(fault, disaster, check, status == 0);
+    verdicts.add(verdict);
+    out.printf(
+        "%-9s  %-9s  %s%n",
+        verdict,
+        status == 0 ? "recovered" : status == Exit.REFUSED.status() ? "refused" : "failed",
+        name);
   }
 
   private static LatentFault require(String id, List<LatentFault> catalog) {
     return catalog.stream()
-        .filter(fault -> fault.id().equals(id))
+        .filter(fault -> id.equals(fault.id() + LatentDisaster.of(id).suffix))
         .findFirst()
         .orElseThrow(
             () ->

@@ -4,14 +4,14 @@ import io.clusterrecovery.Code;
 import java.util.Optional;
 
 /**
- * Takes one thing away that a working cluster does not miss.
+ * Changes or takes away one thing, and the cluster keeps working.
  *
  * @param id the kind, a colon, and the thing
  * @param inject a shell script
- * @param undo likewise; the operator's files are put back without one
+ * @param before a script that sets the survivor up and restarts its etcd; may be empty
  * @param listedAs the code under which a check lists it as not proven, if none can find it
  */
-record LatentFault(String id, Place place, String inject, String undo, Optional<Code> listedAs) {
+record LatentFault(String id, Place place, String inject, String before, Optional<Code> listedAs) {
   /** Where the scripts run. */
   enum Place {
     SURVIVOR,
@@ -19,16 +19,20 @@ record LatentFault(String id, Place place, String inject, String undo, Optional<
     NEW_HOST
   }
 
-  static LatentFault onSurvivor(String id, String inject, String undo) {
-    return new LatentFault(id, Place.SURVIVOR, inject, undo, Optional.empty());
+  static LatentFault onSurvivor(String id, String inject) {
+    return new LatentFault(id, Place.SURVIVOR, inject, "", Optional.empty());
   }
 
   static LatentFault onOperator(String id, String inject) {
-    return new LatentFault(id, Place.OPERATOR, inject, "true", Optional.empty());
+    return new LatentFault(id, Place.OPERATOR, inject, "", Optional.empty());
   }
 
   LatentFault unprovable(Place where, Code code) {
-    return new LatentFault(id, where, inject, undo, Optional.of(code));
+    return new LatentFault(id, where, inject, before, Optional.of(code));
+  }
+
+  LatentFault after(String setUp) {
+    return new LatentFault(id, place, inject, setUp, listedAs);
   }
 
   String kind() {

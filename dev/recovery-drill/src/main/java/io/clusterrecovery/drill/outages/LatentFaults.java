@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +51,7 @@ final class LatentFaults {
                 .map(path -> removed("file:" + path, path)),
             rights(platform),
             routes(survivor),
+            ChangedFaults.of(platform.kind()),
             backups(),
             siteValues(site),
             additions(platform.section()))
@@ -58,8 +60,8 @@ final class LatentFaults {
   }
 
   /**
-   * {@return the ids of so many faults} The kinds take turns, so that the many programs do not
-   * crowd the others out.
+   * {@return the names of so many cases, and of each disaster without a fault} Disasters and kinds
+   * take turns, so that the many programs do not crowd the others out.
    */
   static List<String> draw(List<LatentFault> all, int count, long seed) {
     List<LatentFault> shuffled = new ArrayList<>(all);
@@ -68,12 +70,17 @@ final class LatentFaults {
     Map<String, Integer> drawn = new HashMap<>();
     Map<String, Integer> turns = new LinkedHashMap<>();
     shuffled.forEach(fault -> turns.put(fault.id(), drawn.merge(fault.kind(), 1, Integer::sum)));
+    List<String> ids =
+        turns.entrySet().stream()
+            .sorted(Map.Entry.comparingByValue())
+            .limit(count)
+            .map(Map.Entry::getKey)
+            .toList();
+    List<String> suffixes = Stream.of(LatentDisaster.values()).map(one -> one.suffix).toList();
     return Stream.concat(
-            turns.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue())
-                .limit(count)
-                .map(Map.Entry::getKey),
-            Stream.of(NONE))
+            IntStream.range(0, ids.size())
+                .mapToObj(i -> ids.get(i) + suffixes.get(i % suffixes.size())),
+            suffixes.stream().limit(Math.max(1, count)).map(NONE::concat))
         .toList();
   }
 
@@ -101,14 +108,11 @@ final class LatentFaults {
 
   /** All hosts share the folders of the programs, so a mount hides one. */
   private static LatentFault hidden(String kind, String path) {
-    return onSurvivor(
-        kind + ":" + Path.of(path).getFileName(),
-        "mount --bind /dev/null " + path,
-        "umount $(readlink -f %s)".formatted(path));
+    return onSurvivor(kind + ":" + Path.of(path).getFileName(), "mount --bind /dev/null " + path);
   }
 
   private static LatentFault removed(String id, String path) {
-    return onSurvivor(id, "mv %s /root/latent".formatted(path), "mv /root/latent " + path);
+    return onSurvivor(id, "mv %s /root/latent".formatted(path));
   }
 
   private static Stream<LatentFault> rights(LatentLab platform) {
@@ -116,36 +120,26 @@ final class LatentFaults {
     return Stream.of(
         removed("right:sudo", "/etc/sudoers.d"),
         removed("right:login", "/home/core/.ssh"),
-        onSurvivor("right:write", mount.formatted("ro"), "umount " + FOLDER),
-        onSurvivor("right:space", mount.formatted("size=1m"), "umount " + FOLDER),
+        onSurvivor("right:write", mount.formatted("ro")),
+        onSurvivor("right:space", mount.formatted("size=1m")),
         platform.kind().hasKubernetes()
-            ? onSurvivor(
-                "right:kubernetes",
-                "cd /etc/kubernetes; cp -p admin.conf /root/latent; cp scheduler.conf admin.conf",
-                "mv /root/latent /etc/kubernetes/admin.conf")
+            ? onSurvivor("right:kubernetes", "cd /etc/kubernetes; cp scheduler.conf admin.conf")
             : onSurvivor(
                 "right:start",
-                "mv /etc/systemd/system/etcd.service /root/latent; systemctl mask etcd",
-                "systemctl unmask etcd; mv /root/latent /etc/systemd/system/etcd.service; systemctl daemon-reload"),
+                "mv /etc/systemd/system/etcd.service /root/latent; systemctl mask etcd"),
         onOperator("right:host-key", "sed -i '1i UserKnownHostsFile /dev/null' ssh_config"));
   }
 
   private static Stream<LatentFault> routes(LabHost survivor) {
-    String port = "iptables -%s INPUT -p tcp --syn --dport %s -j REJECT --reject-with tcp-reset";
-    String forwarding = "sed -i '%s' /etc/ssh/sshd_config; systemctl restart ssh";
+    String port = "iptables -I INPUT -p tcp --syn --dport %s -j REJECT --reject-with tcp-reset";
+
     return Stream.concat(
         Stream.of(22, 2379, 2380)
-            .map(
-                number ->
-                    onSurvivor(
-                        "route:port-" + number,
-                        port.formatted("I", number),
-                        port.formatted("D", number))),
+            .map(number -> onSurvivor("route:port-" + number, port.formatted(number))),
         Stream.of(
             onSurvivor(
                 "route:forwarding",
-                forwarding.formatted("1i AllowTcpForwarding no"),
-                forwarding.formatted("1d")),
+                "sed -i '1i AllowTcpForwarding no' /etc/ssh/sshd_config; systemctl restart ssh"),
             onOperator(
                 "route:jump",
                 "sed -i '1i Host %s %s\\n  ProxyJump master-1\\nHost *' ssh_config"

@@ -13,6 +13,8 @@ enum LatentVerdict {
   LISTED,
   /** The check found no obstacle, and the recovery succeeded. */
   HARMLESS,
+  /** The check said "not proven" for this recovery, and it succeeded. */
+  CAUTIOUS,
   /** The check found an obstacle, and the recovery succeeded. */
   NEEDLESS,
   /** The recovery did not succeed, and the check had not said so. */
@@ -23,16 +25,25 @@ enum LatentVerdict {
    *
    * @param check empty if it could not be made, which raises an alarm too
    */
-  static LatentVerdict of(LatentFault fault, Optional<RecoveryReadiness> check, boolean recovered) {
+  static LatentVerdict of(
+      LatentFault fault,
+      LatentDisaster disaster,
+      Optional<RecoveryReadiness> check,
+      boolean recovered) {
+    RecoveryReadiness.Answer cell =
+        check
+            .map(made -> made.answer(disaster.checked, CheckedLab.SURVIVOR))
+            .orElse(RecoveryReadiness.Answer.NOT_READY);
+    if (cell == RecoveryReadiness.Answer.NOT_PROVEN) {
+      return recovered ? CAUTIOUS : LISTED;
+    }
+    if (cell != RecoveryReadiness.Answer.READY) {
+      return recovered ? NEEDLESS : PREDICTED;
+    }
     if (recovered) {
-      return check.filter(RecoveryReadiness::isReady).isPresent() ? HARMLESS : NEEDLESS;
+      return HARMLESS;
     }
-    if (check.isEmpty()
-        || check.get().answer(RecoveryReadiness.Disaster.QUORUM_LOST_BACKUP, CheckedLab.SURVIVOR)
-            == RecoveryReadiness.Answer.NOT_READY) {
-      return PREDICTED;
-    }
-    return check.get().findings(RecoveryReadiness.Answer.NOT_PROVEN).stream()
+    return check.orElseThrow().findings(RecoveryReadiness.Answer.NOT_PROVEN).stream()
             .anyMatch(one -> fault.listedAs().equals(Optional.of(one.code())))
         ? LISTED
         : MISSED;

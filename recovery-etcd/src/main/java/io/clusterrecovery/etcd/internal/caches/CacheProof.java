@@ -8,6 +8,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.internal.caches.CachingProcesses.CachingProcess;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -32,9 +33,17 @@ record CacheProof(RemoteHost host, List<CacheHolder> restarted) {
    * @param back whether pods have to run again
    */
   void await(long etcdStart, long restart, boolean back, RunContext run) {
-    run.await(
-        Wait.named("no process has old data of etcd cached on " + labelOf(host), LIMIT).every(PACE),
-        () -> look(CachingProcesses.on(host).all(), etcdStart, restart, back));
+    ComponentWatch.ofPrograms(
+            host,
+            restarted.stream()
+                .filter(any -> back)
+                .map(one -> one.keeper().name())
+                .toArray(String[]::new))
+        .await(
+            run,
+            Wait.named("no process has old data of etcd cached on " + labelOf(host), LIMIT)
+                .every(PACE),
+            () -> look(CachingProcesses.on(host).all(), etcdStart, restart, back));
   }
 
   /** {@return what these processes prove} */

@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Tries a component's certificates: against their keys, and against the server that has to accept
@@ -30,6 +31,10 @@ import java.util.function.Supplier;
  */
 record CertificateTrial(RemoteHost host, Instant now) {
   private static final int UNAUTHORIZED = 401;
+
+  // RFC 5280, 4.2.1.12.
+  private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+  private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
   /** Each certificate's setting, with that of its key. */
   private static final List<List<String>> PAIRS =
@@ -57,6 +62,66 @@ record CertificateTrial(RemoteHost host, Instant now) {
                       .ifPresent(found::add));
     }
     return found;
+  }
+
+  /** {@return sentences about the certificates of etcd that its clients or peers may reject} */
+  List<String> doubtRenewed(ProgramSettings settings) {
+    return Stream.of("", "peer-")
+        .flatMap(
+            side ->
+                settings
+                    .find(side + "cert-file")
+                    .flatMap(
+                        setting ->
+                            unlessInvalid(
+                                () ->
+                                    read(settings, setting)
+                                        .flatMap(
+                                            file -> findFlaw(file.certificates(), side, settings))
+                                        .map(
+                                            flaw ->
+                                                new Mismatch(
+                                                    "After a renewal, %s %s."
+                                                        .formatted(named(setting), flaw),
+                                                    ""))))
+                    .stream())
+        .map(Mismatch::found)
+        .toList();
+  }
+
+  private Optional<String> findFlaw(
+      List<X509Certificate> chain, String side, ProgramSettings settings) {
+    boolean peer = !side.isEmpty();
+    if (settings
+        .find(side + "trusted-ca-file")
+        .flatMap(one -> read(settings, one))
+        .filter(authority -> !Certificates.isTrusted(chain, authority.certificates()))
+        .isPresent()) {
+      return Optional.of("is not from the authority that etcd trusts");
+    }
+    X509Certificate own = chain.get(0);
+    if (now.isBefore(own.getNotBefore().toInstant())) {
+      return Optional.of("is not valid yet");
+    }
+    try {
+      List<String> uses = own.getExtendedKeyUsage();
+      if (uses != null
+          && !(uses.contains(SERVER_AUTH)
+              && (uses.contains(CLIENT_AUTH)
+                  || !peer
+                  || settings.find("peer-client-cert-file").isPresent()))) {
+        return Optional.of(
+            "lacks the key usage " + (uses.contains(SERVER_AUTH) ? "clientAuth" : "serverAuth"));
+      }
+      PeerCertificate names = PeerCertificate.of(own);
+      return settings.find(peer ? "initial-advertise-peer-urls" : "advertise-client-urls").stream()
+          .flatMap(urls -> AddressRules.urls(urls).stream())
+          .filter(url -> Urls.isHttps(url) && !names.isAcceptedAt(url))
+          .map(url -> "is not for " + Urls.host(url))
+          .findFirst();
+    } catch (CertificateException e) {
+      return Optional.of("has extensions that cannot be read");
+    }
   }
 
   private Optional<Mismatch> tryPair(

@@ -101,7 +101,7 @@ public final class ComponentWatch extends WaitWatch {
   }
 
   private Optional<Verdict> findVerdict() {
-    return walk(hosts).stream()
+    return walk(components.isEmpty() ? List.of() : hosts).stream()
         .filter(one -> !one.link().evidence().isEmpty())
         .min(Comparator.comparing(one -> !isBroken(one)));
   }
@@ -118,6 +118,7 @@ public final class ComponentWatch extends WaitWatch {
                 components.stream()
                     .map(survey::of)
                     .filter(one -> one.unit().isPresent() || one.startsDirectly())
+                    .flatMap(one -> withSupervisor(one, survey))
                     .map(one -> keepsFailing(host, survey, one))
                     .reduce(Boolean::logicalOr));
     if (failing.isEmpty()) {
@@ -139,10 +140,15 @@ public final class ComponentWatch extends WaitWatch {
             .filter(unit -> !unit.hasJob() && (unit.hasFailed() || runs.skipped().isPresent()))
             .isPresent();
     // A run that has just begun may be the one that stays up.
-    return !installed.runs()
-        && (givenUp
-            || (runs.restarts() >= least + FURTHER_RESTARTS
-                && StageRules.hasCrashed(installed, runs)));
+    int further = installed.runs() ? 2 * FURTHER_RESTARTS : FURTHER_RESTARTS;
+    return givenUp
+        || (runs.restarts() >= least + further && StageRules.hasCrashed(installed, runs));
+  }
+
+  private static Stream<Installation> withSupervisor(Installation one, HostSurvey survey) {
+    return one.pod().isPresent() && !one.runs()
+        ? Stream.of(one, survey.of(Component.KUBELET))
+        : Stream.of(one);
   }
 
   private List<Verdict> walk(List<RemoteHost> some) {

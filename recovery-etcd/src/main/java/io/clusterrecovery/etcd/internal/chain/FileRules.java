@@ -23,19 +23,22 @@ record FileRules(Installation installed, ProgramSettings settings) {
             files()
                 .filter(file -> !isOptional(file, there))
                 .flatMap(file -> check(file, there).stream()),
-            settings.invalid().stream()
-                .map(
-                    setting ->
-                        new Mismatch(
-                            "%s names %s, which is not valid YAML."
-                                .formatted(setting, setting.value()),
-                            "Correct %s.".formatted(setting.value()))),
+            invalid(),
             socket()
                 .filter(setting -> !there.exists(socketPath(setting)))
                 .map(setting -> missingSocket(setting, there))
                 .stream())
         .flatMap(found -> found)
         .toList();
+  }
+
+  Stream<Mismatch> invalid() {
+    return settings.invalid().stream()
+        .map(
+            setting ->
+                new Mismatch(
+                    "%s names %s, which is not valid YAML.".formatted(setting, setting.value()),
+                    "Correct %s.".formatted(setting.value())));
   }
 
   /** {@return the files that have changed since the process began} */
@@ -48,7 +51,7 @@ record FileRules(Installation installed, ProgramSettings settings) {
         .toList();
   }
 
-  private Stream<NamedFile> files() {
+  Stream<NamedFile> files() {
     Stream<NamedFile> ofUnit =
         installed.unit().stream()
             .flatMap(
@@ -87,7 +90,7 @@ record FileRules(Installation installed, ProgramSettings settings) {
             .isPresent();
   }
 
-  private Optional<Mismatch> check(NamedFile file, NamedThings there) {
+  Optional<Mismatch> check(NamedFile file, NamedThings there) {
     String names = "%s names %s".formatted(file.setting(), file.path());
     Optional<Definition.Pod> unmounted =
         installed.pod().filter(pod -> pod.manifest().fileOnHost(file.path()).isEmpty());

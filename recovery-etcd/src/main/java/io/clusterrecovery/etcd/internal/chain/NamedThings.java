@@ -58,13 +58,12 @@ record NamedThings(List<String> asked, HostAnswers printed) {
 
   /** {@return the owner and mode of a path, and of the closed folders above it} */
   Optional<String> rights(String path) {
-    return printed.all("rights" + asked.indexOf(path)).stream()
-        .reduce((own, folder) -> own + "; " + folder);
+    return about("rights", path).stream().reduce((own, folder) -> own + "; " + folder);
   }
 
   /** {@return the room in a path's file system, as a sentence} */
   Optional<String> room(String path) {
-    return printed.all("room" + asked.indexOf(path)).stream().findFirst();
+    return about("room", path).stream().findFirst();
   }
 
   boolean isEmptyFile(String path) {
@@ -126,6 +125,11 @@ record NamedThings(List<String> asked, HostAnswers printed) {
 
   List<String> runtimeSockets() {
     return printed.all("socket");
+  }
+
+  /** {@return the script's further answers of one kind about a path} */
+  List<String> about(String kind, String path) {
+    return printed.all(kind + asked.indexOf(path));
   }
 
   private String answer(String thing) {

@@ -13,32 +13,44 @@ import java.util.stream.Stream;
 /**
  * Finds components that run, and would not start again: a process keeps what it has read at its
  * start. Changes nothing.
+ *
+ * @param others the obstacles of all that {@link StartTrial} does not try
  */
-public final class RestartTrial {
-  private RestartTrial() {}
+public record RestartTrial(StartTrial etcd, List<Refusal> others) {
+  public static final RestartTrial NONE = new RestartTrial(StartTrial.NONE, List.of());
+
+  public List<Refusal> obstacles() {
+    return Stream.concat(etcd.obstacles().stream(), others.stream()).toList();
+  }
 
   /**
    * {@return what a restart of the host's control plane would stumble over}
    *
    * @param etcdUnit the member's unit, if etcd runs under systemd
    */
-  public static List<Refusal> findObstacles(RemoteHost host, Optional<String> etcdUnit) {
+  public static RestartTrial of(RemoteHost host, Optional<String> etcdUnit) {
     HostSurvey survey = HostSurvey.read(host, etcdUnit);
-    return Stream.of(Component.values())
-        .filter(one -> one != Component.RUNTIME)
-        .map(survey::of)
-        .filter(Installation::runs)
-        .flatMap(
-            one ->
-                tryOut(host, survey, one).stream()
-                    .map(
-                        wrong ->
-                            new Refusal(
-                                Code.FILE_UNREADABLE,
-                                "%s on %s would not start again: %s"
-                                    .formatted(one.name(), labelOf(host), wrong.found()),
-                                wrong.cure())))
-        .toList();
+    Installation etcd = survey.of(Component.ETCD);
+    // An operator's pod computes etcd's settings in a script, and its restore starts another pod.
+    boolean comparable = etcd.runs() && (etcd.unit().isPresent() || etcd.startsDirectly());
+    List<Refusal> others =
+        Stream.of(Component.values())
+            .filter(one -> one != Component.RUNTIME && !(one == Component.ETCD && comparable))
+            .map(survey::of)
+            .filter(Installation::runs)
+            .flatMap(
+                one ->
+                    tryOut(host, survey, one).stream()
+                        .map(
+                            wrong ->
+                                new Refusal(
+                                    Code.FILE_UNREADABLE,
+                                    "%s on %s would not start again: %s"
+                                        .formatted(one.name(), labelOf(host), wrong.found()),
+                                    wrong.cure())))
+            .toList();
+    return new RestartTrial(
+        comparable ? StartTrial.of(host, survey, etcd) : StartTrial.NONE, others);
   }
 
   /** Of private keys, it reads only those of etcd, as each diagnosis does. */

@@ -1,7 +1,9 @@
 /**
  * The chain of proof on one host. {@code HostWalk} takes each {@code Component} of a {@code
  * HostSurvey} through {@code StageRules}. Only for a part without proof does it read {@code
- * RecentRuns}, and let {@code SettingsTrial} try files, addresses and certificates.
+ * RecentRuns}, and let {@code SettingsTrial} try files, addresses and certificates. {@code
+ * ComponentWatch} gives a wait the same verdict. {@code StartTrial} compares the {@code NextStart}
+ * of etcd with its host and its running process.
  */
 @NullMarked
 package io.clusterrecovery.etcd.internal.chain;

@@ -6,6 +6,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.MemberStarter.JoiningMember;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
+import io.clusterrecovery.etcd.internal.chain.StartTrial;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
@@ -40,6 +41,11 @@ public interface EtcdRuntime {
    */
   default List<Refusal> startRefusals(boolean reloads) {
     return List.of();
+  }
+
+  /** {@return whether etcd would start with its present program, settings and files} */
+  default StartTrial tryStart() {
+    return StartTrial.NONE;
   }
 
   /** {@return the settings that etcd starts with; empty if they cannot be known} */

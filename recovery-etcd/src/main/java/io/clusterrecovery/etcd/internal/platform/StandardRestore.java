@@ -8,6 +8,7 @@ import io.clusterrecovery.RunContext;
 import io.clusterrecovery.etcd.RestoreMethod.Order;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.RestoreMethod.Restoration;
+import io.clusterrecovery.etcd.internal.chain.StartTrial;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.mounts.DataFate;
 import io.clusterrecovery.etcd.internal.mounts.DataMounts;
@@ -15,7 +16,9 @@ import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Downtime;
 import io.clusterrecovery.etcd.internal.platform.EtcdRuntime.Forcing;
 import io.clusterrecovery.etcd.internal.platform.ForceNewCluster.Version;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
+import io.clusterrecovery.internal.shared.Reading;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -84,10 +87,27 @@ record StandardRestore(
   private static boolean checkStart(CheckedHost survivor, DataFate fate, Plan.Builder plan) {
     Supplier<List<Refusal>> asked =
         Concurrently.supply(() -> survivor.etcd().startRefusals(!survivor.swap().isDone()));
+    // Once the data is replaced, a refusal protects nothing, and the start itself tells more.
+    Supplier<Optional<StartTrial>> trial =
+        survivor.swap().isDone()
+            ? Optional::empty
+            : Concurrently.supply(
+                () ->
+                    Reading.of(survivor.etcd()::tryStart)
+                        .orNote("whether etcd would start on " + labelOf(survivor.host())));
     DataMounts.judge(survivor.host(), survivor.paths().dataDir(), fate, plan);
     List<Refusal> refusals = asked.get();
     refusals.forEach(plan::refuse);
+    trial.get().filter(any -> refusals.isEmpty()).ifPresent(tried -> tell(tried, plan));
     return refusals.isEmpty();
+  }
+
+  private static void tell(StartTrial tried, Plan.Builder plan) {
+    tried.obstacles().forEach(plan::refuse);
+    tried.unproven().forEach(doubt -> plan.warn(doubt.found()));
+    if (!tried.version().isEmpty()) {
+      plan.note(PlanNotes.ETCD_VERSION.of(tried.version()));
+    }
   }
 
   @Override

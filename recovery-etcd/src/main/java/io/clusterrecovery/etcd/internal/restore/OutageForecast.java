@@ -99,7 +99,11 @@ public final class OutageForecast {
     }
     ServingState state =
         own instanceof SurvivorData.Read read
-            ? new ServingState(read.data().serving().databaseSize(), List.of(), Optional.empty())
+            ? new ServingState(
+                read.data().serving().databaseSize(),
+                List.of(),
+                Optional.empty(),
+                read.data().serving().version())
             : ServingState.NEW;
     return find(new RestoreSource.FromSnapshot(StandInSnapshot.of(own.members(), state))).stream()
         .filter(why -> why.code() != Code.SNAPSHOT_OF_OTHER_CLUSTER)

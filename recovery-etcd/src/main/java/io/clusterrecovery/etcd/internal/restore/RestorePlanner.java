@@ -25,6 +25,7 @@ import io.clusterrecovery.etcd.internal.survivor.SurvivorData;
 import io.clusterrecovery.etcd.internal.voters.StoredMembers;
 import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.HostPrograms;
+import io.clusterrecovery.internal.shared.Labeled;
 import io.clusterrecovery.internal.shared.PlanNotes;
 import io.clusterrecovery.internal.shared.Plans;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;
@@ -345,7 +346,7 @@ public final class RestorePlanner {
         .of(source, seen, own, restoration, gate)
         .forEach(plan::refuse);
     if (replacing) {
-      checkSource(source, own);
+      checkSource(source, own, looked.build());
       plan.addAll(gate.isOpen() ? loss.addTo(comparison.found()) : comparison.found());
       if (kubernetes) {
         mode.alternatives().forEach(plan::note);
@@ -396,11 +397,22 @@ public final class RestorePlanner {
   }
 
   /** Tells how long its restore takes, and refuses content with which etcd would not serve. */
-  private void checkSource(RestoreSource source, SurvivorData own) {
+  private void checkSource(RestoreSource source, SurvivorData own, Plan ofMethod) {
     boolean uploaded = source.size() > 0;
     long size = uploaded ? source.size() : own.size();
     plan.takes(RestoreTime.of(settings.method().usualTime(), size, uploaded));
     mode.tellOwnData(own, plan);
+    for (String program : PlanNotes.ETCD_VERSION.in(ofMethod)) {
+      source
+          .serving(own)
+          .ifPresent(
+              rules ->
+                  rules.judgeProgram(
+                      program,
+                      source instanceof RestoreSource.Survivor,
+                      Labeled.labelOf(settings.survivor()),
+                      plan));
+    }
     source
         .serving(own)
         .map(rules -> ServingCheck.refusals(rules, settings, own))

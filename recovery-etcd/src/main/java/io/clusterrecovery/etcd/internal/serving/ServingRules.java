@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.serving;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.internal.shared.Setting;
 import java.util.ArrayList;
@@ -42,6 +43,34 @@ public record ServingRules(String data, ServingState state) {
               "Use a snapshot from before the alarm. If there is none, restore this data on another machine with 'etcdutl snapshot restore', run 'etcdctl alarm disarm' there, check the data, and save a new snapshot."));
     }
     return refusals;
+  }
+
+  /**
+   * Adds to a plan that the host's etcd is older than the data. A member's own log has the
+   * cluster's version, at which an older etcd ends ({@code MustDetectDowngrade}). A restored
+   * snapshot has a new log, and only etcd 3.6 and newer check the database itself.
+   */
+  public void judgeProgram(String program, boolean ownLog, String host, Plan.Builder plan) {
+    int has = minor(program);
+    int needs = minor(state.version().orElse(""));
+    if (has < 0 || has >= needs) {
+      return;
+    }
+    String found = "%s would start etcd %s on data of etcd 3.%s.".formatted(host, program, needs);
+    if (ownLog || has >= 6) {
+      plan.refuse(
+          Code.ETCD_CONFIG_UNSUPPORTED,
+          found,
+          "etcd does not support that. Give the host etcd 3.%s, then plan again.".formatted(needs));
+    } else {
+      plan.warn(found + " It may misread that data.");
+    }
+  }
+
+  private static int minor(String version) {
+    return version.matches("3\\.\\d{1,3}\\..*")
+        ? Integer.parseInt(version.split("\\.", -1)[1])
+        : -1;
   }
 
   /** {@return the refusal of a database that fills the quota of the host's etcd} */

@@ -18,12 +18,17 @@ import java.util.Set;
  * @param alarms the alarms that are active, such as {@code NOSPACE of 8e9e05c52164694d}
  * @param administrators the users with the role root, if etcd's authentication is enabled; nobody
  *     else may do all that a restore does
+ * @param version the cluster's version, such as {@code 3.5.0}, if one was stored
  */
 public record ServingState(
-    long databaseSize, List<String> alarms, Optional<Set<String>> administrators) {
+    long databaseSize,
+    List<String> alarms,
+    Optional<Set<String>> administrators,
+    Optional<String> version) {
 
   /** What the state of an empty database is. */
-  public static final ServingState NEW = new ServingState(0, List.of(), Optional.empty());
+  public static final ServingState NEW =
+      new ServingState(0, List.of(), Optional.empty(), Optional.empty());
 
   /** Copies the collections. */
   public ServingState {
@@ -41,7 +46,8 @@ public record ServingState(
     return new ServingState(
         file.meta().pages() * file.meta().pageSize(),
         StoredAlarms.of(SmallBucket.in("alarm", buckets, file)),
-        administrators.ifEnabled(SmallBucket.in("auth", buckets, file)));
+        administrators.ifEnabled(SmallBucket.in("auth", buckets, file)),
+        SmallBucket.in("cluster", buckets, file).text("clusterVersion"));
   }
 
   /** {@return the active alarms of a kind, such as {@code NOSPACE}} */

@@ -102,6 +102,7 @@ final class PrintedMaster {
               + IntStream.range(0, arguments.size())
                   .mapToObj(i -> i + "=" + things.getOrDefault(arguments.get(i), "") + "\n")
                   .collect(Collectors.joining());
+      case "try-start.sh" -> "looked=yes\n";
       case "peer-ports.sh" -> "asked\n";
       default -> throw new IllegalStateException(command.toString());
     };

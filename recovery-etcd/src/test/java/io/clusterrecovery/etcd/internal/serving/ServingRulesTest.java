@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Plan;
 import io.clusterrecovery.Refusal;
 import java.util.List;
 import java.util.Optional;
@@ -72,8 +73,28 @@ class ServingRulesTest {
     refusal.ifPresent(r -> assertThat(r.code()).isEqualTo(Code.ETCD_ACCESS_DENIED));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "3.7.4, true, 0, 0",
+    "3.10.0, true, 0, 0",
+    "3.4.23, true, 1, 0",
+    "3.6.16, false, 1, 0",
+    "3.5.35, false, 0, 1"
+  })
+  void judgeProgram_dataOf37_refusesWhereEtcdEnds(
+      String program, boolean ownLog, int refusals, int warnings) {
+    Plan.Builder plan = Plan.of("restore", "a");
+
+    rules(0, List.of(), null).judgeProgram(program, ownLog, "a", plan);
+
+    assertThat(plan.build().refusals()).hasSize(refusals);
+    assertThat(plan.build().warnings()).hasSize(warnings);
+  }
+
   private static ServingRules rules(long size, List<String> alarms, @Nullable String user) {
     return new ServingRules(
-        "The snapshot", new ServingState(size, alarms, Optional.ofNullable(user).map(Set::of)));
+        "The snapshot",
+        new ServingState(
+            size, alarms, Optional.ofNullable(user).map(Set::of), Optional.of("3.7.0")));
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The links of all hosts, as a first line and as a table. Pure functions. */
@@ -126,12 +127,41 @@ public record Chain(List<Link> links) {
     rows.add(Stream.concat(Stream.of("part"), hosts.stream()).toList());
     for (Part part : Part.values()) {
       if (part != Part.HOST && !of(part).isEmpty()) {
-        String name = part == Part.API_SERVER ? "API server" : DiagnosisText.words(part);
+
         rows.add(
-            Stream.concat(Stream.of(name), hosts.stream().map(host -> cell(part, host))).toList());
+            Stream.concat(Stream.of(title(part)), hosts.stream().map(host -> cell(part, host)))
+                .toList());
       }
     }
     return rows;
+  }
+
+  /** {@return why those links of a host are unknown that do not say so themselves} */
+  public Optional<String> whyUnknown(String host) {
+    List<Link> own = links.stream().filter(link -> link.host().equals(host)).toList();
+    // The member's own lines explain an unknown host or etcd.
+    List<Part> silent =
+        own.stream()
+            .filter(link -> link.state() == State.UNKNOWN && link.evidence().isEmpty())
+            .map(Link::part)
+            .filter(part -> part != Part.HOST && part != Part.ETCD)
+            .toList();
+    return silent.stream()
+        .min(Comparator.naturalOrder())
+        .map(
+            lowest ->
+                "Unknown, because %s: %s."
+                    .formatted(
+                        own.stream()
+                            .filter(link -> !link.isProven() && link.part().compareTo(lowest) < 0)
+                            .min(Comparator.comparing(Link::part))
+                            .map(Chain::clause)
+                            .orElse("the API has shown no lease or Node"),
+                        silent.stream().map(Chain::title).collect(Collectors.joining(", "))));
+  }
+
+  private static String title(Part part) {
+    return part == Part.API_SERVER ? "API server" : DiagnosisText.words(part);
   }
 
   List<String> seenHosts() {

@@ -83,6 +83,9 @@ public record DiagnosisText(
           .skip(1)
           .forEach(line -> lines.add(Wrapped.hanging("  ", presenter.word(line), "    ")));
     }
+    chain
+        .seenHosts()
+        .forEach(host -> chain.whyUnknown(host).ifPresent(why -> lines.add(about(host, why))));
     notes.forEach(note -> lines.add(paragraph(note)));
     return String.join("\n", lines);
   }

@@ -4,14 +4,17 @@ import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Code;
 import io.clusterrecovery.CommandResult;
+import io.clusterrecovery.Link;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.Poll;
 import io.clusterrecovery.Prepared;
 import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Wait;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
 import io.clusterrecovery.internal.shared.Setting;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Waits for the end of {@code kubeadm join} on a host. */
@@ -32,7 +35,12 @@ public record KubeadmEnd(KubeadmJob job, Duration limit) implements RecoveryStep
               .formatted(job.member(), labelOf(job.host())),
           "Add the member %s first.".formatted(Setting.WITH_EXPANDER));
     }
-    return new Prepared<>(plan.build(), acting -> acting.await(waiting(), () -> look(acting)));
+    return new Prepared<>(
+        plan.build(),
+        acting ->
+            ComponentWatch.of(List.of(job.host()), Link.Part.KUBELET)
+                .onlyExplaining()
+                .await(acting, waiting(), () -> look(acting)));
   }
 
   private Wait waiting() {

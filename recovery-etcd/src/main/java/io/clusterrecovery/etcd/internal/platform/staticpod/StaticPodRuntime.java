@@ -10,6 +10,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CacheUndo;
+import io.clusterrecovery.etcd.internal.chain.StartTrial;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
@@ -52,6 +53,11 @@ public record StaticPodRuntime(RemoteHost host, HostInventory inventory, StaticP
             StaticPodRules.refusals(labelOf(host), files, kubelet, memberName).stream(),
             ManifestCopies.refusals(labelOf(host), files).stream())
         .toList();
+  }
+
+  @Override
+  public StartTrial tryStart() {
+    return StartTrial.ofPod(host, etcd(), files.aside() + "/" + StaticPodFiles.ETCD);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.RestoreMethod.OwnDataOrder;
 import io.clusterrecovery.etcd.internal.caches.CacheHolder;
 import io.clusterrecovery.etcd.internal.caches.CacheUndo;
+import io.clusterrecovery.etcd.internal.chain.StartTrial;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.etcd.internal.host.SystemdStop;
 import io.clusterrecovery.etcd.internal.host.UnitState;
@@ -49,6 +50,11 @@ public record SystemdRuntime(RemoteHost host, EtcdUnit unit, List<String> users,
             EtcdProgram.refusal(host, unit).stream(),
             reloads ? UnloadedEdit.refusal(host, unit).stream() : Stream.empty())
         .toList();
+  }
+
+  @Override
+  public StartTrial tryStart() {
+    return StartTrial.ofUnit(host, name());
   }
 
   @Override

@@ -1,12 +1,19 @@
 package io.clusterrecovery.etcd.internal.platform.systemd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterrecovery.Poll;
 import io.clusterrecovery.RunContext;
+import io.clusterrecovery.Wait;
 import io.clusterrecovery.etcd.EtcdLab;
+import io.clusterrecovery.etcd.internal.chain.ComponentWatch;
+import io.clusterrecovery.etcd.internal.chain.StartTrial;
 import io.clusterrecovery.etcd.internal.host.RestorePaths;
 import io.clusterrecovery.ssh.SshHost;
 import io.clusterrecovery.testkit.LabHost;
+import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,6 +102,43 @@ class UnitStartBlockIT {
         .get()
         .asString()
         .contains("/etc/hostname", "Permission denied");
+  }
+
+  @Test
+  void tryStart_changesUnderARunningEtcd_areNamedAndTheFailedStartIsExplained() {
+    host.script(
+            """
+    set -e; systemctl stop etcd; chown -R daemon /var/lib/etcd /etc/etcd/pki
+    sed -i '/^ExecStart/i User=daemon' /etc/systemd/system/etcd.service
+    systemctl daemon-reload; systemctl start etcd
+    """)
+        .orThrow();
+    StartTrial calm = StartTrial.ofUnit(ssh, "etcd");
+    assertThat(calm.obstacles()).isEmpty();
+    assertThat(calm.unproven()).isEmpty();
+
+    host.script(
+            "printf '%s\\n' ETCD_MAX_WALS=many GOGC=50 >> /etc/etcd/etcd.env; chmod 0 /etc/etcd/pki/peer.key")
+        .orThrow();
+    StartTrial changed = StartTrial.ofUnit(ssh, "etcd");
+    assertThat(changed.obstacles())
+        .hasSize(2)
+        .asString()
+        .contains(
+            "daemon cannot read /etc/etcd/pki/peer.key", "rejects the value of ETCD_MAX_WALS");
+    assertThat(changed.unproven()).asString().contains("ETCD_MAX_WALS, GOGC");
+
+    host.script("sed -i /MAX_WALS/d /etc/etcd/etcd.env; systemctl restart --no-block etcd")
+        .orThrow();
+    assertThatThrownBy(
+            () ->
+                ComponentWatch.ofEtcd(ssh, Optional.empty())
+                    .await(
+                        RunContext.standalone(),
+                        Wait.named("etcd", Duration.ofMinutes(2)),
+                        () -> Poll.notYet("no answer")))
+        .hasMessageContainingAll(
+            "VERIFICATION_FAILED", "peer.key: permission denied", "with mode 0", "runs as daemon");
   }
 
   private void stop() {
