@@ -281,6 +281,10 @@ record MasterForecasts(
             (forecast, own) -> {
               own.ask(Scenario.of(survivor, Disaster.QUORUM_LOST_OWN_DATA), forecast::fromOwnData);
               own.ask(Scenario.of(survivor, Disaster.QUORUM_LOST_BACKUP), forecast::fromSnapshot);
+              own.ask(Scenario.of(survivor, Disaster.MASTER_LOST), forecast::ofAnyStart);
+              forecast
+                  .unproven()
+                  .forEach(doubt -> own.add(Answer.NOT_PROVEN, doubt, Scenario.about(survivor)));
             });
     if (made.isEmpty()) {
       findings.ask(Scenario.surviving(survivor), () -> findRestartObstacles(host));

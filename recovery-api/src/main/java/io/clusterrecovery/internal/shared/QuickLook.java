@@ -24,9 +24,11 @@ public final class QuickLook {
    */
   private static final Duration LONGEST_QUICK = Duration.ofSeconds(30);
 
+  private static final Duration UNDER_LOAD = Duration.ofSeconds(60);
+
   private static final ThreadLocal<QuickLook> CURRENT = new InheritableThreadLocal<>();
 
-  private final Duration limit;
+  private volatile Duration limit;
   private final Map<String, TimedOutException> hanging = new ConcurrentHashMap<>();
   private final Set<String> forgiven = new HashSet<>();
   private volatile boolean ended;
@@ -42,16 +44,19 @@ public final class QuickLook {
 
   /** Likewise, with another limit. */
   public static <T> T run(Duration limit, Supplier<T> work) {
-    if (current().isPresent()) {
-      return work.get();
-    }
+    return current().isPresent() ? work.get() : runApart(limit, work);
+  }
+
+  /** Does the work as a look of its own, which also asks a host that has hung. */
+  public static <T> T runApart(Duration limit, Supplier<T> work) {
+    QuickLook outer = CURRENT.get();
     QuickLook look = new QuickLook(limit);
     CURRENT.set(look);
     try {
       return ReadOnlyWork.run(work);
     } finally {
       look.ended = true;
-      CURRENT.remove();
+      CURRENT.set(outer);
     }
   }
 
@@ -63,6 +68,16 @@ public final class QuickLook {
               synchronized (look) {
                 look.hanging.keySet().removeIf(look.forgiven::add);
               }
+            });
+  }
+
+  /** Gives the further commands of this look the time that an overloaded host needs. */
+  public static void allowForLoad() {
+    current()
+        .ifPresent(
+            look -> {
+              look.limit = UNDER_LOAD;
+              look.hanging.values().removeIf(late -> late.limit().compareTo(UNDER_LOAD) < 0);
             });
   }
 
@@ -85,18 +100,30 @@ public final class QuickLook {
   private <T> T runLimited(String host, Duration own, Function<Duration, T> command) {
     TimedOutException earlier = hanging.get(host);
     if (earlier != null) {
-      throw earlier;
+      // Only the script's own caller can put its purpose in place of its text.
+      throw earlier.waitingFor().contains("sh -c ")
+          ? new TimedOutException(
+              "an earlier command on " + host,
+              earlier.limit(),
+              earlier.found(),
+              earlier.changed(),
+              earlier.next(),
+              earlier)
+          : earlier;
     }
     boolean quick =
         own.compareTo(LONGEST_QUICK) <= 0
             || own.equals(Duration.ofMinutes(Command.DEFAULT_LIMIT_MINUTES));
-    if (!quick || own.compareTo(limit) < 0) {
+    Duration given = limit;
+    if (!quick || own.compareTo(given) < 0) {
       return command.apply(own);
     }
     try {
-      return command.apply(limit);
+      return command.apply(given);
     } catch (TimedOutException e) {
-      hanging.putIfAbsent(host, e);
+      if (given.equals(limit)) {
+        hanging.putIfAbsent(host, e);
+      }
       throw e;
     }
   }

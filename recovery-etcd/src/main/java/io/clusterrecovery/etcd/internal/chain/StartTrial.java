@@ -93,7 +93,7 @@ public record StartTrial(List<Refusal> obstacles, List<Refusal> unproven, String
                     Code.ETCD_CONFIG_UNSUPPORTED,
                     "etcd on %s may not start again. %s"
                         .formatted(labelOf(host), String.join(" ", found.doubts)),
-                    "Undo what you do not want. Then restart etcd there, while the other members can keep quorum.")),
+                    "Undo what you do not want. Once no obstacle is left, restart etcd there, on one master at a time.")),
         found.version());
   }
 

@@ -21,6 +21,7 @@ import io.clusterrecovery.internal.shared.Concurrently;
 import io.clusterrecovery.internal.shared.FailedLook;
 import io.clusterrecovery.internal.shared.HostLogin;
 import io.clusterrecovery.internal.shared.Questions;
+import io.clusterrecovery.internal.shared.QuickLook;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,7 +129,7 @@ public record ClusterObserver(
         Concurrently.start(
             () ->
                 Concurrently.join(login).isEmpty()
-                    ? Optional.of(report(each, observer))
+                    ? Optional.of(report(each, observer, true))
                     : Optional.empty()));
   }
 
@@ -192,20 +193,19 @@ public record ClusterObserver(
   }
 
   private static Report failed(HostToObserve each, RecoveryException why) {
-    Cause cause =
+    return failed(
+        each,
         why instanceof TimedOutException late
-            ? new Cause(
-                Cause.Kind.NO_ACCESS,
-                each.name(),
-                "A command hangs. The SDK has waited %s s for %s."
-                    .formatted(late.limit().toSeconds(), late.waitingFor()),
-                "Look for a dead mount, a failing disk or a stuck systemd, such as with 'dmesg' and 'ps axo stat,cmd'.",
-                List.of())
-            : HostCauses.noAccess(each.name(), why);
+            ? HostLoad.explain(each.name(), late, HostLoad.read(each.host()))
+            : HostCauses.noAccess(each.name(), why));
+  }
+
+  private static Report failed(HostToObserve each, Cause cause) {
     return new Report(each, Optional.empty(), Map.of(), List.of(cause), Optional.empty());
   }
 
-  private Report report(HostToObserve each, MemberObserver observer) {
+  /** An overloaded host gets a second look, with more time. */
+  private Report report(HostToObserve each, MemberObserver observer, boolean first) {
     RemoteHost host = each.host();
     try {
       CompletableFuture<Map<URI, PeerPort>> ports =
@@ -226,6 +226,13 @@ public record ClusterObserver(
       }
       Optional<String> lock = RunLocks.read(host);
       return new Report(each, seen, Concurrently.join(ports), causes, lock);
+    } catch (TimedOutException late) {
+      Optional<HostLoad> load = HostLoad.read(host);
+      if (first && load.filter(HostLoad::isOverloaded).isPresent()) {
+        QuickLook.allowForLoad();
+        return report(each, observer, false);
+      }
+      return failed(each, HostLoad.explain(each.name(), late, load));
     } catch (RecoveryException e) {
       return failed(each, e);
     }

@@ -12,6 +12,7 @@ final class HealthAnswers {
   private HealthAnswers() {}
 
   static void addTo(ModelShell shell) {
+    shell.print("host-load.sh", call -> "processors=2\nprocs_running=1\n");
     shell.print("host-state.sh", HealthAnswers::state);
     shell.print("certificates.sh", call -> "now=" + call.world().now().getEpochSecond() + "\n");
     shell.print(PREFLIGHT, HealthAnswers::preflight);

@@ -1,0 +1,64 @@
+package io.clusterrecovery.etcd.internal.diagnosis;
+
+import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.TimedOutException;
+import io.clusterrecovery.etcd.Cause;
+import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.internal.shared.HostCommands;
+import io.clusterrecovery.internal.shared.HostScripts;
+import io.clusterrecovery.internal.shared.Labeled;
+import io.clusterrecovery.internal.shared.QuickLook;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How busy a host is. The load average would not do: it also counts the tasks that hang on a dead
+ * mount.
+ */
+record HostLoad(long processors, long running, long blocked) {
+  private static final String SCRIPT = HostScripts.load(HostLoad.class, "host-load.sh");
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final int TASKS_PER_PROCESSOR = 8;
+
+  /** Asks a host on which a command has just timed out. */
+  static Optional<HostLoad> read(RemoteHost host) {
+    return QuickLook.runApart(
+            LIMIT, () -> HostCommands.read(host, "reading the load", HostScripts.sh(SCRIPT)))
+        .orNote("how busy %s is".formatted(Labeled.labelOf(host)))
+        .map(HostAnswers::new)
+        .map(
+            said ->
+                new HostLoad(
+                    said.number("processors"),
+                    said.number("procs_running"),
+                    said.number("procs_blocked")));
+  }
+
+  boolean isOverloaded() {
+    return running > TASKS_PER_PROCESSOR * processors;
+  }
+
+  /** {@return the cause for a command that has timed out} */
+  static Cause explain(String host, TimedOutException late, Optional<HostLoad> load) {
+    boolean busy = load.filter(HostLoad::isOverloaded).isPresent();
+    return new Cause(
+        Cause.Kind.NO_ACCESS,
+        host,
+        "%s The SDK has waited %s s for %s.%s"
+            .formatted(
+                busy ? "The host is overloaded." : "A command hangs.",
+                late.limit().toSeconds(),
+                late.waitingFor(),
+                load.map(
+                        known ->
+                            " Processors: %s; tasks that want one: %s; tasks that wait for a disk: %s."
+                                .formatted(known.processors, known.running, known.blocked))
+                    .orElse("")),
+        busy
+            ? "Find the busy programs with 'top', and stop those that you can spare."
+            : "Look for %sa dead mount, a failing disk or a stuck systemd, such as with 'dmesg' and 'ps axo stat,cmd'."
+                .formatted(load.isEmpty() ? "a high load, " : ""),
+        List.of());
+  }
+}
