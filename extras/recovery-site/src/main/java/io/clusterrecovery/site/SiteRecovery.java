@@ -1,6 +1,7 @@
 package io.clusterrecovery.site;
 
 import io.clusterrecovery.Code;
+import io.clusterrecovery.Link;
 import io.clusterrecovery.LostMastersRecovery;
 import io.clusterrecovery.LostMastersRecoveryBuilder;
 import io.clusterrecovery.Master;
@@ -13,6 +14,7 @@ import io.clusterrecovery.RecoveryStep;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TargetPool;
+import io.clusterrecovery.etcd.EtcdDiagnoser;
 import io.clusterrecovery.etcd.EtcdStore;
 import io.clusterrecovery.etcd.HistoryCheck;
 import io.clusterrecovery.etcd.MemberRetirer;
@@ -518,8 +520,12 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         .flatMap(List::stream);
   }
 
-  private ControlPlane api(Instant restoredAt) {
-    return controlPlane().controllersAfter(restoredAt).build();
+  private RecoveryStep<?> api(Instant restoredAt) {
+    return EtcdDiagnoser.watching(
+        controlPlane().controllersAfter(restoredAt).build(),
+        apiHosts().stream().map(site::host).toList(),
+        Link.Part.API_SERVER,
+        Link.Part.CONTROLLER_MANAGER);
   }
 
   private ControlPlane.Builder controlPlane() {
@@ -595,14 +601,23 @@ record SiteRecovery(RecoverySite site, SiteSettings settings) {
         : nodes(found.masters(), at(found));
   }
 
-  private ControlPlane nodes(List<Master> masters, Instant restoredAt) {
-    return controlPlane()
-        .node(settings.survivor().name())
-        .nodes(
-            site.deadHosts().leaveOutOf(layout().rejoining()).stream().map(Master::name).toList())
-        .nodes(masters.stream().map(Master::name).toList())
-        .heartbeatAfter(restoredAt)
-        .build();
+  private RecoveryStep<?> nodes(List<Master> masters, Instant restoredAt) {
+    List<Master> all =
+        Stream.of(
+                List.of(settings.survivor()),
+                site.deadHosts().leaveOutOf(layout().rejoining()),
+                masters)
+            .flatMap(List::stream)
+            .toList();
+    // The SDK may have no login on the masters that an operator adds.
+    List<Master> watched = settings.platform().rejoining().isPresent() ? all : all.subList(0, 1);
+    return EtcdDiagnoser.watching(
+        controlPlane()
+            .nodes(all.stream().map(Master::name).toList())
+            .heartbeatAfter(restoredAt)
+            .build(),
+        watched.stream().map(site::host).toList(),
+        Link.Part.NODE);
   }
 
   /** The cleaning makes all checks, so it also does the work of that optional step. */

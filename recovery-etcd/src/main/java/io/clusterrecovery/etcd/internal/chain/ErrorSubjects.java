@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  */
 record ErrorSubjects(String errors, Installation installed, ProgramSettings settings) {
   private static final int MOST = 2;
+  private static final int TELLING_VALUE = 6;
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
   private static final Pattern FILE =
       Pattern.compile(
@@ -58,7 +59,8 @@ record ErrorSubjects(String errors, Installation installed, ProgramSettings sett
                 .map(file -> file(file.group(1), file.group(2).toLowerCase(Locale.ROOT), there)),
             find(ADDRESS).map(address -> address(address, there)),
             find(NAME).map(name -> name(name.group(1), there)),
-            find(SETTING).flatMap(word -> settings.find(word.group()).stream()).map(this::setting))
+            find(SETTING).flatMap(word -> settings.find(word.group()).stream()).map(this::setting),
+            settings.all().stream().filter(this::isQuoted).map(this::setting))
         .flatMap(all -> all)
         .distinct()
         .limit(MOST)
@@ -153,6 +155,12 @@ record ErrorSubjects(String errors, Installation installed, ProgramSettings sett
                 : "The host resolves %s to %s.".formatted(name, String.join(", ", addresses))),
         "Correct the name, its record in DNS, or the resolver that %s uses."
             .formatted(installed.name()));
+  }
+
+  /** Several settings can have the same short value, such as "true". */
+  private boolean isQuoted(ProgramSetting setting) {
+    return setting.values().stream()
+        .anyMatch(value -> value.length() >= TELLING_VALUE && errors.contains("'" + value + "'"));
   }
 
   private Mismatch setting(ProgramSetting setting) {

@@ -351,9 +351,13 @@ record StageRules(
                     runs.ignoredSettings().stream())
                 .flatMap(lines -> lines)
                 .toList()),
-        mismatches.isEmpty() ? basis : Verdict.Basis.SETUP,
+        mismatches.isEmpty() ? withClues(basis) : Verdict.Basis.SETUP,
         cure + (installed.definition().start().isPresent() ? definition : ""),
         List.of());
+  }
+
+  private Verdict.Basis withClues(Verdict.Basis basis) {
+    return basis == Verdict.Basis.SYMPTOM && !clues.isEmpty() ? Verdict.Basis.CLUE : basis;
   }
 
   private String cureFromLogs(State state) {

@@ -14,6 +14,8 @@ public record Verdict(Link link, Basis basis, String cure, List<String> command)
   public enum Basis {
     /** Only the failure and its words. */
     SYMPTOM,
+    /** Also the state of a thing that those words name. The cure is likely, but decides nothing. */
+    CLUE,
     /** Somebody has stopped the unit, and nothing is known against its start. */
     STOPPED,
     /** A definition, a setting or the supervisor shows the fault. */

@@ -61,7 +61,15 @@ public final class ChainCauses {
   private MemberLook with(MemberLook look, Verdict verdict) {
     Optional<Cause> cause =
         verdict.link().part() == Part.ETCD ? ofEtcd(look, verdict) : ofSupervisor(look, verdict);
-    MemberLook found = look.with(look.hash(), cause.stream().toList());
+    boolean onlyClue =
+        verdict.basis() == Verdict.Basis.CLUE
+            && cause.isEmpty()
+            && look.causes().isEmpty()
+            && roster.isSound(look);
+    MemberLook found =
+        onlyClue
+            ? look.with(look.hash(), List.of(), verdict.cure())
+            : look.with(look.hash(), cause.stream().toList());
     if (look.process() != ProcessState.STARTING) {
       return found;
     }
@@ -96,7 +104,8 @@ public final class ChainCauses {
         look.quorum()
             || (look.process() == ProcessState.STARTING
                 && roster.isSound(look)
-                && verdict.basis() == Verdict.Basis.SYMPTOM);
+                && (verdict.basis() == Verdict.Basis.SYMPTOM
+                    || verdict.basis() == Verdict.Basis.CLUE));
     if (!(verdict.basis() == Verdict.Basis.SETUP || unnoticed)
         || !roster.hasOwnData(look)
         || !look.causes().stream()

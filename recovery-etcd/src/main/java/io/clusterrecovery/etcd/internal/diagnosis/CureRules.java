@@ -142,7 +142,8 @@ record CureRules(ClusterLook seen, Roster roster) {
               "The SDK cannot read etcd's data.",
               look.process() == ProcessState.STARTING
                   ? "etcd writes to its data while it starts. Give it a minute. If this stays so, check its data directory."
-                  : "Check etcd's data directory there.",
+                  : "Make etcd's data directory readable: look at its mount, and at 'dmesg'. Read etcd's log %s."
+                      .formatted(look.service().controls().log()),
               List.of()));
     }
     return causes;

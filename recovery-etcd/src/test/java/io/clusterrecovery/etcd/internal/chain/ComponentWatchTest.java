@@ -55,6 +55,13 @@ class ComponentWatchTest {
   }
 
   @Test
+  void await_errorQuotesAValue_namesItsSetting() {
+    master.pod("etcd", "--data-dir=/hourly");
+
+    assertThat(await("etcd", 1, "unknown mode \"/hourly\"").next()).contains("--data-dir");
+  }
+
+  @Test
   void await_noTimeIsLeft_doesNotClaimToHaveWaited() {
     RecoveryException failure =
         catchThrowableOfType(
