@@ -67,7 +67,7 @@ final class CheckedLab {
         lab.folder().resolve("ssh_config"), "Include %s\n".formatted(hosts.sshConfig()));
 
     lab.recover("backup take site.yaml");
-    this.backup = BackupSite.typed(lab, "cd backups && ls *.age");
+    this.backup = BackupSite.typed(lab, "basename backups/*.age");
   }
 
   List<LatentFault> deriveFaults(LatentLab platform) throws IOException {

@@ -421,7 +421,7 @@ class DiagnosisRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"STARTING, Give it a minute", "STOPPED, Check etcd's data directory"})
+  @CsvSource({"STARTING, Give it a minute", "STOPPED, data directory readable"})
   void decide_dataCannotBeRead_asksForPatienceOnlyWhileEtcdStarts(
       ProcessState process, String cure) {
     MemberLook unread = answering("c", process, Data.UNKNOWN, Optional.empty());
