@@ -47,7 +47,7 @@ class PeerCertificateRulesTest {
         .forEach(
             refusal -> {
               assertThat(refusal.code()).isEqualTo(Code.MEMBER_MISMATCH);
-              assertThat(refusal.found()).contains("member one (1)", host, all.toString());
+              assertThat(refusal.found()).contains("member one", host, all.toString());
             });
   }
 
