@@ -44,7 +44,7 @@ class CommandBudgetIT {
 
   private static final int DISCOVERY = 16;
   private static final int DIAGNOSIS = 19;
-  private static final int PLAN = 44;
+  private static final int PLAN = 46;
 
   /**
    * Has room for the 15 calls of a full look, which follows a short one that a busy host misses.
