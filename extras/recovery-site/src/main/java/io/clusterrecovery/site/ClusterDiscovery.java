@@ -547,9 +547,9 @@ final class ClusterDiscovery {
   /** {@return whether a host without an API server is a master all the same} */
   static boolean isMaster(RemoteHost host, String kubeconfig) {
     String script =
-        "node() {\n"
+        "name_host() {\n"
             + HostScripts.text(ClusterDiscovery.class, "node-name.sh")
-            + "}\n"
+            + "}\nnode=$(name_host)\n"
             + HostScripts.load(HostTest.class, "was-master.sh");
     return HostCommands.holds(
         host, "finding out whether it is a master", HostScripts.sh(script, kubeconfig).asRoot());

@@ -21,8 +21,8 @@ public record KubeadmTraces(
   private static final String SCRIPT = HostScripts.load(KubeadmTraces.class, "kubeadm-files.sh");
 
   public static KubeadmTraces read(RemoteHost host) {
-    PrintedAnswers seen =
-        new PrintedAnswers(
+    HostAnswers seen =
+        new HostAnswers(
             HostCommands.runScript(host, "looking for kubeadm's files", SCRIPT, TAKEOVER).out());
     return new KubeadmTraces(
         seen.all("has").stream().distinct().toList(),

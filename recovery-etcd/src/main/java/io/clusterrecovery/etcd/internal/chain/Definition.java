@@ -1,9 +1,9 @@
 package io.clusterrecovery.etcd.internal.chain;
 
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,7 +2,6 @@ package io.clusterrecovery.etcd.internal.chain;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.FileContent;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
@@ -10,6 +9,7 @@ import io.clusterrecovery.etcd.internal.host.SystemdUnit;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.LogQuotes;
 import java.time.Instant;
 import java.util.Comparator;

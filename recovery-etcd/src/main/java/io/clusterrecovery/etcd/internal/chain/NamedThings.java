@@ -5,7 +5,7 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.Urls;
 import io.clusterrecovery.etcd.internal.host.HostAddresses;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
 import java.net.URI;

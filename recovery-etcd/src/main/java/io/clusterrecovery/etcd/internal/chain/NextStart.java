@@ -2,12 +2,12 @@ package io.clusterrecovery.etcd.internal.chain;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.Secret;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.setup.EtcdSettings;
 import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.etcd.internal.setup.NamedFiles.NamedFile;
 import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
 import io.clusterrecovery.etcd.internal.setup.ProgramSettings;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.ArrayList;
 import java.util.List;

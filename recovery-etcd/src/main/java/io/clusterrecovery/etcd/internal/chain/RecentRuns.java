@@ -3,8 +3,8 @@ package io.clusterrecovery.etcd.internal.chain;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.LogLine;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.chain;
 
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostPath;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.host.LogLine;
@@ -8,6 +7,7 @@ import io.clusterrecovery.etcd.internal.setup.Invocation;
 import io.clusterrecovery.etcd.internal.setup.NamedFiles;
 import io.clusterrecovery.etcd.internal.setup.NamedFiles.NamedFile;
 import io.clusterrecovery.etcd.internal.setup.ProgramSetting;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.clusterrecovery.etcd.internal.chain;
 
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.LogLine;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.LogQuotes;
 import java.time.Instant;
 import java.util.List;

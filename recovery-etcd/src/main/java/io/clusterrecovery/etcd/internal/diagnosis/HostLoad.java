@@ -3,7 +3,7 @@ package io.clusterrecovery.etcd.internal.diagnosis;
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.TimedOutException;
 import io.clusterrecovery.etcd.Cause;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.Labeled;

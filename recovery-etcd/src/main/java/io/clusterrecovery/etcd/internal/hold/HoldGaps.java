@@ -2,8 +2,8 @@ package io.clusterrecovery.etcd.internal.hold;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -1,6 +1,7 @@
 package io.clusterrecovery.etcd.internal.host;
 
-import static io.clusterrecovery.etcd.internal.host.HostAnswers.after;
+
+import static io.clusterrecovery.internal.shared.HostAnswers.after;
 import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 
 import io.clusterrecovery.Code;

@@ -3,6 +3,7 @@ package io.clusterrecovery.etcd.internal.host;
 import static io.clusterrecovery.internal.shared.IpAddresses.isLoopback;
 
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.ToolFolders;
 import java.util.List;

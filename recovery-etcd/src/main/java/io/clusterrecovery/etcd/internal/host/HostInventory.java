@@ -8,6 +8,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.ReadOnlyWork;

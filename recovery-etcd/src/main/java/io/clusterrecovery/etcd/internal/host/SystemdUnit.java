@@ -2,6 +2,7 @@ package io.clusterrecovery.etcd.internal.host;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.LinkedHashMap;
 import java.util.List;

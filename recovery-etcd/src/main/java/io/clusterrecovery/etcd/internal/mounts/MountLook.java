@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.mounts;
 
-import static io.clusterrecovery.etcd.internal.host.HostAnswers.after;
+import static io.clusterrecovery.internal.shared.HostAnswers.after;
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
 import io.clusterrecovery.RemoteHost;

@@ -2,10 +2,10 @@ package io.clusterrecovery.etcd.internal.setup;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.FileContent;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.SystemdUnit;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.LocalBalancers;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,8 +4,8 @@ import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.HostState;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.internal.shared.CertificateTexts;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,10 +2,10 @@ package io.clusterrecovery.site.internal.remedy;
 
 import io.clusterrecovery.Master;
 import io.clusterrecovery.RemoteHost;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostCommands;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.IpAddresses;
-import io.clusterrecovery.internal.shared.PrintedAnswers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public record WholeMaster(
               "looking at the control plane's programs",
               HostScripts.sh(SCRIPT, IpAddresses.bracketed(master.address())).asRoot())
           .orNote("whether %s is a whole master".formatted(master.name()))
-          .map(PrintedAnswers::new)
+          .map(HostAnswers::new)
           .map(seen -> new Host(seen.all("works"), seen.all("disabled"), seen.all("secret")));
     }
   }

@@ -3,10 +3,10 @@ package io.clusterrecovery.etcd.internal.platform.kubeadm;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.internal.shared.CertificateTexts;
 import io.clusterrecovery.internal.shared.Certificates;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.ToolFolders;
 import java.security.cert.X509Certificate;

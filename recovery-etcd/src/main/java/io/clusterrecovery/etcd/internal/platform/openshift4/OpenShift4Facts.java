@@ -2,9 +2,9 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostAddresses;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.platform.openshift4.OpenShift4Pod.Kind;
 import io.clusterrecovery.internal.shared.Arbiters;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import io.clusterrecovery.internal.shared.ToolFolders;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.clusterrecovery.etcd.internal.platform.openshift4;
 import static io.clusterrecovery.internal.shared.HostCommands.runScript;
 
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostProcess;
 import io.clusterrecovery.etcd.internal.platform.FenceRecord;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletState;
@@ -14,6 +13,7 @@ import io.clusterrecovery.etcd.internal.status.EtcdService;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.internal.shared.Arbiters;
 import io.clusterrecovery.internal.shared.Concurrently;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Map;

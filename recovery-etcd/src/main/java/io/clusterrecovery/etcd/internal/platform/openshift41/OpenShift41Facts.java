@@ -2,9 +2,9 @@ package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import io.clusterrecovery.RemoteHost;
 import io.clusterrecovery.etcd.internal.host.HostAddresses;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.host.UnitState;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.LinkedHashMap;
 import java.util.List;

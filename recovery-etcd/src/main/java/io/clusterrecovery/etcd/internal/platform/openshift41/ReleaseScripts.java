@@ -2,7 +2,7 @@ package io.clusterrecovery.etcd.internal.platform.openshift41;
 
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import io.clusterrecovery.internal.shared.HostScripts;
 import java.util.List;
 import java.util.Optional;

@@ -3,9 +3,9 @@ package io.clusterrecovery.etcd.internal.platform.staticpod;
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.Cause.Kind;
 import io.clusterrecovery.etcd.HostCommand;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
 import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import java.util.List;
 import java.util.Optional;
 

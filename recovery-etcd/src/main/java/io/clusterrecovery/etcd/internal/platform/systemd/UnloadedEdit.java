@@ -5,9 +5,9 @@ import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 import io.clusterrecovery.Code;
 import io.clusterrecovery.Refusal;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.HostInventory;
 import io.clusterrecovery.etcd.internal.setup.EtcdUnit;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import java.util.Optional;
 
 /**

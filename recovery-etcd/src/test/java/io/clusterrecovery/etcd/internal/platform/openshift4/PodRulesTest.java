@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.HostState;
 import io.clusterrecovery.etcd.RecordingHost;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.platform.staticpod.KubeletState;
 import io.clusterrecovery.etcd.internal.serving.DatabaseQuota;
 import io.clusterrecovery.etcd.internal.status.CertificateDates;
 import io.clusterrecovery.etcd.internal.status.ServiceState;
 import io.clusterrecovery.etcd.internal.status.ServiceState.Supervision;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterrecovery.etcd.Cause;
 import io.clusterrecovery.etcd.HostCommand;
-import io.clusterrecovery.etcd.internal.host.HostAnswers;
 import io.clusterrecovery.etcd.internal.host.PodManifest;
 import io.clusterrecovery.etcd.internal.host.StaticPodFiles;
+import io.clusterrecovery.internal.shared.HostAnswers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.clusterrecovery.etcd.internal.platform.openshift41.signer;
 
-import static io.clusterrecovery.etcd.internal.host.HostAnswers.after;
+import static io.clusterrecovery.internal.shared.HostAnswers.after;
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
 import io.clusterrecovery.RecoveryException;

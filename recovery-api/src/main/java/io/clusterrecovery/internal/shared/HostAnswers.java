@@ -1,11 +1,10 @@
-package io.clusterrecovery.etcd.internal.host;
+package io.clusterrecovery.internal.shared;
 
 import static io.clusterrecovery.internal.shared.HostCommands.runChecked;
 
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.RemoteHost;
-import io.clusterrecovery.internal.shared.HostCommands;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
