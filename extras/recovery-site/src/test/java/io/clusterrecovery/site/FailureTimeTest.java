@@ -111,7 +111,7 @@ class FailureTimeTest {
     HttpServer api =
         serving(status, "{\"spec\": {\"renewTime\": \"2020-05-01T08:00:00.000000Z\"}}");
     try {
-      Plan plan = RunContext.standalone().plan(new LeftNodes(client(api), List.of(name)));
+      Plan plan = RunContext.standalone().plan(new LeftNodes(client(api), List.of(name), List::of));
 
       assertThat(plan.warnings()).hasSize(warnings);
       assertThat(plan.refusals()).isEmpty();
