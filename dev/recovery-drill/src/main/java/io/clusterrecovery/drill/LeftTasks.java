@@ -22,7 +22,8 @@ public final class LeftTasks {
 
   /** {@return the beginning of the task to wipe the hosts of these members} */
   public static String wiping(List<String> members) {
-    return "Keep the old hosts of %s off the network".formatted(String.join(" and ", members));
+    return "Keep the old hosts of %s off the network"
+        .formatted(String.join(members.size() > 2 ? ", " : " and ", members));
   }
 
   /**

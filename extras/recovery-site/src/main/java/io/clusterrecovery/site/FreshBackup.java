@@ -77,7 +77,7 @@ record FreshBackup(RecoverySite site, SiteSettings settings) {
             found ->
                 taking
                     .get()
-                    .taker(recovered(cluster.orElseThrow(), found.masters()), restored)
+                    .taker(recovered(cluster.orElseThrow(), found.masters(), restored), restored)
                     .orElseThrow())
         .describe(BACKUP, "write an encrypted backup to the site's store");
     settings
@@ -97,11 +97,21 @@ record FreshBackup(RecoverySite site, SiteSettings settings) {
    * {@return the cluster with its present hosts, the survivor first} It shares the connections of
    * the described one.
    */
-  private ClusterDescription recovered(ClusterDescription cluster, List<Master> fresh) {
+  private ClusterDescription recovered(
+      ClusterDescription cluster, List<Master> fresh, boolean restored) {
     Stream<Master> left =
         cluster.hosts().stream()
             .map(ClusterHost::master)
             .filter(old -> !site.deadHosts().all().contains(old))
+            // A silent host may have left long ago. If etcd lists it, the backup names that gap.
+            .filter(
+                old ->
+                    restored
+                        || Stream.of(
+                                settings.layout().staying(),
+                                settings.layout().rejoining(),
+                                settings.layout().apiHosts())
+                            .anyMatch(part -> part.contains(old)))
             .filter(
                 old ->
                     !settings.lost().contains(old) && !settings.layout().retired().contains(old));

@@ -35,6 +35,10 @@ final class HalfMadeLab implements AutoCloseable {
       for port in 6443 10257 10259; do curl -sk https://localhost:$port/healthz; done
       """;
 
+  /** A file of the operator's, which the SDK's reset must put back. */
+  private static final String OWN_FILE =
+      "install -D -m 600 /dev/null /etc/kubernetes/pki/encryption.yaml";
+
   final OutageLab lab;
   private final String last;
   private final List<String> original;
@@ -48,6 +52,7 @@ final class HalfMadeLab implements AutoCloseable {
     last = OutageLab.master(masters - 1);
     lab.recover("init master-0 -o site.yaml");
     OutageLab.require(lab.type("echo \"" + KubeadmOutages.JOIN + "\" >> site.yaml"));
+    lab.lab().hosts().forEach(host -> host.script(OWN_FILE).orThrow());
     original = describe(last);
   }
 
@@ -60,7 +65,8 @@ final class HalfMadeLab implements AutoCloseable {
         .host(name)
         .script(
             RESET
-                + "preflight,remove-etcd-member && rm -rf /var/lib/etcd/* /var/lib/cluster-recovery")
+                + "preflight,remove-etcd-member && rm -rf /var/lib/etcd/* /var/lib/cluster-recovery && "
+                + OWN_FILE)
         .orThrow();
   }
 
@@ -100,6 +106,7 @@ final class HalfMadeLab implements AutoCloseable {
 
   /** Diagnoses, and types the printed commands, of which there may be two. */
   void followAdvice() {
+    host().script(OWN_FILE).orThrow();
     Instant end = Instant.now().plus(Duration.ofMinutes(10));
     List<String> typed = new ArrayList<>();
     for (OutageLab.Typed found = diagnose(); found.status() != 0; found = diagnose()) {

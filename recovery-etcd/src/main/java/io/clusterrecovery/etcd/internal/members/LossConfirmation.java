@@ -115,7 +115,7 @@ public final class LossConfirmation {
           plan,
           Task.listing(
               mayReturn,
-              " and ",
+              mayReturn.stream().map(Task.Part::word).distinct().count() > 2 ? ", " : " and ",
               names ->
                   "Keep the old hosts of %s off the network until you have wiped their etcd data. With that data they can form a second cluster."
                       .formatted(names)));

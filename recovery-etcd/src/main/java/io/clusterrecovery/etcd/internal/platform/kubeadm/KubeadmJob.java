@@ -105,12 +105,15 @@ public record KubeadmJob(RemoteHost host, String member) {
    * its data was moved aside, so kubeadm must do neither.
    *
    * @param copy the folder that gets the files which kubeadm deletes
+   * @param keep whether that folder stays. After a failed join, the host must not keep the
+   *     cluster's keys
    * @param criSocket the socket of the container runtime; kubeadm fails without it where a host has
    *     two
    */
-  void reset(String copy, Optional<String> criSocket) {
+  void reset(String copy, boolean keep, Optional<String> criSocket) {
     List<String> arguments =
-        new ArrayList<>(List.of(copy, "--force", "--skip-phases=remove-etcd-member"));
+        new ArrayList<>(
+            List.of(copy, String.valueOf(keep), "--force", "--skip-phases=remove-etcd-member"));
     criSocket.ifPresent(socket -> arguments.add("--cri-socket=" + socket));
     runChecked(host, "kubeadm reset", HostScripts.sh(RESET, arguments).asRoot().limit(RESET_LIMIT));
     host.find(name()).ifPresent(DetachedCommand::remove);

@@ -144,7 +144,7 @@ public final class KubeadmStart implements Start {
 
   @Override
   public void clear() {
-    undo();
+    reset(true);
   }
 
   /** What was started before is gone on with. */
@@ -191,15 +191,19 @@ public final class KubeadmStart implements Start {
     BootUnits.enable(job.host(), List.of("kubelet"));
   }
 
-  /** In this order, no container can come back while its data is moved. */
   @Override
   public void undo() {
+    reset(false);
+  }
+
+  /** In this order, no container can come back while its data is moved. */
+  private void reset(boolean keepFiles) {
     source.master().ifPresent(this::revoke);
     job.stop();
     new StaticPodHost(host(), StaticPodFiles.of(host(), paths.runFolder())).stopWithOrphans(run);
     runChecked(
         host(), "moving the learner's data aside", DataDirectoryScripts.moveLearnerAside(paths));
-    job.reset(paths.runFolder() + "/before-reset", criSocket());
+    job.reset(paths.runFolder() + "/before-reset", keepFiles, criSocket());
   }
 
   /** A token that stays is no reason to leave the host half joined. */

@@ -1,10 +1,10 @@
 # shellcheck shell=sh
 # Runs 'kubeadm reset', which empties the folders of manifests and certificates (cleanupnode.go in
 # cmd/kubeadm/app/cmd/phases/reset). Keeps a copy first, and puts back the files that no join makes, such as
-# kube-vip's manifest. Safe to repeat. Arguments: the folder for the copy, then those of kubeadm.
+# kube-vip's manifest. Safe to repeat. Arguments: the folder for the copy, whether the copy stays, then those of kubeadm.
 set -eu
-copy=$1
-shift
+kept=$1 copy=$1.work keep=$2
+shift 2
 if [ ! -e "$copy" ]; then
   rm -rf -- "$copy.part"
   (umask 077 && mkdir -p -- "$copy.part/kubelet")
@@ -34,3 +34,9 @@ for fence in /var/lib/cluster-recovery/*/fence-kubelet; do
   [ ! -e "${fence%/*}/manifests" ] || mv -T -- "${fence%/*}/manifests" "${fence%/*}/manifests-before-reset"
   rm -- "$fence"
 done
+cd /
+if [ "$keep" = true ]; then
+  mv -T --backup=numbered -- "$copy" "$kept"
+else
+  rm -rf -- "$copy"
+fi

@@ -277,7 +277,8 @@ class KubeadmJoinTest {
         Secret.of(
             "kind: JoinConfiguration\nnodeRegistration: {criSocket: '%s'}\n".formatted(socket));
 
-    new KubeadmJob(host, "two").reset("/copy", JoinConfigurationRules.criSocket(configuration));
+    new KubeadmJob(host, "two")
+        .reset("/copy", false, JoinConfigurationRules.criSocket(configuration));
 
     assertThat(host.commands())
         .singleElement()
