@@ -9,9 +9,11 @@ import io.clusterrecovery.Change;
 import io.clusterrecovery.Command;
 import io.clusterrecovery.CommandResult;
 import io.clusterrecovery.HostState;
+import io.clusterrecovery.Link;
 import io.clusterrecovery.Plan;
 import io.clusterrecovery.RunContext;
 import io.clusterrecovery.Secret;
+import io.clusterrecovery.etcd.EtcdDiagnoser;
 import io.clusterrecovery.etcd.KubeadmCertificates;
 import io.clusterrecovery.etcd.KubeadmJoin;
 import io.clusterrecovery.etcd.MemberStarter;
@@ -95,6 +97,18 @@ class KubeadmGuardsTest {
     PlanContract.by(clock)
         .assertRunsReadOnly(
             "KubeadmJoin.ended(String, RemoteHost)", () -> KubeadmJoin.ended("two", host));
+  }
+
+  @Test
+  void watching_shownPlan_runs() {
+    host.start("kubeadm-join-two", Command.of("kubeadm", "join"));
+
+    PlanContract.by(clock)
+        .assertRunsReadOnly(
+            "EtcdDiagnoser.watching(RecoveryStep, List, Part[])",
+            () ->
+                EtcdDiagnoser.watching(
+                    KubeadmJoin.ended("two", host), List.of(host), Link.Part.NODE));
   }
 
   private MemberStarter.Start joinAs(String node) {
