@@ -91,7 +91,7 @@ final class GoalOracle {
         .forEach(
             at ->
                 world.require(
-                    leaving.contains(at.name())
+                    leaving.contains(at.name()) || (step.restores() && isLeftOut(at))
                         ? !isListed(at, now)
                         : votes(at, now) || hasTask(DEAD, at),
                     "after %s, a host does not have its place: %s"
@@ -233,5 +233,21 @@ final class GoalOracle {
         .flatMap(data -> now.agreed().member(data.member()))
         .filter(EtcdMember::votes)
         .isPresent();
+  }
+
+  /**
+   * A host that an earlier command has fenced stays out, if the accepted plan calls it a former
+   * master.
+   */
+  private boolean isLeftOut(Machine at) {
+    return at.fenced
+        && attempt
+            .acceptedPlans()
+            .flatMap(plan -> plan.steps().stream())
+            .flatMap(ahead -> Stream.ofNullable(ahead.plan()))
+            .flatMap(plan -> plan.warnings().stream())
+            .anyMatch(
+                warning ->
+                    warning.matches("(?s).*leaves out the former (.*, )?" + at.name() + " \\(.*"));
   }
 }

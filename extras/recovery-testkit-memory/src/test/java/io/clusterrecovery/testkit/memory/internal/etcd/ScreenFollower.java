@@ -111,7 +111,10 @@ final class ScreenFollower {
     world.tell(found.toString());
     site.screens.show("diagnose", found);
     if (found.isHealthy()
-        && !(servesAsOne() && site.masters.stream().allMatch(world.etcd()::reads))) {
+        && !(servesAsOne()
+            && site.masters.stream()
+                .filter(at -> !player.hasRemoved(at))
+                .allMatch(world.etcd()::reads))) {
       world.violated("a broken cluster is called healthy");
     }
     return found;

@@ -211,4 +211,10 @@ final class StoryPlayer {
               site.world.tell(site.world.scheduler().runAtOnce(book.build()::run).summary());
             });
   }
+
+  /** {@return whether the story has removed a master on purpose} The site file still lists it. */
+  boolean hasRemoved(Machine at) {
+    return at.fenced
+        && played.stream().anyMatch(step -> step.is("remove") && step.hosts().contains(at.name()));
+  }
 }
