@@ -125,7 +125,7 @@ final class MasterSearch {
             masters.stream()
                 .filter(master -> known.size() < MOST_HOSTS && known.add(master.address()))
                 .toList(),
-            this::visit);
+            master -> attempt(() -> visit(master), Visit.without(master, Reach.NOT_SEEN)));
     made.forEach(visit -> visits.put(visit.master().address(), visit));
     return made;
   }

@@ -78,7 +78,7 @@ record WholeLook(ClusterDescription cluster, List<Link> links) {
               new Cause(
                   Cause.Kind.HALF_MADE,
                   name,
-                  gap.found(),
+                  gap.about("This host"),
                   gap.part() == WholeMaster.Part.COMPONENT
                       ? "Set kube-apiserver up on %s as on the other masters, and start it. If that host is no master any more, take the role from its Node."
                           .formatted(name)

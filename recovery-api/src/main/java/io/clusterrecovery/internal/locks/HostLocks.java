@@ -346,8 +346,11 @@ public final class HostLocks {
         if (crashed) {
           held.forgetAll();
         }
-        release(tell);
-        leave();
+        try {
+          release(tell);
+        } finally {
+          leave();
+        }
       }
     }
   }

@@ -1,6 +1,5 @@
 package io.clusterrecovery.etcd.internal.host;
 
-
 import static io.clusterrecovery.internal.shared.HostAnswers.after;
 import static io.clusterrecovery.internal.shared.Labeled.labelOf;
 

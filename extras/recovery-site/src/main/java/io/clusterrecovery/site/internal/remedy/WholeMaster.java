@@ -41,7 +41,15 @@ public record WholeMaster(
    *
    * @param command the cure on the host; may be empty
    */
-  public record Gap(Part part, String found, String cure, List<String> command) {}
+  public record Gap(Part part, String name, String why, String cure, List<String> command) {
+    public String found() {
+      return about(name);
+    }
+
+    public String about(String subject) {
+      return "%s is no whole master: %s.".formatted(subject, why);
+    }
+  }
 
   /** The answers of a master's host. */
   public record Host(List<String> working, List<String> disabled, List<String> secrets) {
@@ -118,7 +126,6 @@ public record WholeMaster(
   }
 
   private Gap gap(Part part, String why, String cure, String... command) {
-    return new Gap(
-        part, "%s is no whole master: %s.".formatted(master.name(), why), cure, List.of(command));
+    return new Gap(part, master.name(), why, cure, List.of(command));
   }
 }

@@ -91,7 +91,7 @@ final class GoalOracle {
         .forEach(
             at ->
                 world.require(
-                    leaving.contains(at.name()) || (step.restores() && isLeftOut(at))
+                    (leaving.contains(at.name()) || (step.restores() && isLeftOut(at)))
                         ? !isListed(at, now)
                         : votes(at, now) || hasTask(DEAD, at),
                     "after %s, a host does not have its place: %s"
